@@ -16,6 +16,9 @@ tests:
       - { series: 'mars_keeper_alert{kind="mint_limit"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="loan"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="proposal"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="proposal",about="1 of the chain"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="congestion"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="spike"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="vote"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="job"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="grant"}', values: 1+0x15 }
@@ -46,6 +49,9 @@ tests:
           - { labels: '{alertname="MarsMintLimitFull",kind="mint_limit"}', value: 1 }
           - { labels: '{alertname="MarsLoanNotLiquidated",kind="loan"}', value: 1 }
           - { labels: '{alertname="MarsProposalOpen",kind="proposal"}', value: 1 }
+          - { labels: '{alertname="MarsChainProposalOpen",kind="proposal"}', value: 1 }
+          - { labels: '{alertname="MarsChainCongested",kind="congestion"}', value: 1 }
+          - { labels: '{alertname="MarsPriceSpiked",kind="spike"}', value: 1 }
           - { labels: '{alertname="MarsVoteMissing",kind="vote"}', value: 1 }
           - { labels: '{alertname="MarsJobFails",kind="job"}', value: 1 }
           - { labels: '{alertname="MarsGrantEnding",kind="grant"}', value: 1 }
@@ -61,6 +67,18 @@ tests:
           - { labels: '{alertname="MarsChecksStalled"}', value: 1 }
           - { labels: '{alertname="MarsSourcesDisagree"}', value: 1 }
           - { labels: '{alertname="MarsCallsFail"}', value: 1 }
+
+  - name: a condition that comes and goes is one alert
+    interval: 1m
+    input_series:
+      - { series: 'mars_keeper_alert{kind="congestion"}', values: 1 stale _x5 1 stale }
+    promql_expr_test:
+      - expr: count(ALERTS{kind="congestion",alertstate="firing"})
+        eval_time: 6m
+        exp_samples: [{ labels: "{}", value: 1 }]
+      - expr: count(ALERTS{kind="congestion"})
+        eval_time: 20m
+        exp_samples: []
 
   # With a restart at noon, a late round of reports, a query that times out and a few lost races.
   - name: nothing fires in a quiet day

@@ -1,5 +1,5 @@
 # Prometheus alert rules for keepers and watchers that are scraped as the job mars-keeper.
-# docs/operate/keeper.md says what to do about each kind of alert.
+# docs/operate/keeper.md says what to do about each kind of alert. keep_firing_for needs Prometheus 2.42.
 groups:
   - name: mars-keeper
     rules:
@@ -19,6 +19,7 @@ groups:
 
       - alert: MarsProtocolInDanger
         expr: mars_keeper_alert{kind=~"invariant|recovery|pause"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.kind }}: {{ $labels.about }}. Run marsd doctor."
@@ -26,6 +27,7 @@ groups:
       - alert: MarsAssetUnpriced
         expr: mars_keeper_alert{kind="unpriced"} == 1
         for: 2m
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "The oracle has no price of {{ $labels.about }}."
@@ -33,24 +35,35 @@ groups:
       - alert: MarsTooFewFeeders
         expr: mars_keeper_alert{kind="feeders"} == 1
         for: 5m
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "Too few feeders report {{ $labels.about }}."
 
       - alert: MarsPriceHeld
         expr: mars_keeper_alert{kind="speed_limit"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "The speed limit holds the price of {{ $labels.about }}. Is the move real?"
 
+      - alert: MarsPriceSpiked
+        expr: mars_keeper_alert{kind="spike"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The reported price of {{ $labels.about }} jumped and came back. Did the market?"
+
       - alert: MarsGuardTriggered
         expr: mars_keeper_alert{kind="guard"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "The guard has a reason to pause {{ $labels.about }}."
 
       - alert: MarsPauseEnding
         expr: mars_keeper_alert{kind="pause_ending"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "The pause of {{ $labels.about }} ends within two days."
@@ -58,12 +71,14 @@ groups:
       - alert: MarsCoverageLow
         expr: mars_keeper_alert{kind="coverage"} == 1
         for: 5m
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "The treasury's coverage is {{ $labels.about }}."
 
       - alert: MarsRecoveryTimerRunning
         expr: mars_keeper_alert{kind="recovery_timer"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "The {{ $labels.about }} timer is counting toward a recovery."
@@ -71,24 +86,42 @@ groups:
       - alert: MarsMintLimitFull
         expr: mars_keeper_alert{kind="mint_limit"} == 1
         for: 5m
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "The {{ $labels.about }} is nearly used up."
 
       - alert: MarsLoanNotLiquidated
         expr: mars_keeper_alert{kind="loan"} == 1
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "Nobody liquidates loans against {{ $labels.about }}."
 
       - alert: MarsProposalOpen
-        expr: mars_keeper_alert{kind="proposal"} == 1
+        expr: mars_keeper_alert{kind="proposal", about!~".* of the chain"} == 1
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "Read proposal {{ $labels.about }}."
 
+      - alert: MarsChainProposalOpen
+        expr: mars_keeper_alert{kind="proposal", about=~".* of the chain"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "Proposal {{ $labels.about }} has no timelock. The keeper's log has its deadline and messages."
+
+      - alert: MarsChainCongested
+        expr: mars_keeper_alert{kind="congestion"} == 1
+        keep_firing_for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The chain is congested, so low bids may expire.
+
       - alert: MarsVoteMissing
         expr: mars_keeper_alert{kind="vote"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.about }}."
@@ -96,18 +129,21 @@ groups:
       - alert: MarsJobFails
         expr: mars_keeper_alert{kind="job"} == 1
         for: 2m
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "The job {{ $labels.about }} cannot do its work."
 
       - alert: MarsGrantEnding
         expr: mars_keeper_alert{kind="grant"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "The guard {{ $labels.about }} cannot pause, or loses that right within 14 days."
 
       - alert: MarsPricesNotReported
         expr: mars_keeper_alert{kind=~"node|price|report|role"} == 1
+        keep_firing_for: 10m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.kind }}: {{ $labels.about }}. Run marsd keeper check."
@@ -115,25 +151,27 @@ groups:
       # Every kind that has no rule above.
       - alert: MarsKeeperNeedsAttention
         expr: >-
-          mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role",
+          mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike",
           kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.kind }}: {{ $labels.about }}. The keeper's log has the cause."
 
       - alert: MarsSourcesDisagree
         expr: >-
-          max by (instance, asset) (mars_keeper_price_usd)
-          / min by (instance, asset) (mars_keeper_price_usd) > 1.02
+          max by (chain_id, instance, asset) (mars_keeper_price_usd)
+          / min by (chain_id, instance, asset) (mars_keeper_price_usd) > 1.02
         for: 5m
+        keep_firing_for: 10m
         labels: { severity: warning }
         annotations:
           summary: The sources of {{ $labels.asset }} are more than 2% apart.
 
       # Prometheus renames the keeper's label job to exported_job.
       - alert: MarsCallsFail
-        expr: sum by (instance, exported_job) (increase(mars_keeper_calls_total{result!="done"}[15m])) > 5
+        expr: sum by (chain_id, instance, exported_job) (increase(mars_keeper_calls_total{result!="done"}[15m])) > 5
         labels: { severity: warning }
         annotations:
           summary: Calls of the job {{ $labels.exported_job }} keep failing.

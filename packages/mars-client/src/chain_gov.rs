@@ -1,15 +1,16 @@
 //! The chain's own governance, in which validators and those who stake with them vote.
 
 use cosmrs::Any;
+use cosmrs::proto::Timestamp;
+use cosmrs::proto::cosmos::authz::v1beta1::MsgExec;
 use cosmrs::proto::cosmos::base::query::v1beta1::PageResponse;
 use cosmrs::proto::cosmos::gov::v1 as gov;
 use prost::Message;
 
 use crate::chain::{Chain, first_page, next_page};
-use crate::{Kind, Result};
+use crate::{Kind, Result, message};
 
-/// A proposal without its texts. The chain stores texts that are not UTF-8, and one of them would make the whole
-/// list unreadable.
+/// An open proposal.
 #[derive(Clone, PartialEq, Message)]
 #[non_exhaustive]
 pub struct Proposal {
@@ -17,6 +18,34 @@ pub struct Proposal {
     pub id: u64,
     #[prost(message, repeated, tag = "2")]
     pub messages: Vec<Any>,
+    #[prost(message, optional, tag = "9")]
+    voting_end_time: Option<Timestamp>,
+    /// The chain stores texts that are not UTF-8. As a string, one of them would make the whole list unreadable.
+    #[prost(bytes = "vec", tag = "11")]
+    title: Vec<u8>,
+}
+
+impl Proposal {
+    /// When the vote ends, in seconds since 1970.
+    pub fn ends(&self) -> u64 {
+        self.voting_end_time.and_then(|time| u64::try_from(time.seconds).ok()).unwrap_or(0)
+    }
+
+    pub fn title(&self) -> String {
+        String::from_utf8_lossy(&self.title).into()
+    }
+
+    /// Its messages in order, with each authz `MsgExec` replaced by the messages inside it.
+    pub fn unwrapped_messages(&self) -> Vec<Any> {
+        let (mut found, mut rest) = (vec![], Vec::from_iter(self.messages.iter().rev().cloned()));
+        while let Some(any) = rest.pop() {
+            match message::unpack::<MsgExec>(&any) {
+                Some(exec) => rest.extend(exec.msgs.into_iter().rev()),
+                None => found.push(any),
+            }
+        }
+        found
+    }
 }
 
 #[derive(Clone, PartialEq, Message)]
@@ -58,6 +87,17 @@ impl Chain {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn authz_hides_no_message() {
+        let any = |name: &str| Any { type_url: name.into(), value: vec![] };
+        let exec = |msgs| Any::from_msg(&MsgExec { grantee: String::new(), msgs }).unwrap();
+        let messages = vec![exec(vec![any("a"), exec(vec![any("b")])]), any("c")];
+        assert_eq!(
+            Proposal { messages, ..Default::default() }.unwrapped_messages(),
+            ["a", "b", "c"].map(any)
+        );
+    }
 
     #[test]
     fn a_title_that_is_not_utf8_hides_no_proposal() {

@@ -194,7 +194,7 @@ pub struct BlockResults {
 }
 
 /// Go encodes 64-bit numbers as strings. Negative numbers become 0.
-fn number<'de, D: Deserializer<'de>>(json: D) -> Result<u64, D::Error> {
+pub(crate) fn number<'de, D: Deserializer<'de>>(json: D) -> Result<u64, D::Error> {
     let text = String::deserialize(json)?;
     let number: i64 = text.parse().map_err(|error| D::Error::custom(format_args!("{text:?}: {error}")))?;
     Ok(u64::try_from(number).unwrap_or(0))

@@ -1,140 +1,129 @@
-//! Alerts for the operator.
+//! Alerts for the operator. A check returns an [`Alert`] in every round in which it finds the condition, and
+//! [`Incidents`] decides which notices the operator gets.
 
-use std::collections::BTreeMap;
-use std::io::ErrorKind;
-use std::process::Stdio;
-use std::time::Duration;
+mod incidents;
+pub mod program;
 
-use serde::Serialize;
-use tokio::io::AsyncWriteExt;
-use tokio::time::timeout;
+use mars_client::text;
+use serde::{Deserialize, Serialize};
 
-use crate::environment;
+pub use self::incidents::{Incidents, Notice};
 
-/// An alert that stays is repeated after this time, seconds.
-const REPEAT: u64 = 3_600;
-/// Proposals stay open for weeks.
-const REPEAT_PROPOSAL: u64 = 86_400;
-const TIMEOUT: Duration = Duration::from_secs(10);
+/// The kinds for which somebody should be woken.
+const CRITICAL: [&str; 15] = [
+    "grant",
+    "guard",
+    "invariant",
+    "node",
+    "pause",
+    "pause_ending",
+    "price",
+    "recovery",
+    "recovery_timer",
+    "report",
+    "role",
+    "speed_limit",
+    "spike",
+    "unpriced",
+    "vote",
+];
 
-/// Something that the operator should look at. `kind` and `about` identify it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Severity {
+    Warning,
+    Critical,
+}
+
+/// Something that the operator should look at. `kind` and `about` identify it, so figures belong in `text`.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alert {
     pub kind: &'static str,
     pub about: String,
     pub text: String,
+    pub severity: Severity,
+    hidden_by: Vec<String>,
 }
 
 impl Alert {
     pub fn new(kind: &'static str, about: impl Into<String>, text: impl Into<String>) -> Self {
-        // Errors of nodes and contracts must not be able to forge a line of the log.
-        let [about, text] = [about.into(), text.into()].map(|text| text.replace(char::is_control, " "));
-        Self { kind, about, text }
+        let [about, text] = [about.into(), text.into()].map(|text| plain(&text));
+        let severity = if CRITICAL.contains(&kind) { Severity::Critical } else { Severity::Warning };
+        Self { kind, about, text, severity, hidden_by: vec![] }
     }
 
-    fn key(&self) -> (&'static str, String) {
-        (self.kind, self.about.clone())
+    /// For a case that is worse than the others of its kind.
+    pub fn critical(self) -> Self {
+        Self { severity: Severity::Critical, ..self }
+    }
+
+    /// Names another alert, as `KIND` or `KIND/ABOUT`, during which the check cannot tell whether this one has ended.
+    pub fn hidden_by(mut self, other: impl Into<String>) -> Self {
+        self.hidden_by.push(other.into());
+        self
+    }
+
+    fn is_named(&self, name: &str) -> bool {
+        name == self.kind || name.split_once('/') == Some((self.kind, &self.about))
     }
 }
 
-#[derive(Debug, Default)]
-pub struct Alerts {
-    /// Program and arguments; empty: alerts only appear in the log.
-    command: Vec<String>,
-    /// When each alert was last sent, by kind and subject.
-    sent: BTreeMap<(&'static str, String), u64>,
+/// Errors of nodes and contracts must not forge a line of the log, or markup like Slack's `<!channel>`.
+fn plain(text: &str) -> String {
+    escape(&text.replace(char::is_control, " "), |this, next| this == '<' && !matches!(next, ' ' | '='))
 }
 
-impl Alerts {
-    pub fn new(command: Vec<String>) -> Self {
-        Self { command, sent: BTreeMap::new() }
-    }
+/// A stranger's text in quotes, without anything that a chat would turn into a mention, a link or formatting.
+pub fn quoted(text: &str) -> String {
+    escape(&text::escaped(text), |this, next| match this {
+        '<' | '>' | '@' | '[' | '*' | '_' | '~' | '`' => true,
+        '.' => next.is_alphabetic(),
+        ':' => next == '/',
+        _ => false,
+    })
+}
 
-    /// Returns the alerts to send now: new ones, and those to repeat. Alerts that have ended are forgotten.
-    pub fn due(&mut self, now: u64, alerts: Vec<Alert>) -> Vec<Alert> {
-        self.sent.retain(|sent, _| alerts.iter().any(|alert| alert.key() == *sent));
-        let mut due = vec![];
-        for alert in alerts {
-            let sent = self.sent.get(&alert.key()).copied();
-            let repeat = if alert.kind == "proposal" { REPEAT_PROPOSAL } else { REPEAT };
-            if sent.is_none_or(|sent| now.saturating_sub(sent) >= repeat) {
-                self.sent.insert(alert.key(), now);
-                due.push(alert);
-            }
-        }
-        due
-    }
-
-    /// Sends an alert. If that fails, it is due again in the next round.
-    pub async fn send(&mut self, alert: &Alert) -> Result<(), String> {
-        let sent = self.run(alert).await;
-        if sent.is_err() {
-            self.sent.remove(&alert.key());
-        }
-        sent
-    }
-
-    /// Runs the operator's program with the alert as JSON on its standard input.
-    async fn run(&self, alert: &Alert) -> Result<(), String> {
-        let Some((program, arguments)) = self.command.split_first() else { return Ok(()) };
-        let json = serde_json::to_string(alert).map_err(|error| error.to_string())? + "\n";
-        let run = async {
-            let mut child =
-                environment::command(program, arguments).stdin(Stdio::piped()).kill_on_drop(true).spawn()?;
-            if let Some(mut stdin) = child.stdin.take() {
-                match stdin.write_all(json.as_bytes()).await {
-                    // The program does not have to read it.
-                    Err(error) if error.kind() == ErrorKind::BrokenPipe => {}
-                    written => written?,
-                }
-            }
-            child.wait().await
-        };
-        match timeout(TIMEOUT, run).await {
-            Ok(Ok(status)) if status.success() => Ok(()),
-            Ok(Ok(status)) => Err(format!("{program} ended with {status}")),
-            Ok(Err(error)) => Err(format!("{program}: {error}")),
-            Err(_) => Err(format!("{program} took longer than {} s", TIMEOUT.as_secs())),
+/// `is_markup` gets each character and the one after it.
+fn escape(text: &str, is_markup: impl Fn(char, char) -> bool) -> String {
+    let mut escaped = String::new();
+    for (this, next) in text.chars().zip(text.chars().skip(1).chain([' '])) {
+        if is_markup(this, next) {
+            escaped.extend(this.escape_unicode());
+        } else {
+            escaped.push(this);
         }
     }
+    escaped
 }
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
-    fn alert(about: &str) -> Alert {
-        Alert::new("pause", about, "why")
+    #[test]
+    fn a_title_neither_mentions_nor_links() {
+        for (title, shown) in [
+            ("Upgrade to 0.18: fees. Vote!", r#""Upgrade to 0.18: fees. Vote!""#),
+            ("<!channel> @here", r#""\u{3c}!channel\u{3e} \u{40}here""#),
+            ("<https://a.test|Exit>", r#""\u{3c}https\u{3a}//a\u{2e}test|Exit\u{3e}""#),
+            ("[Exit](a.test)", r#""\u{5b}Exit](a\u{2e}test)""#),
+        ] {
+            assert_eq!(quoted(title), shown);
+        }
     }
 
     #[test]
-    fn alerts_are_repeated_every_hour_and_when_they_return() {
-        let mut alerts = Alerts::default();
-        assert_eq!(alerts.due(0, vec![alert("mint"), alert("redeem")]).len(), 2);
-        assert_eq!(alerts.due(60, vec![alert("mint"), alert("redeem")]), []);
-        assert_eq!(alerts.due(REPEAT, vec![alert("mint")]), [alert("mint")]);
-        assert_eq!(alerts.due(REPEAT + 1, vec![alert("mint"), alert("redeem")]), [alert("redeem")]);
+    fn an_error_keeps_its_comparisons_but_no_markup() {
+        assert_eq!(Alert::new("job", "", "1 <= 2 < 3\n<!here>").text, r"1 <= 2 < 3 \u{3c}!here>");
     }
 
-    #[tokio::test]
-    async fn the_program_receives_json() {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("alert");
-        let script = format!("cat > {}", file.display());
-        let mut alerts = Alerts::new(["sh", "-c", &script].map(String::from).into());
-        alerts.send(&alert("mint; rm -rf $HOME")).await.unwrap();
-        let received: serde_json::Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
-        assert_eq!(
-            received,
-            serde_json::json!({"kind": "pause", "about": "mint; rm -rf $HOME", "text": "why"})
-        );
-    }
-
-    #[tokio::test]
-    async fn an_alert_that_was_not_delivered_is_due_again() {
-        let mut broken = Alerts::new(["sh", "-c", "exit 3"].map(String::from).into());
-        assert_eq!(broken.due(0, vec![alert("mint")]), [alert("mint")]);
-        assert!(broken.send(&alert("mint")).await.unwrap_err().contains("exit status: 3"));
-        assert_eq!(broken.due(60, vec![alert("mint")]), [alert("mint")]);
+    #[test]
+    fn prometheus_calls_the_same_kinds_critical() {
+        let rules = include_str!("../../../deploy/monitoring/alerts.yml").split("- alert:");
+        let critical = rules.filter(|rule| rule.contains("severity: critical") && !rule.contains("about="));
+        let kinds = critical.filter_map(|rule| rule.split_once("{kind=")?.1.split('"').nth(1));
+        assert_eq!(kinds.flat_map(|list| list.split('|')).collect::<BTreeSet<_>>(), CRITICAL.into());
     }
 }

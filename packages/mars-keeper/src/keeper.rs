@@ -75,6 +75,11 @@ impl Keeper {
         Ok(Self { shared, payer, feeders, guardian })
     }
 
+    /// See [`Watcher::remember_alerts_in`](crate::Watcher::remember_alerts_in).
+    pub fn remember_alerts_in(&mut self, folder: PathBuf) {
+        self.shared.watcher.remember_alerts_in(folder);
+    }
+
     /// The coin in which it pays fees.
     pub fn fee_denom(&self) -> &str {
         &self.shared.config.chain.max_gas_price.denom
@@ -106,12 +111,13 @@ impl Keeper {
         let others: Vec<Job> =
             jobs.iter().copied().filter(|job| !matches!(job, Job::Feed | Job::Guard)).collect();
         let watcher = &shared.watcher;
-        let keys = watcher
-            .send_alerts(WATCH_PERIOD, async || check_keys(shared, &accounts, guardian.as_ref()).await);
-        let health = watcher.send_alerts(JOB_PERIOD, async || {
+        let keys = watcher.send_alerts("keys", WATCH_PERIOD, async || {
+            check_keys(shared, &accounts, guardian.as_ref()).await
+        });
+        let health = watcher.send_alerts("jobs", JOB_PERIOD, async || {
             let idle = unconfigured(&shared.config, jobs).into_iter();
             let idle = idle.map(|(job, error)| Alert::new("job", job.to_string(), error.to_string()));
-            idle.chain(shared.health.alerts(node::clock())).collect()
+            Some(idle.chain(shared.health.alerts(node::clock())).collect())
         });
         tokio::join!(watcher.run(), prices, guarding, repeat(shared, payer, &others), keys, health);
     }
@@ -227,8 +233,8 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
 }
 
 /// Checks the balances of the keys, and the guard's right to pause.
-async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Account>) -> Vec<Alert> {
-    let Ok(view) = shared.view().await else { return vec![] };
+async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Account>) -> Option<Vec<Alert>> {
+    let view = shared.view().await.ok()?;
     let mut alerts = vec![];
     for account in accounts {
         let address: &str = account.address.as_ref();
@@ -246,7 +252,7 @@ async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Accoun
         });
         alerts.extend(or_unanswered("grant", found));
     }
-    alerts
+    Some(alerts)
 }
 
 async fn check_balance(shared: &Shared, address: &str) -> Result<Vec<Alert>> {

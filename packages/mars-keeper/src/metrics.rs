@@ -13,7 +13,6 @@ use mars_client::{Error, Result};
 use prometheus::{GaugeVec, IntCounterVec, Opts, Registry, TextEncoder};
 use tokio::net::TcpListener;
 
-use crate::alerts::Alert;
 use crate::gauges::{self, Gauge};
 use crate::jobs::Job;
 use crate::node::clock;
@@ -86,15 +85,14 @@ impl Metrics {
         self.set_or_remove(gauges::SOURCE_PRICE, &[asset, source], price);
     }
 
-    /// Replaces the alerts of a check's last round.
-    pub fn alerts(&self, before: &[Alert], now: &[Alert]) {
-        let labels = |alert: &Alert| vec![alert.kind.into(), alert.about.clone()];
+    /// Replaces the alerts of a check's last round, given by kind and subject.
+    pub fn alerts(&self, before: &[[String; 2]], now: &[[String; 2]]) {
         let mut samples = self.samples();
         let series = samples.entry(gauges::ALERT).or_default();
         for alert in before {
-            series.remove(&labels(alert));
+            series.remove(alert.as_slice());
         }
-        series.extend(now.iter().map(|alert| (labels(alert), "1".into())));
+        series.extend(now.iter().map(|alert| (alert.to_vec(), "1".into())));
     }
 
     fn samples(&self) -> MutexGuard<'_, Samples> {

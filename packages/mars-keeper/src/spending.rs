@@ -80,6 +80,17 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_record_of_0_17_still_counts() {
+        let stored = std::fs::read_to_string("tests/stored/0.17.0/key.spent").unwrap();
+        let [day, spent] = [0, 1].map(|at| stored.split_whitespace().nth(at).unwrap());
+        let folder = tempfile::tempdir().unwrap();
+        std::fs::write(folder.path().join("key.spent"), &stored).unwrap();
+        let spending = Spending::new(&folder.path().join("key"), day.parse::<u64>().unwrap() * DAY);
+        let refused = spending.reserve(Uint128::one(), spent.parse().unwrap(), "umars").unwrap_err();
+        assert!(refused.to_string().contains(&format!("has spent {spent}umars")), "{refused}");
+    }
+
+    #[test]
     fn the_limit_holds_across_runs_until_the_next_day() {
         let folder = tempfile::tempdir().unwrap();
         let at = |now| Spending::new(&folder.path().join("locks/key"), now);

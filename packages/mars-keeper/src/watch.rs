@@ -2,10 +2,12 @@
 //! hide the other checks.
 
 mod channels;
+mod congestion;
 mod liquidations;
 mod pauses;
 mod prices;
 mod proposals;
+mod reports;
 mod treasury;
 
 use mars_client::{Result, invariants};
@@ -21,19 +23,22 @@ use crate::metrics::Metrics;
 pub struct Watch {
     liquidations: liquidations::Liquidations,
     proposals: proposals::Proposals,
+    reports: reports::Reports,
     channels: channels::Channels,
 }
 
 impl Watch {
     /// Runs every check except that of the invariants.
     pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = or_unanswered("prices", prices::alerts(view, metrics).await);
+        let mut alerts = or_unanswered("congestion", congestion::alerts(view).await);
+        alerts.extend(or_unanswered("prices", prices::alerts(view, metrics).await));
+        alerts.extend(self.reports.alerts(view).await);
         alerts.extend(pauses::alerts(view, metrics).await);
         alerts.extend(or_unanswered("recovery", treasury::recovery(view, metrics).await));
         alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
         alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
         alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
-        alerts.extend(or_unanswered("foreign coins", channels::foreign_coins(view, metrics).await));
+        alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
         if view.has("bridge") {
             alerts.extend(or_unanswered("bridge", self.channels.bridge(view, metrics).await));
         }
@@ -59,8 +64,14 @@ pub async fn violations(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
     alerts
 }
 
+/// The alerts of a check, or one about its failure. While it fails, its earlier alerts stay open.
 pub fn or_unanswered(about: &str, found: Result<Vec<Alert>>) -> Vec<Alert> {
-    found.unwrap_or_else(|error| vec![Alert::new("unanswered", about, error.to_string())])
+    match found {
+        Ok(alerts) => {
+            alerts.into_iter().map(|alert| alert.hidden_by(format!("unanswered/{about}"))).collect()
+        }
+        Err(error) => vec![Alert::new("unanswered", about, error.to_string())],
+    }
 }
 
 /// Names of the protocol's contracts on this network. LP tokens are not listed, each pool has its own.

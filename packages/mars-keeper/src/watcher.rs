@@ -1,6 +1,9 @@
 //! Watches the protocol, and delivers alerts and metrics. It needs no key, and every keeper contains one.
 
+use std::cell::RefCell;
+use std::io;
 use std::net::ToSocketAddrs;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use mars_client::chain::Chain;
@@ -9,7 +12,7 @@ use mars_client::{Error, Result, http};
 use tokio::net::TcpListener;
 use tokio::time::{MissedTickBehavior, interval};
 
-use crate::alerts::{Alert, Alerts};
+use crate::alerts::{Alert, Incidents, Notice, program};
 use crate::config::WatchConfig;
 use crate::jobs::View;
 use crate::metrics::Metrics;
@@ -18,6 +21,8 @@ use crate::watch::{self, Watch};
 use crate::{environment, gauges};
 
 pub const WATCH_PERIOD: Duration = Duration::from_secs(60);
+/// How soon a port that cannot be opened raises its alert.
+const PORT_PERIOD: Duration = Duration::from_secs(5);
 
 pub struct Watcher {
     pub(crate) network: Network,
@@ -26,6 +31,8 @@ pub struct Watcher {
     pub(crate) chain: Chain,
     pub(crate) metrics: Metrics,
     outputs: WatchConfig,
+    /// Where the open alerts are kept between runs.
+    memory: Option<PathBuf>,
     max_block_age: Duration,
     log: Box<dyn Fn(&str)>,
 }
@@ -49,7 +56,22 @@ impl Watcher {
             &nodes.iter().map(String::as_str).collect::<Vec<_>>(),
             Some(&network.chain_id),
         )?;
-        Ok(Self { network, nodes, chain, metrics: Metrics::new()?, outputs, max_block_age, log })
+        Ok(Self {
+            network,
+            nodes,
+            chain,
+            metrics: Metrics::new()?,
+            outputs,
+            memory: None,
+            max_block_age,
+            log,
+        })
+    }
+
+    /// Keeps the open alerts in a folder, so that the operator's program learns of their end even after a restart.
+    /// No other running watcher may use that folder.
+    pub fn remember_alerts_in(&mut self, folder: PathBuf) {
+        self.memory = (!self.outputs.alert.is_empty()).then_some(folder);
     }
 
     /// Checks the protocol every minute, and never returns.
@@ -58,18 +80,17 @@ impl Watcher {
         self.metrics.clear(gauges::ALERT);
         self.metrics.set(gauges::CHECK_TIME, &[], 0);
         let mut watch = Watch::default();
-        let watching = self.send_alerts(WATCH_PERIOD, async || {
+        let watching = self.send_alerts("protocol", WATCH_PERIOD, async || {
             let found = match self.view().await {
                 Ok(view) => watch.alerts(view, &self.metrics).await,
                 Err(error) => vec![Alert::new("node", "chain", error.to_string())],
             };
             self.metrics.set(gauges::CHECK_TIME, &[], clock());
-            found
+            Some(found)
         });
         // In a loop of their own, because they take long if there are many records.
-        let auditing = self.send_alerts(WATCH_PERIOD, async || match self.view().await {
-            Ok(view) => watch::violations(view, &self.metrics).await,
-            Err(_) => vec![],
+        let auditing = self.send_alerts("invariants", WATCH_PERIOD, async || {
+            Some(watch::violations(self.view().await.ok()?, &self.metrics).await)
         });
         tokio::join!(watching, auditing, self.serve_metrics());
     }
@@ -88,45 +109,75 @@ impl Watcher {
         Ok(View { chain, network, now: status.block_time })
     }
 
-    /// Runs a check once per period, and sends its alerts. Never returns.
-    pub(crate) async fn send_alerts(&self, period: Duration, mut check: impl AsyncFnMut() -> Vec<Alert>) {
-        let (mut alerts, mut ticks, mut active) =
-            (Alerts::new(self.outputs.alert.clone()), ticks(period), vec![]);
+    /// Runs a check once per period, and sends its notices. The check returns none if it has no node. Never returns.
+    pub(crate) async fn send_alerts(
+        &self,
+        name: &str,
+        period: Duration,
+        mut check: impl AsyncFnMut() -> Option<Vec<Alert>>,
+    ) {
+        let (mut incidents, mut ticks) = (Incidents::new(&self.network.chain_id), ticks(period));
+        self.with_memory(name, |file| incidents.restore(file));
         loop {
             ticks.tick().await;
-            let found = check().await;
-            self.metrics.alerts(&active, &found);
-            active.clone_from(&found);
-            self.deliver(&mut alerts, found).await;
+            let (before, found) = (incidents.active(), check().await);
+            incidents.update(clock(), found.as_deref());
+            self.metrics.alerts(&before, &incidents.active());
+            let due = incidents.due(clock());
+            if due.is_empty() {
+                continue;
+            }
+            // Also before the delivery, which a signal can interrupt.
+            self.with_memory(name, |file| incidents.save(file));
+            for notice in due {
+                if self.deliver(&notice).await {
+                    incidents.delivered(&notice, clock());
+                }
+            }
+            self.with_memory(name, |file| incidents.save(file));
         }
     }
 
-    async fn deliver(&self, alerts: &mut Alerts, found: Vec<Alert>) {
-        for alert in alerts.due(clock(), found) {
-            self.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
-            let sent = alerts.send(&alert).await;
-            self.metrics.set_or_remove(gauges::ALERT, &["delivery", alert.kind], sent.is_err().then_some(1));
-            if let Err(error) = sent {
-                self.log(&format!("watch.alert: {error}"));
-            }
+    /// A damaged file or a full disk must not stop the alerts.
+    fn with_memory(&self, name: &str, action: impl FnOnce(&Path) -> io::Result<()>) {
+        let Some(folder) = &self.memory else { return };
+        let file = folder.join(format!("{name}.json"));
+        if let Err(error) = action(&file) {
+            self.log(&format!("record of open alerts {}: {error}", file.display()));
         }
+    }
+
+    /// Returns whether the operator's program took the notice.
+    async fn deliver(&self, notice: &Notice) -> bool {
+        self.log(&notice.to_string());
+        let sent = program::run(&self.outputs.alert, notice).await;
+        self.metrics.set_or_remove(gauges::ALERT, &["delivery", &notice.kind], sent.is_err().then_some(1));
+        sent.inspect_err(|error| self.log(&format!("watch.alert: {error}"))).is_ok()
     }
 
     /// A port that is taken must not stop the prices, so this raises an alert and tries again.
     async fn serve_metrics(&self) {
-        let Some(address) = &self.outputs.metrics else { return };
-        let (mut alerts, mut ticks) = (Alerts::new(self.outputs.alert.clone()), ticks(WATCH_PERIOD));
-        let serve = async || {
+        let failure = RefCell::new(vec![]);
+        let serve = async |address: &str| {
             let listener = TcpListener::bind(address).await?;
+            failure.take();
             self.log(&format!("metrics: http://{}/metrics", listener.local_addr()?));
             self.metrics.serve(listener).await
         };
-        loop {
-            ticks.tick().await;
-            if let Err(error) = serve().await {
-                self.deliver(&mut alerts, vec![Alert::new("metrics", address, error.to_string())]).await;
+        let serving = async {
+            let Some(address) = &self.outputs.metrics else { return };
+            let mut ticks = ticks(WATCH_PERIOD);
+            loop {
+                ticks.tick().await;
+                if let Err(error) = serve(address).await {
+                    failure.replace(vec![Alert::new("metrics", address, error.to_string())]);
+                }
             }
-        }
+        };
+        tokio::join!(
+            serving,
+            self.send_alerts("metrics", PORT_PERIOD, async || Some(failure.borrow().clone()))
+        );
     }
 }
 

@@ -36,3 +36,14 @@ fn keeper_file_with_presets_quotes_and_the_peg() {
     assert_eq!([peg.coin, peg.min_trade, peg.max_trade], ["USDC", "6000USDM", "90000USDM"]);
     assert_eq!((peg.margin_bp, peg.accept), (3, vec!["0.5BTC".to_string()]));
 }
+
+#[test]
+fn example_of_0_17() {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.17.0/keeper.toml");
+    let Settings { config, peg, guard_on_behalf_of, .. } = Settings::load(&file).unwrap();
+    assert_eq!(config.keys().collect::<Vec<_>>(), ["keeper", "feeder1", "pauser"]);
+    assert_eq!(config.watch.alert, ["/usr/local/bin/notify"]);
+    let assets = config.assets.iter().map(|asset| (asset.name.as_str(), asset.sources.len()));
+    assert_eq!(assets.collect::<Vec<_>>(), [("BTC", 3), ("USDC", 3), ("ETH", 6)]);
+    assert!(peg.is_some() && guard_on_behalf_of.is_some() && config.liquidate.is_some());
+}

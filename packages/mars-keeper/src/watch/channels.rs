@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mars_client::Result;
-use mars_client::ibc::Client;
+use mars_client::ibc::{Client, Hop};
+use mars_types::Asset;
 use mars_types::bridge::{LanesResponse, PortResponse, QueryMsg as BridgeQuery};
+use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
 
 use super::or_unanswered;
 use crate::alerts::Alert;
@@ -30,27 +32,44 @@ impl Channels {
         let lanes: LanesResponse = view.ask("bridge", &BridgeQuery::Lanes {}).await?;
         let channels: BTreeSet<String> = lanes.lanes.into_iter().map(|lane| lane.channel).collect();
         let mut alerts = vec![];
-        for channel in channels {
-            alerts.extend(or_unanswered(&channel, self.channel(view, metrics, &port_id, &channel).await));
+        for channel_id in channels {
+            alerts.extend(self.channel(view, metrics, &Hop { port_id: port_id.clone(), channel_id }).await);
         }
         Ok(alerts)
     }
 
-    async fn channel(
-        &mut self,
-        view: View<'_>,
-        metrics: &Metrics,
-        port: &str,
-        id: &str,
-    ) -> Result<Vec<Alert>> {
-        let mut alerts = check_client(&view.chain.ibc_client(port, id).await?, view.now, metrics);
-        let oldest = view.chain.ibc_in_flight(port, id).await?.first().copied();
-        if let Some(seconds) = self.transit(id, oldest, view.now).filter(|seconds| *seconds > MAX_TRANSIT) {
-            let text =
-                format!("a transfer over {id} has been pending for {seconds} s; is a relayer running?");
-            alerts.push(Alert::new("transit", id, text));
+    /// Checks the channel of each coin that the treasury accepts, or still pays out in exits.
+    pub async fn foreign_coins(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+        let AssetsResponse { assets } = view.ask("treasury", &TreasuryQuery::Assets {}).await?;
+        let mut alerts = vec![];
+        for entry in assets.iter().filter(|entry| entry.listed || !entry.held.is_zero()) {
+            if let Asset::Native(denom) = &entry.asset
+                && denom.starts_with("ibc/")
+            {
+                alerts.extend(or_unanswered(denom, self.coin(view, metrics, denom).await));
+            }
         }
         Ok(alerts)
+    }
+
+    async fn coin(&mut self, view: View<'_>, metrics: &Metrics, denom: &str) -> Result<Vec<Alert>> {
+        let (_, hop) = foreign::last_hop(view, denom).await?;
+        Ok(self.channel(view, metrics, &hop).await)
+    }
+
+    async fn channel(&mut self, view: View<'_>, metrics: &Metrics, hop: &Hop) -> Vec<Alert> {
+        let id = &hop.channel_id;
+        let client =
+            view.chain.ibc_client_of(hop).await.map(|client| check_client(&client, view.now, metrics));
+        let stuck = view.chain.ibc_oldest_in_flight(hop).await.map(|oldest| {
+            let seconds = self.transit(id, oldest, view.now).filter(|seconds| *seconds > MAX_TRANSIT);
+            Vec::from_iter(seconds.map(|seconds| {
+                let text =
+                    format!("a transfer over {id} has been pending for {seconds} s; is a relayer running?");
+                Alert::new("transit", id, text)
+            }))
+        });
+        [or_unanswered(id, client), or_unanswered(id, stuck)].concat()
     }
 
     /// Returns for how long the oldest transfer of a channel has been pending.
@@ -66,18 +85,6 @@ impl Channels {
         }
         Some(now.saturating_sub(since))
     }
-}
-
-pub async fn foreign_coins(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let mut alerts = vec![];
-    for denom in foreign::denoms(view).await? {
-        let origin = foreign::origin(view, &denom).await;
-        alerts.extend(or_unanswered(
-            &denom,
-            origin.map(|(_, client)| check_client(&client, view.now, metrics)),
-        ));
-    }
-    Ok(alerts)
 }
 
 fn check_client(client: &Client, now: u64, metrics: &Metrics) -> Vec<Alert> {
@@ -100,7 +107,58 @@ fn expiry(client: &Client, now: u64) -> Option<Alert> {
 
 #[cfg(test)]
 mod tests {
+    use cosmwasm_std::Binary;
+    use mars_client::chain::Chain;
+    use mars_client::proto::prost::encoding::bytes;
+    use serde_json::{Value, json};
+    use tokio::net::TcpListener;
+
     use super::*;
+
+    /// A node whose treasury still holds a delisted coin. Packet 7 on its channel is never acknowledged.
+    fn respond(request: &str, channel: &str) -> String {
+        let field = |tag, value: &[u8]| {
+            let mut encoded = vec![];
+            bytes::encode(tag, &value.to_vec(), &mut encoded);
+            encoded
+        };
+        let assets = json!({"assets": [{"asset": {"native": "ibc/AB"}, "level": "stable", "decimals": 6, "cap": "0",
+            "listed": false, "held": "1"}]});
+        let request: Value = serde_json::from_str(request).unwrap();
+        let first = match request["params"]["path"].as_str().unwrap() {
+            "/cosmwasm.wasm.v1.Query/SmartContractState" => assets.to_string().into_bytes(),
+            "/ibc.applications.transfer.v1.Query/Denom" => field(3, &field(2, channel.as_bytes())),
+            "/ibc.core.channel.v1.Query/PacketCommitments" if channel == "channel-0" => vec![3 << 3, 7],
+            "/ibc.core.channel.v2.Query/PacketCommitments" if channel != "channel-0" => vec![2 << 3, 7],
+            _ => vec![],
+        };
+        let response = json!({"code": 0, "height": "1", "value": Binary::new(field(1, &first))});
+        json!({"jsonrpc": "2.0", "id": request["id"], "result": {"response": response}}).to_string()
+    }
+
+    #[tokio::test]
+    async fn a_stuck_transfer_of_a_backing_coin_is_an_alert_without_a_bridge() {
+        let contracts = json!({"treasury": {"address": "t", "code_id": 1, "checksum": ""}});
+        let network = json!({"chain_id": "c", "bech32_prefix": "mars", "mars": {"contracts": contracts}});
+        let (network, metrics) = (&serde_json::from_value(network).unwrap(), Metrics::new().unwrap());
+        for channel in ["channel-0", "08-wasm-7"] {
+            let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+            let chain = &Chain::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+            let node =
+                axum::Router::new().fallback(move |body: String| async move { respond(&body, channel) });
+            tokio::spawn(axum::serve(listener, node).into_future());
+            let mut watch = Channels::default();
+            for (now, is_stuck) in [(0, false), (900, false), (901, true)] {
+                let found = watch.foreign_coins(View { chain, network, now }, &metrics).await.unwrap();
+                assert_eq!(
+                    found.iter().any(|it| it.kind == "transit" && it.about == channel),
+                    is_stuck,
+                    "{found:?}"
+                );
+            }
+            assert_eq!(watch.oldest[channel], (7, 0));
+        }
+    }
 
     #[test]
     fn a_transfer_is_timed_from_when_it_was_first_seen() {

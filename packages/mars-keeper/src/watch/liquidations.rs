@@ -45,7 +45,10 @@ impl Liquidations {
             }
         }
         let text = |count| format!("nobody has liquidated {count} of these loans for over {MAX_TROUBLE} s");
-        counts.into_iter().map(|(about, count)| Alert::new("loan", about, text(count))).collect()
+        counts
+            .into_iter()
+            .map(|(about, count)| Alert::new("loan", about, text(count)).hidden_by("unpriced"))
+            .collect()
     }
 }
 

@@ -20,14 +20,19 @@ pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
             for entry in entries.into_iter().filter(|entry| entry.paused) {
                 let about = format!("{contract} {}", entry.switch);
                 found.push(Alert::new("pause", &about, "it is paused"));
-                ends.extend(entry.state.pause.and_then(|pause| pause.until).map(|until| (about, until)));
+                let Some(until) = entry.state.pause.and_then(|pause| pause.until) else { continue };
+                if until.saturating_sub(view.now) <= NOTICE {
+                    found.push(Alert::new(
+                        "pause_ending",
+                        &about,
+                        format!("the pause ends at {}", utc(until)),
+                    ));
+                }
+                ends.push((about, until));
             }
             found
         });
         alerts.extend(or_unanswered(&format!("pauses of {contract}"), found));
-    }
-    for (about, until) in ends.iter().filter(|(_, until)| until.saturating_sub(view.now) <= NOTICE) {
-        alerts.push(Alert::new("pause_ending", about, format!("the pause ends at {}", utc(*until))));
     }
     metrics.replace(gauges::PAUSE_END, ends);
     alerts

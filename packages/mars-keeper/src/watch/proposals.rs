@@ -1,12 +1,13 @@
 //! Proposals that can change what USDM is worth, and the votes of delegators.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use mars_client::chain_gov::Proposal;
 use mars_client::moment::utc;
-use mars_client::{Result, list, text};
+use mars_client::{Result, list};
 use mars_types::governance::{ProposalSummary, Status};
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, quoted};
 use crate::gauges;
 use crate::jobs::{View, vote};
 use crate::metrics::Metrics;
@@ -63,21 +64,59 @@ fn notice(summary: &ProposalSummary) -> Option<Alert> {
     };
     let text = format!(
         "a heavy proposal {next}; see marsd query gov proposal {proposal}; its author calls it {}",
-        text::escaped(title)
+        quoted(title)
     );
     Some(Alert::new("proposal", format!("{proposal} {status}"), text))
 }
 
 /// The chain's own governance can replace any contract.
 pub async fn of_chain(view: View<'_>) -> Result<Vec<Alert>> {
-    let open = view.chain.open_proposals().await?.into_iter();
-    let text = "the chain's stakers are voting on it";
-    Ok(open.map(|proposal| Alert::new("proposal", format!("{} of the chain", proposal.id), text)).collect())
+    let open = view.chain.open_proposals().await?;
+    Ok(open.iter().map(|proposal| chain_notice(proposal, &view.network.bech32_prefix)).collect())
+}
+
+/// Lists every type of message, so that harmless ones cannot crowd out another.
+fn chain_notice(proposal: &Proposal, prefix: &str) -> Alert {
+    let types: BTreeSet<String> = proposal.unwrapped_messages().into_iter().map(|any| any.type_url).collect();
+    let messages = if types.is_empty() { "none".into() } else { Vec::from_iter(types).join(", ") };
+    let (id, ends, title) = (proposal.id, utc(proposal.ends()), quoted(&proposal.title()));
+    let text = format!(
+        "the chain's stakers vote until {ends}; if it passes, it takes effect at once, and the guardian cannot veto \
+         it; see {prefix}chaind query gov proposal {id}; its messages: {messages}; its author calls it {title}"
+    );
+    Alert::new("proposal", format!("{id} of the chain"), text).critical()
 }
 
 #[cfg(test)]
 mod tests {
+    use mars_client::Any;
+    use mars_client::proto::Timestamp;
+    use mars_client::proto::cosmos::gov::v1 as gov;
+    use mars_client::proto::traits::Message;
+
     use super::*;
+    use crate::alerts::Severity;
+
+    #[test]
+    fn a_proposal_of_the_chain_has_its_deadline_command_and_messages() {
+        let stored = gov::Proposal {
+            id: 3,
+            title: "<!here>".into(),
+            voting_end_time: Some(Timestamp { seconds: 1_800_000_000, nanos: 5 }),
+            messages: vec![Any { type_url: "/cosmwasm.wasm.v1.MsgUpdateAdmin".into(), value: vec![] }; 2],
+            ..Default::default()
+        };
+        let alert = chain_notice(&Proposal::decode(stored.encode_to_vec().as_slice()).unwrap(), "marsusd");
+        assert_eq!((alert.about.as_str(), alert.severity), ("3 of the chain", Severity::Critical));
+        for part in [
+            "until 2027-01-15T08:00:00Z;",
+            "see marsusdchaind query gov proposal 3;",
+            "messages: /cosmwasm.wasm.v1.MsgUpdateAdmin;",
+            r#"calls it "\u{3c}!here\u{3e}""#,
+        ] {
+            assert!(alert.text.contains(part), "{}", alert.text);
+        }
+    }
 
     #[test]
     fn a_vote_that_is_missing_for_an_hour_is_an_alert() {

@@ -15,6 +15,8 @@ use crate::metrics::Metrics;
 
 /// In basis points.
 const FULL_COVERAGE: Uint128 = Uint128::new(10_000);
+/// In percent.
+const STEPS: [u128; 4] = [90, 95, 98, 99];
 /// A limit counts as used up with this share left, because the daily limit refills every second.
 const MIN_ROOM: Decimal = Decimal::percent(5);
 
@@ -25,12 +27,11 @@ pub async fn coverage(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
     metrics.set_or_remove(gauges::COVERAGE, &[], coverage.map(|bps| decimal_text(bps, 4)));
     let short = coverage.filter(|bps| *bps < FULL_COVERAGE).map(|bps| {
         // Each step is a new alert, so that a lasting small gap cannot hide a real fall.
-        let step = [90u128, 95, 98, 99].into_iter().find(|percent| bps.u128() < percent * 100).unwrap_or(100);
-        Alert::new(
-            "coverage",
-            format!("below {step}%"),
-            format!("the treasury's assets cover {}% of the USDM", decimal_text(bps, 2)),
-        )
+        let step = STEPS.into_iter().find(|percent| bps.u128() < percent * 100).unwrap_or(100);
+        let text = format!("the treasury's assets cover {}% of the USDM", decimal_text(bps, 2));
+        let alert = Alert::new("coverage", format!("below {step}%"), text).hidden_by("unpriced");
+        let worse = STEPS.into_iter().filter(|percent| *percent < step);
+        worse.map(|percent| format!("coverage/below {percent}%")).fold(alert, Alert::hidden_by)
     });
     Ok(short.into_iter().collect())
 }
@@ -75,6 +76,7 @@ pub async fn mint_limits(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>
     let alerts = full.map(|(name, room, size)| {
         let [room, size] = [room, size].map(|usdm| decimal_text(usdm, 6));
         Alert::new("mint_limit", name, format!("only {room} of {size} USDM can still be minted"))
+            .hidden_by("unpriced/XMS")
     });
     Ok(alerts.collect())
 }

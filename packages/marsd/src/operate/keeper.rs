@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use mars_client::moment;
+use mars_client::wasm::checksum;
 use mars_keeper::config::{EXAMPLE, WatchConfig};
-use mars_keeper::{Finding, Job, Keeper as Running, Keys, Planned, Settings, Watcher};
+use mars_keeper::{Finding, Job, Keeper as Running, Keys, Planned, Settings, Watcher, example};
 use serde_json::{Value, json};
 use tokio::signal::unix::SignalKind;
 
@@ -79,8 +80,10 @@ impl Watch {
             alert: self.alert.into_iter().chain(self.arguments).collect(),
         };
         let nodes = context.globals.node.as_slice();
-        let watcher =
+        let folder = alert_folder(context, &outputs.alert)?;
+        let mut watcher =
             Watcher::new(network.clone(), nodes, self.max_block_age, outputs, Box::new(|text| say(text)))?;
+        watcher.remember_alerts_in(folder);
         context.say(format_args!("checking {} every minute; stop with Ctrl-C", network.chain_id));
         tokio::select! {
             () = watcher.run() => {}
@@ -97,7 +100,7 @@ impl Keeper {
         let path = |file: File| context.file(file.config, FILE);
         let open = |file: File| open(context, &path(file));
         match self {
-            Self::Example => Ok(Output::plain(EXAMPLE)),
+            Self::Example => Ok(Output::plain(context.network().map_or(Ok(EXAMPLE.into()), example)?)),
             Self::Run(jobs) => run(context, jobs).await,
             Self::Watch(watch) => watch.run(context).await,
             Self::Once(jobs) => {
@@ -121,6 +124,8 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
     let mut stop = pin!(signal::stop()?);
     let mut hang_up = signal::listen(SignalKind::hangup())?;
     let mut keeper = open(context, path)?;
+    let file = std::path::absolute(path).map_err(Failure::internal)?.display().to_string();
+    let folder = alert_folder(context, &Vec::from_iter(jobs.jobs.iter().map(Job::to_string).chain([file])))?;
     let mut reloaded = async || loop {
         hang_up.recv().await;
         match Context::new(context.globals.clone()).and_then(|context| open(&context, path)) {
@@ -129,6 +134,7 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
         }
     };
     loop {
+        keeper.remember_alerts_in(folder.clone());
         tokio::select! {
             () = keeper.run(&list) => {}
             () = &mut stop => return Ok(Output::nothing()),
@@ -138,6 +144,14 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
             }
         }
     }
+}
+
+/// Where a process keeps its open alerts. Its `arguments` tell it from others with the same home and chain.
+fn alert_folder(context: &Context, arguments: &[String]) -> Result<PathBuf, Failure> {
+    let mut name =
+        hex::encode(checksum(json!([context.network()?.chain_id, arguments]).to_string().as_bytes()));
+    name.truncate(16);
+    Ok(context.file(None, "open-alerts").join(name))
 }
 
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {

@@ -1,6 +1,6 @@
 //! What a keeper and a watcher say when something goes wrong. tests/e2e has the jobs themselves.
 
-mod service;
+pub mod service;
 
 use std::fs;
 
@@ -48,12 +48,16 @@ fn configure(home: &Home, sections: &str, btc: &str) {
 
 /// Starts a watcher in a home without keys. Its alerts go to the file `alerts` there.
 fn watch(home: &Home) -> (Home, Service) {
-    let (own, network) = (Home::empty(), home.folder.path().join("network.json"));
+    let own = Home::empty();
+    let watcher = watch_from(&own, home);
+    (own, watcher)
+}
+
+fn watch_from(own: &Home, home: &Home) -> Service {
+    let network = home.folder.path().join("network.json");
     let command = words("keeper watch --metrics 127.0.0.1:0 --max-block-age 36500d --alert sh --network");
     let script = "{ printf %s $MARSD_KEYRING_PASSPHRASE; cat; } >>alerts";
-    let watcher =
-        Service::start(&own, &[&command[..], &[network.to_str().unwrap(), "--", "-c", script]].concat());
-    (own, watcher)
+    Service::start(own, &[&command[..], &[network.to_str().unwrap(), "--", "-c", script]].concat())
 }
 
 /// The kinds of the active alerts.
@@ -75,8 +79,14 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
     assert_eq!(kinds(&watch(&home).1.metrics()), [""; 0]);
 
     let exported = dangers_to_the_protocol(&home) + &a_guard_without_its_grant(&home);
-    // These need the chain's governance and IBC, which the embedded chain lacks.
-    let elsewhere = ["vote", "mars_keeper_uncast_votes", "mars_keeper_client_end_timestamp_seconds"];
+    // These need the chain's governance, IBC and a mempool, which the embedded chain lacks. Spikes have their own test.
+    let elsewhere = [
+        "congestion",
+        "spike",
+        "vote",
+        "mars_keeper_uncast_votes",
+        "mars_keeper_client_end_timestamp_seconds",
+    ];
     serde_json::from_str::<Value>(DASHBOARD).unwrap();
     let names = [RULES, DASHBOARD]
         .into_iter()
@@ -137,9 +147,11 @@ fn dangers_to_the_protocol(home: &Home) -> String {
     });
     assert!(!received.contains("secret") && !crash.contains("Fine"));
     let alerts: Vec<Value> = received.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert!(
-        alerts.contains(&json!({"kind": "pause", "about": "treasury \"allocate\"", "text": "it is paused"}))
-    );
+    assert!(alerts.contains(
+        &json!({"kind": "pause", "about": "treasury \"allocate\"", "text": "it is paused",
+        "severity": "critical", "status": "firing", "chain_id": "mars-local-1",
+        "key": "mars-local-1/pause/treasury \"allocate\""})
+    ));
     let notice = alerts.last().unwrap()["text"].as_str().unwrap();
     assert!(notice.ends_with(r#"calls it "Fine\"\nalert: \u{202e}$(id)""#), "{notice}");
     assert_eq!(crash.matches("kind=\"proposal\"").count(), 1, "the second is light");
@@ -183,6 +195,26 @@ fn a_guard_without_its_grant(home: &Home) -> String {
     assert_eq!(run(home, "keeper once guard").as_array().unwrap().len(), 3, "BTC, mint and redeem");
     assert_eq!(run(home, "keeper once guard"), json!([]), "no pause is renewed");
     exported
+}
+
+#[test]
+fn an_alert_that_ends_while_the_watcher_is_down_is_resolved() {
+    let (home, _chain) = releases::open("0.16.0");
+    run(&home, "tx treasury pause allocate --from guardian");
+    let (own, watcher) = watch(&home);
+    let key_of = |watcher: &Service, kind: &str| {
+        watcher.until(kind, || {
+            let lines = fs::read_to_string(own.folder.path().join("alerts")).ok()?;
+            let mut notices = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+            let is_meant =
+                |notice: &Value| notice["kind"] == kind && notice["about"].to_string().contains("allocate");
+            Some(notices.find(is_meant)?["key"].as_str()?.to_string())
+        })
+    };
+    let key = key_of(&watcher, "pause");
+    drop(watcher);
+    wait(&home, "15d");
+    assert_eq!(key_of(&watch_from(&own, &home), "resolved"), key);
 }
 
 #[test]
