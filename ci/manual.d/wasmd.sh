@@ -8,10 +8,12 @@ scripts/localnet() { "$root/scripts/localnet" --port-offset "$PORT_OFFSET" "$@";
 # has_block HOST:PORT HEIGHT: whether this node has executed that block.
 has_block() { [[ $(curl --silent --max-time 5 "http://$1/block_results?height=$2") = *'"result"'* ]]; }
 
-# shift_ports VARIABLE...: adds the port offset to HOST:PORT, for ports that ci/manual does not know.
-shift_ports() {
-    local -n endpoint
-    for endpoint in "$@"; do endpoint=${endpoint%:*}:$((${endpoint##*:} + PORT_OFFSET)); done
+# use_ports HOME N: moves a new node to the loopback address, and adds the port offset and N to its ports.
+use_ports() {
+    local port
+    for port in 26656 26657 9090 1317; do
+        sed --in-place -E "s/(0\.0\.0\.0|127\.0\.0\.1|localhost):$port\"/127.0.0.1:$((port + PORT_OFFSET + $2))\"/" "$1"/config/*.toml
+    done
 }
 
 [ -n "${WASMD:-}" ] || engine/build mars

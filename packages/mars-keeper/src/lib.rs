@@ -1,14 +1,16 @@
 //! The keeper: a process that makes the calls of the protocol that are open to anyone.
 //!
 //! It reports prices, closes epochs, settles the redemption queue, collects fees, adds liquidity and holds the
-//! peg. It stores only the day's fees: what is due follows from the chain, so it can be restarted at any time, and
-//! several keepers can run for the same protocol. Transactions expire after about 15 seconds, so none is executed twice.
+//! peg. It stores only the day's fees and its open alerts. What is due follows from the chain, so it can be restarted at
+//! any time, and several keepers can run for the same protocol. Transactions expire after about 15 seconds, so none is
+//! executed twice.
 
 mod account;
 mod alerts;
 mod check;
 pub mod config;
 mod environment;
+mod example;
 mod feed;
 mod foreign;
 mod gauges;
@@ -21,17 +23,20 @@ mod loans;
 mod markets;
 mod metrics;
 mod node;
+mod pool;
 pub mod price_list;
 mod prices;
 mod rounds;
 mod shared;
 mod source;
 mod spending;
+pub mod spikes;
 mod turns;
 mod watch;
 mod watcher;
 
 pub use config::{Config, Settings};
+pub use example::example;
 pub use jobs::Job;
 pub use keeper::{Finding, Keeper, Keys, Planned};
 pub use watcher::Watcher;

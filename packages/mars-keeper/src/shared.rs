@@ -9,7 +9,7 @@ use mars_client::coins::Coins;
 use mars_client::network::{GasPrice, Network};
 use mars_client::{Error, Kind, Result};
 
-use crate::account::Account;
+use crate::account::{Account, Budget};
 use crate::config::{Config, Settings};
 use crate::guard::Guard;
 use crate::health::Health;
@@ -50,9 +50,12 @@ pub struct Planned {
 
 impl Shared {
     pub fn new(settings: Settings, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
-        let markets = Markets::new(&settings, &network)?;
-        let Settings { config, peg, .. } = settings;
-        let spend = Amount::parse(&config.chain.max_daily_spend, &network.assets)?;
+        let Settings { config, peg, .. } = settings.clone();
+        let spend = Amount::parse(&config.chain.max_daily_spend, &network.assets).map_err(|error| {
+            Error::Usage(format!(
+                "keeper file: chain.max_daily_spend: {error}; marsd keeper example has fees for this network"
+            ))
+        })?;
         let denom = &config.chain.max_gas_price.denom;
         if Coins::of(&network).denom(&(&spend.asset).into()).as_ref() != Some(denom) {
             return Err(Error::Config(format!("max_daily_spend must be in {denom}, like max_gas_price")));
@@ -63,6 +66,7 @@ impl Shared {
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
         let (chain, outputs) = (&config.chain, config.watch.clone());
         let watcher = Watcher::new(network, &chain.nodes, chain.max_block_age, outputs, log)?;
+        let markets = Markets::new(&settings, &watcher.network, &watcher.chain)?;
         Ok(Self {
             config,
             watcher,
@@ -107,17 +111,26 @@ impl Shared {
     pub async fn plan(&self, account: &Account, job: Job, call: &Call) -> Result<Option<Planned>> {
         let Watcher { chain, network, .. } = &self.watcher;
         let fee = account.cost(chain, &account.messages(chain, network, call).await?).await?;
-        let coins = Decimal::from_atomics(fee, self.fee_decimals).unwrap_or(Decimal::MAX);
-        let worth = call.reward.is_zero() || is_worth(call.reward, coins, self.config.chain.fee_coin_usd);
+        let worth = self.is_worth(call.reward)(fee);
         let planned = Planned { job, why: call.why.clone(), fee, reward: call.reward, txhash: None };
         Ok(worth.then_some(planned))
+    }
+
+    /// Tells whether a call with this reward is worth a fee. One without a reward is a duty, at any fee.
+    fn is_worth(&self, reward: Uint128) -> impl Fn(Uint128) -> bool + Sync {
+        let (decimals, usd) = (self.fee_decimals, self.config.chain.fee_coin_usd);
+        move |fee| {
+            reward.is_zero()
+                || is_worth(reward, Decimal::from_atomics(fee, decimals).unwrap_or(Decimal::MAX), usd)
+        }
     }
 
     /// Sends a call and waits for its result.
     pub async fn send(&self, account: &mut Account, job: Job, call: &Call, now: u64) -> Result<Planned> {
         let Watcher { chain, network, metrics, .. } = &self.watcher;
         let messages = account.messages(chain, network, call).await?;
-        let sent = account.send(chain, &messages, job, self.max_daily_spend, now).await;
+        let budget = Budget { max_daily_spend: self.max_daily_spend, is_worth: &self.is_worth(call.reward) };
+        let sent = account.send(chain, &messages, job, budget, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {
             Ok(_) => "done",
             Err(Kind::TimedOut) => "unknown",

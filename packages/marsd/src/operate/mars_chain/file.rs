@@ -1,9 +1,9 @@
 //! The chain file: the settings that the operators agree on before the launch.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Decimal, Uint128};
 use mars_client::amount::Amount;
 use mars_client::document;
 use mars_client::network::{Apis, Asset};
@@ -39,9 +39,14 @@ pub struct ChainFile {
     #[serde(default)]
     pub uploaders: Vec<String>,
     pub operators: Vec<String>,
-    /// Relayers, feeders, keepers and guardians.
+    /// Others who get fee money, such as relayers and keepers. Loading adds the urgent payers.
     #[serde(default)]
     pub accounts: Vec<String>,
+    /// For whom the guards pause.
+    pub guardian: Option<String>,
+    /// Feeders and guards, for whom nodes reserve room in crowded blocks. Loading adds the guardian.
+    #[serde(default)]
+    pub urgent_payers: Vec<String>,
     /// Each operator's initial stake.
     #[serde(deserialize_with = "xms")]
     pub stake: Uint128,
@@ -51,6 +56,9 @@ pub struct ChainFile {
     /// IBC paths of the coins that pay fees besides USDM, XMS and the test coins.
     #[serde(default)]
     pub fee_vouchers: Vec<String>,
+    /// The nodes' minimum, in base units per gas, by a voucher's path or a test coin's denom.
+    #[serde(default)]
+    gas_prices: BTreeMap<String, Decimal>,
     #[serde(default)]
     pub apis: Apis,
     #[serde(default)]
@@ -88,16 +96,28 @@ fn xms<'de, D: Deserializer<'de>>(from: D) -> Result<Uint128, D::Error> {
     Ok(Amount::parse(&String::deserialize(from)?, &[XMS.asset()]).map_err(D::Error::custom)?.value)
 }
 
+fn add_new(list: &mut Vec<String>, addresses: &[String]) {
+    for address in addresses {
+        if !list.contains(address) {
+            list.push(address.clone());
+        }
+    }
+}
+
 impl ChainFile {
     pub fn load(path: &Path) -> Result<Self, Failure> {
         let mut file: Self = document::load("chain file", path)?;
         file.artifacts = path.parent().unwrap_or(path).join(&file.artifacts);
+        add_new(&mut file.urgent_payers, file.guardian.as_slice());
+        add_new(&mut file.accounts, &file.urgent_payers);
         [
             Self::check_names,
             Self::check_addresses,
             Self::check_stakes,
             Self::check_test_coins,
             Self::check_vouchers,
+            Self::check_gas_prices,
+            Self::check_urgent_payers,
         ]
         .into_iter()
         .try_for_each(|check| check(&file))
@@ -119,6 +139,12 @@ impl ChainFile {
         let test_coins = self.test_coins.iter().map(|coin| coin.denom.clone());
         let vouchers = self.fee_vouchers.iter().map(|path| voucher(path));
         [USDM.denom, XMS.denom].map(String::from).into_iter().chain(test_coins).chain(vouchers).collect()
+    }
+
+    /// The gas price of a voucher's path or a test coin's denom. Only the value of USDC is known without the file.
+    pub fn gas_price(&self, coin: &str) -> Option<Decimal> {
+        let is_usdc = coin.splitn(3, '/').last() == Some("uusdc");
+        self.gas_prices.get(coin).copied().or(is_usdc.then_some(Decimal::percent(USDM.gas_price)))
     }
 
     /// The XMS that an address has in the genesis.
@@ -217,6 +243,26 @@ impl ChainFile {
             Some(path) => {
                 Err(format!("{path:?} in fee_vouchers is not a path like transfer/channel-0/uusdc"))
             }
+            None => Ok(()),
+        }
+    }
+
+    fn check_gas_prices(&self) -> Result<(), String> {
+        for (name, price) in &self.gas_prices {
+            if !self.fee_vouchers.contains(name) && self.test_coins.iter().all(|coin| coin.denom != *name) {
+                return Err(format!("{name:?} in gas_prices is neither in fee_vouchers nor a test coin"));
+            }
+            if price.is_zero() {
+                return Err(format!("the gas price of {name} is 0; it must be positive"));
+            }
+        }
+        Ok(())
+    }
+
+    fn check_urgent_payers(&self) -> Result<(), String> {
+        let mut seen = BTreeSet::new();
+        match self.urgent_payers.iter().find(|address| !seen.insert(*address)) {
+            Some(address) => Err(format!("{address} is listed twice in urgent_payers")),
             None => Ok(()),
         }
     }

@@ -6,6 +6,7 @@ pub mod genesis;
 pub mod gentx;
 pub mod network;
 pub mod rules;
+pub mod settings;
 
 use mars_client::network::Asset;
 use mars_client::wasm::checksum;

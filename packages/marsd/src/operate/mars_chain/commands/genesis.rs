@@ -12,7 +12,7 @@ use crate::failure::{Failure, Outcome};
 use crate::local::test_accounts::require_unpublished;
 use crate::operate::mars_chain::file::ChainFile;
 use crate::operate::mars_chain::gentx::{self, Gentx};
-use crate::operate::mars_chain::{XMS, genesis, network};
+use crate::operate::mars_chain::{XMS, genesis, network, settings};
 use crate::output::Output;
 use crate::output::table::{fields, list};
 
@@ -39,7 +39,9 @@ pub fn draft(file: &Path, out: &Path) -> Outcome {
          {}chaind genesis gentx KEY {stake} --chain-id {} --home HOME --pubkey NODE_PUBKEY --ip 127.0.0.1",
         file.bech32_prefix, file.chain_id
     );
-    Ok(Output::new(json!({"genesis": path, "stake": stake}), text).with_brief(stake))
+    let warnings = settings::warnings(&file);
+    let json = json!({"genesis": path, "stake": stake, "warnings": warnings});
+    Ok(Output::new(json, with_warnings(text, &warnings)).with_brief(stake))
 }
 
 pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
@@ -47,25 +49,42 @@ pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
     let gentxs = gentx::collect(&file, gentxs)?;
     let genesis = pretty(&genesis::build(&file, &gentxs)?)?;
     let hash = hex::encode(checksum(genesis.as_bytes()));
-    let files = [(out.join("genesis.json"), genesis), (out.join("network.json"), pretty(&network)?)];
+    let files = [
+        ("genesis.json", genesis),
+        ("network.json", pretty(&network)?),
+        ("configure-node", settings::node_script(&file)),
+    ]
+    .map(|(name, text)| (out.join(name), text));
+    let keepers = settings::keeper_files(&file).map(|(name, text)| (out.join("keepers").join(name), text));
     // They may belong to a running chain.
-    for (path, text) in &files {
+    for (path, text) in files.iter().chain(&keepers) {
         if path.exists() && !fs::read(path).is_ok_and(|old| old == text.as_bytes()) {
             let path = path.display();
             return Err(Failure::config(format!("{path} exists with other content; choose another --out")));
         }
     }
-    files.iter().try_for_each(|(path, text)| write(path, text))?;
+    files.iter().chain(&keepers).try_for_each(|(path, text)| write(path, text))?;
 
-    let [genesis, network] = files.map(|(path, _)| path.display().to_string());
+    let [genesis, network, script] = files.map(|(path, _)| path.display().to_string());
+    let keepers = keepers.map(|(path, _)| path.display().to_string());
     let validators: Value = gentxs.iter().map(validator_json).collect();
-    let text = format!(
-        "{}\n\n{}",
-        list(&["validator", "signature", "name"], gentxs.iter().map(validator_row)),
-        fields([("genesis", &genesis), ("SHA-256", &hash), ("network file", &network)])
-    );
-    let json = json!({"genesis": genesis, "sha256": hash, "network": network, "validators": validators});
+    let written = fields([
+        ("genesis", &genesis),
+        ("SHA-256", &hash),
+        ("network file", &network),
+        ("node settings", &script),
+        ("keeper files", &out.join("keepers").display().to_string()),
+    ]);
+    let table = list(&["validator", "signature", "name"], gentxs.iter().map(validator_row));
+    let warnings = settings::warnings(&file);
+    let text = with_warnings(format!("{table}\n\n{written}"), &warnings);
+    let json = json!({"genesis": genesis, "sha256": hash, "network": network, "validators": validators,
+        "configure_node": script, "keepers": keepers, "warnings": warnings});
     Ok(Output::new(json, text).with_brief(hash))
+}
+
+fn with_warnings(text: String, warnings: &[String]) -> String {
+    warnings.iter().fold(text, |text, warning| text + "\nwarning: " + warning)
 }
 
 fn validator_json(Gentx { operator, validator, moniker, verified, .. }: &Gentx) -> Value {

@@ -1,0 +1,48 @@
+# Stand-ins for what the launch guide needs: exchanges, and half an hour of waiting.
+# shellcheck shell=bash disable=SC2154 # root, and the variables of the page
+# shellcheck source=ci/manual.d/wasmd.sh
+source "$root/ci/manual.d/wasmd.sh"
+
+mock_exchanges() {
+    node --eval 'import(process.argv[1]).then(async (it) => console.log((await it.mockExchanges()).endpoints))' \
+        "$root/tests/e2e/build/exchanges.js" >endpoints.toml
+}
+
+# Sends the presets of all keeper files to mocks. Nothing else in them changes.
+use_mock_exchanges() {
+    local file
+    HOME=$REAL_HOME "$root/tests/e2e/prepare"
+    serve mock_exchanges 'test -s endpoints.toml'
+    for file in "$launch"/keepers/*.toml; do cat endpoints.toml >>"$file"; done
+}
+
+# Lets engine/clock sign the node's blocks, once the page starts it.
+use_movable_clock() {
+    use_ports "$node" 0
+    sed --in-place --expression '/^block_time_tolerance/d' --expression '/^\[consensus\]/a block_time_tolerance = "1h"' \
+        --expression "s|^priv_validator_laddr = .*|priv_validator_laddr = \"unix://$node/clock.sock\"|" "$node/config/config.toml"
+    (
+        until [ -S "$node/clock.sock" ]; do sleep 0.2; done
+        exec clock "$chain_id" "$node" "$node/clock.sock"
+    ) &
+}
+
+block_time() { curl --silent "http://127.0.0.1:$((26657 + PORT_OFFSET))/status" | jq --raw-output .result.sync_info.latest_block_time; }
+
+skip_minutes() {
+    local target=$((EPOCHSECONDS + $1 * 60))
+    echo $(($1 * 60)) >"$node/clock.new"
+    mv "$node/clock.new" "$node/clock"
+    # The latest block may not have been executed yet.
+    until [ "$(date --date "$(block_time)" +%s)" -gt $((target + 2)) ]; do sleep 0.5; done
+}
+
+check_launch() {
+    local who
+    # One validator without public servers fails the other checks.
+    { marsd doctor --output json || true; } | jq --exit-status '
+        [.checks[] | select(.check | test("^(gas prices|chain fees|bond|pauses|price of .*)$"))] | debug | length == 7 and all(.ok)'
+    for who in feeder1 guard keeper; do by $who keeper check --config "$launch/keepers/${who%1}.toml"; done
+    { marsd keeper example | sed -E 's/"(keeper|feeder1)"/"feeder"/'; cat endpoints.toml; } >example.toml
+    by feeder1 keeper check --config example.toml
+}
