@@ -44,9 +44,10 @@ fn kept_rights_are_problems_everywhere_and_test_settings_on_a_main_network() {
     );
     assert!(!found.contains_key("pace") && !found.contains_key("guardians"), "{found:?}");
 
-    // Its first transaction shows the guardian's key.
-    home.result(&["tx", "bank", "send", "minter", "1MARS", "--from", "trader"]);
     home.edit_network(|network| network["network_type"] = json!("mainnet"));
+    assert!(problems(&home)["guardians"].starts_with(&format!("{TRADER} has never signed")));
+    // Its first transaction shows the guardian's key.
+    home.result(&["tx", "bank", "send", "minter", "1MARS", "--from", "trader", "--yes"]);
     let found = problems(&home);
     assert_eq!(found["guardians"], format!("{TRADER} is a single key, not a multisig"));
     assert!(found["pace"].contains("\"test\""), "{found:?}");

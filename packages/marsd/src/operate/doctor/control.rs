@@ -6,12 +6,10 @@ use cw_ownable::Ownership;
 use mars_client::chain::Chain;
 use mars_client::deploy::is_for_tests;
 use mars_client::network::Network;
-use mars_client::proto::cosmos::auth::v1beta1::{BaseAccount, QueryAccountRequest, QueryAccountResponse};
 use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
-use mars_client::{Error, Kind, message};
+use mars_client::{AccountId, Error, Kind, guardian, message};
+use mars_types::Contract;
 use mars_types::governance::{self, Pace, Params};
-use mars_types::{Contract, GuardianUnchecked};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::Checkup;
@@ -34,12 +32,6 @@ impl<'a> Findings<'a> {
     }
 }
 
-/// The `config` fields shared by all contracts with a guardian.
-#[derive(Deserialize)]
-struct Guarded {
-    guardian: Option<GuardianUnchecked>,
-}
-
 impl Checkup {
     pub(super) async fn control(
         &mut self,
@@ -54,11 +46,14 @@ impl Checkup {
         let address = &dao.listed.address;
         self.admins(deployed, address);
         self.owners(chain, network, deployed, address).await;
-        self.guardians(chain, network, deployed, &dao.info.creator, now).await;
         match chain.smart::<governance::ConfigResponse>(address, &governance::QueryMsg::Config {}).await {
-            Ok(config) => self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params)),
+            Ok(config) => {
+                self.has_test_pace = config.pace == Pace::Test;
+                self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params));
+            }
             Err(error) => self.record("pace", Err(error.to_string())),
         }
+        self.guardians(chain, network, deployed, &dao.info.creator, now).await;
     }
 
     fn admins(&mut self, deployed: &[Deployed<'_>], dao: &str) {
@@ -111,18 +106,18 @@ impl Checkup {
         let mut problems = Findings::default();
         // The latest sunset of each guardian.
         let mut sunsets: BTreeMap<String, u64> = BTreeMap::new();
+        let mut acting = vec![];
         for Deployed { name, listed, .. } in deployed {
-            if !has_guardian(name) {
+            if guardian::contracts().all(|guarded| guarded != *name) {
                 continue;
             }
-            match chain.smart(&listed.address, &json!({"config": {}})).await {
-                Ok(Guarded { guardian: Some(guardian) }) => {
+            match guardian::query(chain, &listed.address).await {
+                Ok(Some(guardian)) => {
+                    acting.extend((now < guardian.sunset).then(|| (*name, guardian.address.clone())));
                     let latest = sunsets.entry(guardian.address).or_default();
                     *latest = guardian.sunset.max(*latest);
                 }
-                Ok(Guarded { guardian: None }) => {
-                    problems.add(name, "no guardian can act in an emergency".into())
-                }
+                Ok(None) => problems.add(name, "no guardian can act in an emergency".into()),
                 Err(error) => problems.add(name, error.to_string()),
             }
         }
@@ -140,12 +135,23 @@ impl Checkup {
         }
         let found = if problems.is_empty() { Ok(fine.join("; ")) } else { Err(problems.join("; ")) };
         self.record_unless_for_tests(network, "guardians", found);
+        self.record_unless_for_practice(network, "one guardian", split(&acting));
     }
 }
 
-fn has_guardian(name: &str) -> bool {
-    use Contract::{Delegator, Gateway, Lp, Outbox, Usdm, Vesting, Xms};
-    !matches!(Contract::from_key(name), None | Some(Usdm | Xms | Lp | Vesting | Gateway | Outbox | Delegator))
+/// Finds the contracts in which another guardian than the MarsDAO's can act. `acting` has their names and guardians.
+fn split(acting: &[(&str, String)]) -> Result<String, String> {
+    let current = acting.iter().find(|(name, _)| *name == DAO).or(acting.first()).map(|(_, address)| address);
+    let (mut strays, mut matters) = (Findings::default(), false);
+    for (name, address) in acting.iter().filter(|(_, address)| Some(address) != current) {
+        strays.add(name, format!("a different guardian, {address}"));
+        matters |= guardian::ESSENTIAL.contains(name);
+    }
+    if strays.0.is_empty() {
+        return Ok("no contract has a different one".into());
+    }
+    let text = format!("{}; see marsd tx gov template guardian ADDRESS", strays.lines().join("; "));
+    if matters { Err(text) } else { Ok(text) }
 }
 
 /// A contract's owner or pending owner, if that is not the DAO.
@@ -170,21 +176,18 @@ async fn fitness(
     if address == deployer {
         return Ok(Err("is also the deployer"));
     }
-    let request = QueryAccountRequest { address: address.into() };
-    let response: QueryAccountResponse =
-        match chain.query("/cosmos.auth.v1beta1.Query/Account", &request).await {
-            Err(error) if error.kind() == Kind::NotFound => {
-                return Ok(Err("cannot sign until it has received coins"));
-            }
-            response => response?,
-        };
-    let key = response
-        .account
-        .as_ref()
-        .and_then(message::unpack::<BaseAccount>)
-        .and_then(|account| account.pub_key);
+    let key = match chain.account_with_key(address).await {
+        Err(error) if error.kind() == Kind::NotFound => {
+            return Ok(Err("cannot sign until it has received coins"));
+        }
+        account => account?.1,
+    };
+    let is_contract = address.parse::<AccountId>().is_ok_and(|account| account.to_bytes().len() == 32);
     Ok(match key.as_ref().map(message::unpack::<LegacyAminoPubKey>) {
-        None => Ok("whose keys are unknown until it signs"),
+        None if is_contract => Ok("a contract"),
+        None => Err(
+            "has never signed, so nothing shows that it can; most chains refuse a multisig of over seven keys",
+        ),
         Some(None) => Err("is a single key, not a multisig"),
         Some(Some(multisig)) if multisig.threshold < 2 => Err("is a multisig for which one key can sign"),
         Some(Some(_)) => Ok("a multisig"),

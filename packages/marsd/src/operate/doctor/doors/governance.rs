@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use mars_client::Any;
 use mars_client::chain::Chain;
+use mars_client::chain_gov::Proposal;
 use mars_codec::address;
-use mars_codec::proto::cosmos::authz::v1beta1::MsgExec;
 use mars_codec::proto::cosmos::gov::v1::VoteOption;
 use mars_codec::proto::wasm::AccessType;
 use mars_types::delegator::{BOND, ChainVote, DecisionResponse, QueryMsg};
@@ -128,19 +127,27 @@ pub async fn upgrades(chain: &Chain) -> Finding {
     let (modules, mut problems) = (Modules(chain), Vec::new());
     // Nodes stop as soon as a plan has a name for which they have a handler, because they take their binary for one that
     // was installed too early.
-    let fatal = if chain.app_name().await? == NODE { "fee-coins" } else { "v0.60" };
+    let fatal = known_plans(&chain.app_name().await?, &chain.app_version().await?);
     for proposal in chain.open_proposals().await? {
-        if has_plan(proposal.messages, fatal) {
-            problems
-                .push(format!("proposal {} would halt the chain: its plan is named {fatal}", proposal.id));
+        if let Some(name) = fatal.iter().find(|name| has_plan(&proposal, name)) {
+            problems.push(format!("proposal {} would halt the chain: its plan is named {name}", proposal.id));
         }
     }
     let plan = modules.upgrade_plan().await?;
-    if plan.as_ref().is_some_and(|plan| plan.name == fatal) {
-        problems.push(format!("the plan {fatal} halts the chain"));
+    if let Some(plan) = plan.as_ref().filter(|plan| fatal.contains(&plan.name.as_str())) {
+        problems.push(format!("the plan {} halts the chain", plan.name));
     }
     let found = plan.map(|plan| format!("nodes stop for {:?} at height {}", plan.name, plan.height));
     Ok(verdict(problems, found.unwrap_or_else(|| "none is planned".into())))
+}
+
+/// The plans for which a node has a handler.
+fn known_plans(app: &str, version: &str) -> &'static [&'static str] {
+    match app {
+        NODE if version.starts_with("0.17.") => &["fee-coins"],
+        NODE => &["fee-coins", "signing"],
+        _ => &["v0.60"],
+    }
 }
 
 /// Of a `MsgSoftwareUpgrade`, only the first field of its plan. Its other texts need not be UTF-8.
@@ -150,20 +157,11 @@ struct Upgrade {
     name: String,
 }
 
-fn has_plan(mut messages: Vec<Any>, name: &str) -> bool {
-    let mut plans = Vec::new();
-    while let Some(Any { type_url, value }) = messages.pop() {
-        match type_url.as_str() {
-            "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade" => {
-                plans.push(Upgrade::decode(value.as_slice()).unwrap_or_default());
-            }
-            "/cosmos.authz.v1beta1.MsgExec" => {
-                messages.extend(MsgExec::decode(value.as_slice()).unwrap_or_default().msgs);
-            }
-            _ => (),
-        }
-    }
-    plans.iter().any(|plan| plan.name == name)
+fn has_plan(proposal: &Proposal, name: &str) -> bool {
+    let messages = proposal.unwrapped_messages();
+    let mut upgrades =
+        messages.iter().filter(|any| any.type_url == "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade");
+    upgrades.any(|any| Upgrade::decode(any.value.as_slice()).is_ok_and(|plan| plan.name == name))
 }
 
 pub async fn pins(context: &Context, chain: &Chain) -> Finding {
@@ -182,11 +180,19 @@ pub async fn pins(context: &Context, chain: &Chain) -> Finding {
 mod tests {
     use cosmwasm_std::Decimal;
     use mars_codec::proto::any;
+    use mars_codec::proto::cosmos::authz::v1beta1::MsgExec;
     use mars_codec::proto::cosmos::upgrade::v1beta1::{MsgSoftwareUpgrade, Plan};
 
     use super::*;
 
     const DAY: u64 = 86_400;
+
+    #[test]
+    fn the_plan_signing_halts_only_nodes_that_have_it() {
+        assert!(known_plans(NODE, "0.18.0").contains(&"signing"));
+        assert_eq!(known_plans(NODE, "0.17.0"), ["fee-coins"]);
+        assert_eq!(known_plans("WasmApp", "0.61.15"), ["v0.60"]);
+    }
 
     #[test]
     fn weaker_rules_are_named_and_stricter_ones_pass() {
@@ -214,6 +220,11 @@ mod tests {
 
     #[test]
     fn the_fatal_plan_is_found_inside_other_messages() {
+        let has_plan = |messages, name: &str| {
+            let mut proposal = Proposal::default();
+            proposal.messages = messages;
+            has_plan(&proposal, name)
+        };
         let upgrade = |name: &str| {
             let plan = Some(Plan { name: name.into(), info: "?".into(), ..Plan::default() });
             any(&MsgSoftwareUpgrade { authority: String::new(), plan })

@@ -3,6 +3,7 @@
 
 mod coins;
 mod consensus;
+mod gas_prices;
 mod governance;
 mod jams;
 mod modules;
@@ -57,6 +58,7 @@ async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str,
         ("chain parameters", governance::parameters(chain, &dao).await),
         ("chain permissions", governance::permissions(context, chain).await),
         ("chain fees", jams::fees(context, chain).await),
+        ("gas prices", gas_prices::check(context, chain).await),
         ("chain messages", jams::messages(chain).await),
         ("chain proposals", governance::proposals(context, chain).await),
         ("chain upgrades", governance::upgrades(chain).await),

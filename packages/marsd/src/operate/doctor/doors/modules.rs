@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use mars_client::chain::Chain;
+use mars_client::network::GasPrice;
 use mars_client::{Error, Result};
 use mars_codec::proto::cosmos::authz::v1beta1 as authz;
 use mars_codec::proto::cosmos::bank::v1beta1 as bank;
@@ -158,6 +159,12 @@ impl Modules<'_> {
         let split = |page: bank::QuerySendEnabledResponse| (page.send_enabled, page.pagination);
         let entries = self.all("/cosmos.bank.v1beta1.Query/SendEnabled", request, split).await?;
         Ok(entries.into_iter().filter(|entry| entry.enabled).map(|entry| entry.denom).collect())
+    }
+
+    /// The node's own `minimum-gas-prices`.
+    pub async fn min_gas_prices(&self) -> Result<Vec<GasPrice>> {
+        let prices: String = self.0.query("/cosmos.base.node.v1beta1.Service/Config", &()).await?;
+        prices.split_terminator(',').map(str::parse).collect()
     }
 
     /// Who can mint a denom of the token factory. Empty if nobody can.
