@@ -35,7 +35,7 @@ function respond(prices: Record<string, number>, url: URL, headers: IncomingHttp
   switch (url.pathname) {
     case `/coinbase/products/${market}/ticker`: {
       if (!headers["user-agent"]) return [400, { message: "User-Agent header is required." }];
-      const price = quote(prices, market);
+      const price = market === "USDC-USD" ? undefined : quote(prices, market);
       return price ? [200, { price, time: new Date().toISOString().replace("Z", "123456Z") }] : [404, { message: "NotFound" }];
     }
     case "/kraken/0/public/Ticker": {

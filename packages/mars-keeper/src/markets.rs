@@ -6,6 +6,7 @@ use std::time::Duration;
 use cosmwasm_std::Decimal;
 use futures_util::future::{join, join_all};
 use mars_client::amount::find_asset;
+use mars_client::chain::Chain;
 use mars_client::network::Network;
 use mars_client::{Error, Result};
 use mars_types::Asset;
@@ -14,12 +15,12 @@ use tokio::time::Instant;
 use crate::config::{AssetConfig, Settings};
 use crate::jobs::asset_of;
 use crate::node::clock;
-use crate::prices::{Quote, agreed};
+use crate::prices::{MOVE, Quote, agreed, is_beyond};
 use crate::shared::Shared;
-use crate::source::{Http, Reader, Reading, share_quota};
+use crate::source::{Clients, Reader, Reading, share_quota};
 
 pub struct Markets {
-    http: Http,
+    clients: Clients,
     assets: Vec<Market>,
     /// Quote currencies other than the US dollar.
     currencies: Vec<Market>,
@@ -43,7 +44,7 @@ pub struct Sample<'a> {
 }
 
 impl Markets {
-    pub fn new(settings: &Settings, network: &Network) -> Result<Self> {
+    pub fn new(settings: &Settings, network: &Network, chain: &Chain) -> Result<Self> {
         for AssetConfig { name, .. } in &settings.config.assets {
             find_asset(name, &network.assets)
                 .map_err(|error| Error::Config(format!("keeper file: [[asset]]: {error}")))?;
@@ -64,8 +65,9 @@ impl Markets {
         };
         let (mut assets, mut currencies) = (open(&settings.config.assets)?, open(&settings.quotes)?);
         share_quota(assets.iter_mut().chain(&mut currencies).flat_map(|market| &mut market.readers));
-        let http = Http::new().map_err(|error| Error::Internal(error.to_string()))?;
-        Ok(Self { http, assets, currencies, duplicates })
+        let clients = Clients::new(chain.clone(), network.clone())
+            .map_err(|error| Error::Internal(error.to_string()))?;
+        Ok(Self { clients, assets, currencies, duplicates })
     }
 
     /// The names of the assets.
@@ -75,8 +77,8 @@ impl Markets {
 
     /// Reads the assets and the currencies, all at once, so that sources that hang cost only one timeout.
     pub async fn sample(&self) -> (Vec<Sample<'_>>, Vec<Sample<'_>>) {
-        let assets = join_all(self.assets.iter().map(|market| market.sample(&self.http)));
-        let currencies = join_all(self.currencies.iter().map(|market| market.sample(&self.http)));
+        let assets = join_all(self.assets.iter().map(|market| market.sample(&self.clients)));
+        let currencies = join_all(self.currencies.iter().map(|market| market.sample(&self.clients)));
         let (mut assets, currencies) = join(assets, currencies).await;
         for (reader, reading) in assets.iter_mut().flat_map(|sample| &mut sample.readings) {
             if let (Some(quote), Ok(quoted)) = (&reader.quote, &reading) {
@@ -139,8 +141,8 @@ impl Market {
         Self { name: config.name.clone(), min_sources: config.min_sources, readers, round: Cell::default() }
     }
 
-    async fn sample(&self, http: &Http) -> Sample<'_> {
-        let readings = join_all(self.readers.iter().map(|reader| reader.read(http, clock()))).await;
+    async fn sample(&self, clients: &Clients) -> Sample<'_> {
+        let readings = join_all(self.readers.iter().map(|reader| reader.read(clients, clock()))).await;
         Sample { market: self, readings: self.readers.iter().zip(readings).collect() }
     }
 }
@@ -163,9 +165,18 @@ impl Sample<'_> {
         })
     }
 
-    /// When the market moves, an old reading must not veto the current ones until its long interval ends.
+    /// Whether a slow source's old reading could veto the current ones, or side with an exchange that is frozen.
+    fn is_disputed(&self) -> bool {
+        let fast = self.readings.iter().filter(|(reader, _)| !reader.is_rationed);
+        let prices = fast.filter_map(|(_, reading)| Some(reading.as_ref().ok()?.price.atomics().u128()));
+        let is_split =
+            prices.clone().min().zip(prices.max()).is_some_and(|(low, high)| is_beyond(low, high, MOVE));
+        is_split || self.working().count() >= self.market.min_sources && self.price().is_err()
+    }
+
+    /// During a dispute, the slow sources are read every minute.
     async fn expire_dissent(&self) {
-        if self.working().count() >= self.market.min_sources && self.price().is_err() {
+        if self.is_disputed() {
             for reader in self.market.readers.iter().filter(|reader| reader.is_rationed) {
                 reader.expire(Duration::from_secs(60)).await;
             }
@@ -227,7 +238,8 @@ mod tests {
             serde_json::from_value(json!({"chain": chain, "asset": assets, "quote": quotes})).unwrap();
         let btc = mars_client::network::Asset::native("sats", "BTC", 8);
         let network = json!({"chain_id": "c", "bech32_prefix": "mars", "assets": [btc]});
-        Markets::new(&settings, &serde_json::from_value(network).unwrap()).unwrap()
+        let chain = Chain::new("http://127.0.0.1:1").unwrap();
+        Markets::new(&settings, &serde_json::from_value(network).unwrap(), &chain).unwrap()
     }
 
     fn market(name: &str, sources: &[Value]) -> Value {
@@ -244,6 +256,19 @@ mod tests {
             let usdt = json!([market("USDT", &[echo(rate, "USD")])]);
             let markets = markets(json!([market("BTC", &[echo("62500", "USDT")])]), usdt);
             assert_eq!(markets.sample().await.0[0].price().ok(), price.map(|price| price.parse().unwrap()));
+        }
+    }
+
+    #[tokio::test]
+    async fn an_old_reading_does_not_settle_a_dispute_between_exchanges() {
+        for (live, slow, is_disputed) in
+            [("0.8", "1.0", true), ("0.995", "1.0", true), ("0.999", "0.98", false)]
+        {
+            let sources = ["1", live, slow].map(|price| echo(price, "USD"));
+            let mut markets =
+                markets(json!([{"name": "BTC", "min_sources": 2, "sources": sources}]), json!([]));
+            markets.assets[0].readers[2].is_rationed = true;
+            assert_eq!(markets.sample().await.0[0].is_disputed(), is_disputed, "{live}");
         }
     }
 

@@ -7,7 +7,7 @@ const AGREEMENT: u128 = 100;
 /// A larger change since the last report must be confirmed by a second round, bp.
 const JUMP: u128 = 500;
 /// A larger change is reported at once, bp.
-const MOVE: u128 = 25;
+pub const MOVE: u128 = 25;
 /// Seconds after which a price is reported again.
 const INTERVAL: u64 = 30;
 
