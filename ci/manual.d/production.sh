@@ -8,7 +8,7 @@ for pair in deployer guardian feeder1 feeder2 feeder3 feeder4=faucet feeder5=sta
 done
 sed -E "$fill" deploy/mainnet.toml >deploy/launch.toml
 marsd deploy deploy/launch.toml --yes
-prices=(USDC=1 XMS=0.25 BTC=60000)
+prices=(XMS=0.25 BTC=60000)
 
 # later TIME: lets time pass, and reports the prices.
 later() {

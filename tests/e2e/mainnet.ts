@@ -52,7 +52,23 @@ export const mars = new Mars(JSON.parse(read(home, "network.json")));
 export const minter = await Sender.of(mars, await Secp256k1HdWallet.fromMnemonic(account("mnemonic"), { prefix: "mars" }));
 
 export const skip = async (seconds: number): Promise<void> => void (await mars.rpc.call("dev_increaseTime", [seconds]));
-export const feed = (prices = "USDC=1 XMS=0.25 BTC=60000") => marsd(`tx oracle feed ${prices} --from feeder1 --from feeder2 --from feeder3`);
+let truePrices = "XMS=0.25 BTC=60000";
+export const feed = (prices = truePrices) => marsd(`tx oracle feed ${prices} --from feeder1 --from feeder2 --from feeder3`);
+export const asDao = (line: string) => marsd(`tx ${line} --from governance --impersonate`);
+
+/** Gives USDC feeders, narrows the mint limit, and lets up to 20 BTC back USDM. */
+export async function enterStageTwo(): Promise<void> {
+  const { params } = await mars.query(mars.network.query("treasury", { config: {} }));
+  await marsd("dev set-balance governance 100MARS");
+  await asDao("oracle set-source USDC --feeders feeder1,feeder2,feeder3,faucet,staker");
+  for (const message of [
+    { update_params: { params: { ...params, mint_limit: { rate: 500, floor: "1000000000000" } } } },
+    { update_asset: { asset: { native: "sats" }, cap: "2000000000" } },
+  ])
+    await asDao(`wasm execute ${mars.network.address("treasury")} ${JSON.stringify(message)}`);
+  truePrices += " USDC=1";
+  await feed();
+}
 
 await marsd("dev set-balance minter 20000000USDC");
 await skip(14 * 86_400);

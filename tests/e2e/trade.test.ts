@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { type Calls, formatUnits, PoorPrice, pay, quoteTrade, receiptOf } from "mars-sdk";
 import { Sender, WouldFail } from "mars-sdk/signing";
 
-import { feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
+import { asDao, enterStageTwo, feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
 import { epoch } from "./rules.ts";
 
 const { network } = mars;
@@ -35,7 +35,17 @@ test("USDM sells in any size for no more than the exit fee", async () => {
   }
 });
 
+test("in stage 1, USDC buys millions of USDM at par, and an exit needs no feeders", () =>
+  undone(async () => {
+    assert.equal(await traded("2000000USDC", "USDM"), 2_000_000_000_000n);
+    await skip(86_400);
+    assert.deepEqual((await mars.trade("400000USDM", "USDC")).stale, []);
+    assert.equal(await traded("400000USDM", "USDC"), 399_800_000_000n);
+  }));
+
+// The remaining tests run in stage 2.
 test("USDC buys USDM at par up to the mint limit, and not at any price beyond it", async () => {
+  await enterStageTwo();
   const { mint_limit, room } = await mars.query(network.query("treasury", { epoch: {} }));
   const limit = BigInt(Math.min(Number(mint_limit.level), Number(room)));
   for (const usdc of [100_000_000n, limit]) assert.equal(await traded(`${formatUnits(usdc, 6)}USDC`, "USDM"), usdc);
@@ -64,13 +74,15 @@ test("a small sale survives another one ahead of it while it still beats the exi
 
 test("an exit survives a price report that shrinks its XMS", () =>
   undone(async () => {
-    await feed("USDC=0.9998 XMS=0.25 BTC=60000");
+    // The surplus absorbs the first tenth of a cent, and the anchor needs eight seconds to follow.
+    await feed("USDC=0.9987 XMS=0.25 BTC=60000");
+    await skip(10);
     const quote = await mars.trade("1000USDM", "USDC", { way: "exit" });
     const { stdout } = await marsd("tx treasury exit 1000USDM --from minter --dry-run");
     assert.equal(quote.gets[1]?.asset.symbol, "XMS");
     const [, xms] = [...stdout.matchAll(/"least": "(\d+)/g)];
     assert.equal(xms?.[1], `${quote.minReceived[1]?.amount}`);
-    await feed("USDC=0.9999 XMS=0.25 BTC=60000");
+    await feed("USDC=0.9988 XMS=0.25 BTC=60000");
     await send(quote);
   }));
 
@@ -188,13 +200,11 @@ test(`none of ${MINTS} mints runs out of gas`, async () => {
 });
 
 test("the gas also suffices with twenty assets, most of them with stale prices", async () => {
-  await marsd("dev set-balance governance 100MARS");
-  const owner = (line: string) => marsd(`tx ${line} --from governance --impersonate`);
   const denoms = Array.from({ length: 18 }, (_, at) => `ibc/${String(at).padStart(64, "A")}`);
   for (const denom of denoms) {
-    await owner(`oracle set-source native:${denom} --feeders feeder1,feeder2,feeder3,faucet,staker`);
+    await asDao(`oracle set-source native:${denom} --feeders feeder1,feeder2,feeder3,faucet,staker`);
     const register_asset = { asset: { native: denom }, level: "stable", decimals: 6, cap: "1000000000" };
-    await owner(`wasm execute ${network.address("treasury")} ${JSON.stringify({ register_asset })}`);
+    await asDao(`wasm execute ${network.address("treasury")} ${JSON.stringify({ register_asset })}`);
   }
   await mars.rpc.call("dev_setBalance", [minter.address, denoms.map((denom) => `1000000${denom}`).join()]);
   await feed(`USDC=1 XMS=0.25 BTC=60000 ${denoms.map((denom) => `native:${denom}=1`).join(" ")}`);

@@ -113,8 +113,9 @@ async function feed({ engine, observer }: Stage): Promise<Record<string, number>
       `[chain]\nnodes = ["${node.url}"]\nkey = "${key}"\nmax_gas_price = "0.4uxms"\nmax_daily_spend = "200XMS"\n`,
       `[feed]\nkeys = ["${key}"]\n`,
       sources("asset", "BTC", "okx", "binance", "coingecko"),
+      // Its price is fixed, so the feeders skip it until stage 2.
       sources("asset", "USDC"),
-      sources("asset", "XMS"),
+      '[[asset]]\nname = "XMS"\nmin_sources = 1\nsources = ["pool"]\n',
       sources("quote", "USDT"),
       exchanges.endpoints,
     ];
@@ -123,16 +124,20 @@ async function feed({ engine, observer }: Stage): Promise<Record<string, number>
   // XMS has no price during the second in which the reports begin. Ask about a past block, because the embedded chain
   // answers for the latest one at the time of the next, which may be a second later.
   await until("the first prices", async () => !(await observer.prices((await observer.height()) - 1)).some(Number.isNaN));
-  passed("five keepers report prices from the exchanges");
+  passed("five keepers report prices from the exchanges and the pool");
   return exchanges.prices;
 }
 
-async function examine({ settle }: Stage): Promise<void> {
+async function examine({ engine, address, settle }: Stage): Promise<void> {
+  // Only a signature shows that the guardian is a working multisig. The short form's single key cannot pass.
+  await engine.guard("authz", "grant-pause", address("user"), "--contract", "treasury");
   await settle();
   const { stdout } = await run(MARSD, ["doctor", "--output", "json"]);
-  const { checks } = JSON.parse(stdout) as { checks: { check: string; ok: boolean }[] };
+  const { checks } = JSON.parse(stdout) as { checks: { check: string; ok: boolean; found: string }[] };
+  const guardians = checks.find(({ check }) => check === "guardians");
+  assert.match(`${guardians?.ok} ${guardians?.found}`, form === FORMS.full ? /^true .*, a multisig,/ : /^false .* is a single key/);
   // Its other checks are about the chain, which here has one validator and a clock that is ahead.
-  for (const topic of ["contract ", "checksums", "wasm admins", "owners", "guardians", "pace", "positions", "feeders of", "price of", "pauses", "invariants of"]) {
+  for (const topic of ["contract ", "checksums", "wasm admins", "owners", "pace", "positions", "feeders of", "price of", "pauses", "invariants of"]) {
     const found = checks.filter(({ check }) => check.startsWith(topic));
     assert(found.length > 0 && found.every(({ ok }) => ok), `${topic}: ${JSON.stringify(found)}`);
   }
@@ -159,7 +164,7 @@ async function mintAndExit({ observer, proxy, address, settle }: Stage): Promise
   await settle();
   await send("exit", "500USDM");
   const paid = (await usdc()) - minted;
-  assert(paid > 497_000_000n && paid <= 500_000_000n, `the exit paid ${paid}`);
+  assert.equal(paid, 499_750_000n);
   assert.equal(await observer.sent(address("user")), form.mints + 1 + outOfGas);
   passed(`${form.mints} mints and an exit were each paid once, and reported as successes; ${outOfGas} first ran out of gas`);
 }
@@ -170,7 +175,7 @@ async function pause({ engine, observer, settle }: Stage): Promise<void> {
   const { status, stderr } = await run(MARSD, ["tx", "treasury", "mint", "1USDC", "--from", "user", "--yes"]);
   assert.match(stderr, /paused/);
   assert.equal(status, EXIT.rejected);
-  assert.equal(await observer.sent(engine.guardian), 1);
+  assert.equal(await observer.sent(engine.guardian), 2, "the grant and the pause");
   // A paused pool provides no price, so XMS loses its guarded one.
   assert.deepEqual((await observer.prices()).map(Number.isNaN), [false, false, true]);
   passed("the guardian has paused the protocol with one transaction");

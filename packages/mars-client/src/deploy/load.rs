@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::file::{Deployment, DeploymentFile};
-use super::{bond, placeholder, substitute, substitute_all};
+use super::{bond, params, placeholder, substitute, substitute_all};
 use crate::{Error, Result, document, text};
 
 const WHAT: &str = "deployment file";
@@ -48,6 +48,7 @@ impl DeploymentFile {
             bond::add_contract(&mut deployment).map_err(wrong)?;
         }
         edits.apply(&mut deployment).map_err(wrong)?;
+        deployment.contracts.iter_mut().try_for_each(params::fill_defaults).map_err(wrong)?;
         let mut names = BTreeSet::new();
         if let Some(twice) = deployment.contracts.iter().find(|contract| !names.insert(&contract.name)) {
             return Err(text::file_error(WHAT, path, &format!("contract {:?} appears twice", twice.name)));
@@ -121,15 +122,19 @@ fn extended(mut base: Fields, own: Fields) -> Fields {
     base
 }
 
-/// Replaces fields of instantiate messages, which are given by the name of their contract.
+/// Replaces fields of instantiate messages, which are given by the name of their contract. Parameters are
+/// replaced one by one.
 fn replace_init(fields: &mut Fields, replacements: BTreeMap<String, Fields>) -> Result<()> {
-    for (name, replacement) in replacements {
+    for (name, mut replacement) in replacements {
         let mut contracts = fields.get_mut("contracts").and_then(Value::as_array_mut).into_iter().flatten();
-        contracts
+        let init = contracts
             .find(|contract| contract.get("name").and_then(Value::as_str) == Some(name.as_str()))
             .and_then(|contract| contract.get_mut("init")?.as_object_mut())
-            .ok_or_else(|| Error::Config(format!("init.{name}: there is no contract {name:?}")))?
-            .extend(replacement);
+            .ok_or_else(|| Error::Config(format!("init.{name}: there is no contract {name:?}")))?;
+        if let (Some(own), Some(inherited)) = (replacement.get_mut(params::FIELD), init.get(params::FIELD)) {
+            params::fill(own, inherited);
+        }
+        init.extend(replacement);
     }
     Ok(())
 }

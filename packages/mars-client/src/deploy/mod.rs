@@ -19,6 +19,7 @@ mod existing;
 mod file;
 mod funds;
 mod load;
+mod params;
 mod placeholder;
 mod plan;
 mod planner;

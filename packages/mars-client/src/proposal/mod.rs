@@ -230,6 +230,7 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "bond",
     "bond-propose",
     "gateway-sweep",
+    "stage-2",
 ];
 
 #[cfg(test)]

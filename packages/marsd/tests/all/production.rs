@@ -1,5 +1,7 @@
 //! The command line on `deploy/mainnet.toml`, where USDC has an `erc20:` denom.
 
+mod bad_days;
+
 use std::fs;
 
 use serde_json::json;
@@ -9,6 +11,7 @@ use crate::protocol::{Protocol, units};
 use crate::start::Running;
 
 const USDC: &str = "erc20:0xa00C59fF5a080D2b954d0c75e46E22a0c371235a";
+const PRICES: &str = "XMS=0.25 BTC=60000";
 
 /// One test, because the deployment takes most of its time.
 #[test]
@@ -22,28 +25,17 @@ fn production_is_deployed_lends_and_earns() {
     }
     deploy_despite_gifts(&mars);
     mars.run("dev time increase 1d");
-    mars.feed("USDC=1 XMS=0.25 BTC=60000");
+    mars.feed(PRICES);
     mars.run("tx treasury mint 500000USDC --from minter");
     assert!(mars.text("doctor").contains("none, so exits reach all backing"));
     pay_fees(&mars);
+    enter_stage_two(&mars);
     repay_in_a_crash(&mars);
     chain.stop();
 }
 
 fn deploy_despite_gifts(mars: &Protocol) {
-    let mut file = String::new();
-    for line in fs::read_to_string(mars.path("deploy/mainnet.toml")).unwrap().lines() {
-        match line.split_once(" = \"FILL IN") {
-            Some((name, _)) => {
-                let key = name.replace("feeder4", "faucet").replace("feeder5", "staker");
-                file += &format!("{name} = {}\n", mars.run(&format!("keys show {key}"))["address"]);
-            }
-            // The embedded chain has no validators to bond with.
-            None if ["[bond]", "amount =", "validators ="].iter().any(|start| line.starts_with(start)) => {}
-            None => file += &format!("{line}\n"),
-        }
-    }
-    fs::write(mars.path("deploy/launch.toml"), file).unwrap();
+    mars.write_launch_file();
     let gifts = "extends = 'launch.toml'\nreserve = '1XMS'\nloss_reserve = '1USDM'";
     fs::write(mars.path("deploy/gifts.toml"), gifts).unwrap();
     mars.run("deploy deploy/gifts.toml");
@@ -55,7 +47,8 @@ fn deploy_despite_gifts(mars: &Protocol) {
         let holds = |account| mars.run(&format!("query token balance {account} {token}"))["balance"] != "0";
         assert_eq!(["deployer", "governance"].map(holds), [false, true]);
     }
-    assert_eq!(mars.run("deploy deploy/launch.toml --dry-run")["steps"], json!([]));
+    let again = mars.run("deploy deploy/launch.toml --dry-run");
+    assert_eq!([&again["steps"], &again["left"]], [&json!([]); 2]);
 }
 
 /// The template pays the fee of an exit, but not the surplus that a redemption leaves.
@@ -79,16 +72,64 @@ fn pay_fees(mars: &Protocol) {
     fs::write(mars.path("fees.toml"), mars.text("tx gov template fees USDC")).unwrap();
     let proposed = mars.text("tx gov propose fees.toml --from deployer");
     assert!(proposed.contains("timelock: 7 days"), "{proposed}");
-    for (blocks, step) in
-        [("2 --step 1d", "vote 1 for"), ("2 --step 5d", "queue 1"), ("5100 --step 2m", "execute 1")]
-    {
-        mars.run(&format!("dev mine {blocks}"));
-        mars.feed("USDC=1 XMS=0.25 BTC=60000");
-        mars.run("tx treasury poke --from keeper");
-        mars.run(&format!("tx gov {step} --from deployer"));
-    }
+    approve(mars, 1);
+    mars.run("tx gov execute 1 --from deployer");
     let coins = mars.run("query account collector")["coins"].clone();
     assert_eq!([&coins[0]["denom"], &coins[0]["amount"]], [USDC, "50000000"]);
+}
+
+/// Passes a heavy proposal, and waits out its timelock.
+fn approve(mars: &Protocol, id: u64) {
+    let mine = |blocks: &str| {
+        mars.run(&format!("dev mine {blocks}"));
+        mars.feed(PRICES);
+        mars.run("tx treasury poke --from keeper");
+    };
+    mine("2 --step 1d");
+    mars.run(&format!("tx gov vote {id} for --from deployer"));
+    mine("2 --step 5d");
+    mars.run(&format!("tx gov queue {id} --from deployer"));
+    mine("5100 --step 2m");
+}
+
+/// The steps of docs/operate/stage-2.md, while a trader who expects a depeg times the execution.
+fn enter_stage_two(mars: &Protocol) {
+    let refusal = |code, line: &str| mars.home.error(code, &line.split(' ').collect::<Vec<_>>()).to_string();
+    let mint_btc = "tx treasury mint 0.1BTC --from trader";
+    assert!(refusal(6, mint_btc).contains("asset_cap"));
+    assert!(refusal(2, "tx gov template stage-2 USDC").contains("USDC has no feeders"));
+    fs::write(mars.path("stage-2.toml"), mars.text("tx gov template stage-2 BTC")).unwrap();
+    let proposed = mars.text("tx gov propose stage-2.toml --from deployer");
+    assert!(proposed.contains("timelock: 7 days") && !proposed.contains("warning"), "{proposed}");
+    approve(mars, 2);
+    mars.run("tx treasury pause redeem --from guardian");
+    mars.run("tx gov execute 2 --from minter");
+    assert_eq!(mars.run("query treasury epoch")["mint_limit"]["level"], "1000000000000");
+    assert!(refusal(2, "tx gov template stage-2 BTC").contains("not in stage 1"));
+
+    let basket = json!({"min_out": [], "skip": [], "deadline": u32::MAX});
+    let query = json!({"simulate_claim_basket": {"amount": "1000000000", "basket": basket}});
+    let exit = || {
+        mars.run(&format!("query wasm contract-state smart treasury {query}"))["data"]["receipt"]["paid"]
+            .clone()
+    };
+    let par = json!([{"asset": {"native": USDC}, "amount": "999500000"}]);
+    assert_eq!(exit(), par, "before the first reports");
+    let report = |usdc: &str, after: &str| {
+        mars.run(&format!("dev time increase {after}"));
+        mars.feed(&format!("USDC={usdc} {PRICES}"));
+    };
+    report("0.97", "1s");
+    report("0.97", "2m");
+    assert_eq!(exit().as_array().unwrap().len(), 1, "the reserve pays nothing during the pause");
+
+    report("1", "1s");
+    mars.run("tx treasury unpause redeem --from guardian");
+    report("1", "1h");
+    report("1", "3m");
+    mars.run("tx treasury redeem 100USDM --from minter");
+    mars.run(mint_btc);
+    assert!(refusal(6, mint_btc).contains("asset_cap"));
 }
 
 fn repay_in_a_crash(mars: &Protocol) {

@@ -12,8 +12,9 @@ pub enum Gov {
     Template {
         kind: Kind,
         /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
-        /// ibc/HASH. For fees: the coin to pay, like USDC
-        #[arg(value_name = "CONTRACT|COIN")]
+        /// ibc/HASH. For fees: the coin to pay, like USDC. For stage-2: the asset to add, like BTC. For guardian: its
+        /// successor
+        #[arg(value_name = "CONTRACT|COIN|ADDRESS")]
         about: Option<String>,
     },
     /// Simulate a proposal as the DAO, and submit it
@@ -115,6 +116,9 @@ pub enum Kind {
     BondPropose,
     /// Return coins that reached the gateway without an order
     GatewaySweep,
+    /// Let a second asset back USDM
+    #[value(name = "stage-2")]
+    Stage2,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]

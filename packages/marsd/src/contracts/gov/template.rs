@@ -1,16 +1,18 @@
 //! Templates of proposal files.
 
 use clap::ValueEnum;
-use mars_client::Error;
-use mars_client::proposal::{TEMPLATES, current_params};
+use mars_client::proposal::{Action, Proposal, TEMPLATES, current_params};
+use mars_client::{Error, guardian};
 use mars_types::AssetUnchecked;
 use mars_types::collector::{QueryMsg, RoutesResponse};
+use mars_types::governance::MAX_MESSAGES;
 use serde_json::json;
 
 use super::args::Kind;
-use crate::context::names::COLLECTOR;
+use crate::context::names::{BRIDGE, COLLECTOR};
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::client;
+use crate::contracts::oracle::reports::sources;
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::describe::parameters::Parameter;
 use crate::describe::values::leaves;
@@ -18,15 +20,22 @@ use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 
 /// Prints a template. The one for parameters can be filled with the current parameters of a contract, the one for
-/// a foreign asset with a coin of another chain, and the one for fees with the asset to pay.
+/// a foreign asset with a coin of another chain, the one for fees with the asset to pay, and the one for the
+/// guardian with its successor.
 pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> Outcome {
     match (kind, about) {
+        // The bridge takes the place of the least important contract.
+        (Kind::Guardian, None) if context.network().is_ok_and(|network| network.contract(BRIDGE).is_ok()) => {
+            Ok(Output::plain(blank(kind)?.text().replace("membership", BRIDGE)))
+        }
         (_, None) => blank(kind),
         (Kind::Params, Some(contract)) => with_params(context, &contract).await,
         (Kind::ForeignAsset, Some(denom)) => with_coin(context, &denom).await,
+        (Kind::Guardian, Some(successor)) => with_guardian(context, &context.address(&successor)?).await,
         (Kind::Fees, Some(asset)) => paid_in(context, &asset).await,
+        (Kind::Stage2, Some(asset)) => with_backing(context, &asset).await,
         _ => Err(Failure::usage(
-            "an argument is only allowed for the templates params, foreign-asset and fees, like: template params treasury",
+            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset and fees, like: template params treasury",
         )),
     }
 }
@@ -50,6 +59,59 @@ async fn paid_in(context: &Context, name: &str) -> Outcome {
     }
     let asset = toml::Value::try_from(asset).map_err(Failure::internal)?;
     Ok(Output::plain(blank(Kind::Fees)?.text().replace(r#"{ native = "uusdc" }"#, &asset.to_string())))
+}
+
+/// Gives the feeders of the added asset to the one coin whose price is fixed.
+async fn with_backing(context: &Context, name: &str) -> Outcome {
+    let added = context.asset_id(name)?;
+    let sources = sources(context, &context.chain()?).await?.sources;
+    let fixed: Vec<_> = sources.iter().filter(|entry| entry.source.is_fixed()).collect();
+    let [coin] = fixed.as_slice() else {
+        return Err(Failure::usage(format!(
+            "this network is not in stage 1: {} assets have a fixed price, instead of one",
+            fixed.len()
+        )));
+    };
+    let (feeders, _) = sources
+        .iter()
+        .find(|entry| AssetUnchecked::from(entry.asset.clone()) == added)
+        .and_then(|entry| entry.source.feeders())
+        .ok_or_else(|| Failure::usage(format!("{name} has no feeders; name an asset that does, like BTC")))?;
+    let mut text = blank(Kind::Stage2)?.text().to_string();
+    for (example, value) in [
+        (r#"{ native = "sats" }"#, json!(added)),
+        (r#"{ native = "uusdc" }"#, json!(coin.asset)),
+        (r#"["${feeder1}", "${feeder2}", "${feeder3}", "${feeder4}", "${feeder5}"]"#, json!(feeders)),
+    ] {
+        text = text.replace(example, &toml::Value::try_from(value).map_err(Failure::internal)?.to_string());
+    }
+    Ok(Output::plain(text))
+}
+
+/// Leaves out the contracts that have this guardian already, so a second run covers those that did not fit.
+async fn with_guardian(context: &Context, address: &str) -> Outcome {
+    let (chain, network, now) = (context.chain()?, context.network()?, context.now().await?);
+    let (mut messages, mut rest) = (vec![], vec![]);
+    for name in guardian::contracts() {
+        let Ok(contract) = network.contract(name) else { continue };
+        let old = guardian::query(&chain, &contract.address).await?;
+        let Some(old) = old.filter(|old| old.address != address && now < old.sunset) else { continue };
+        if messages.len() < MAX_MESSAGES {
+            let msg = json!({"set_guardian": {"guardian": {"address": address, "sunset": old.sunset}}});
+            messages.push(Action::Execute { contract: name.into(), msg, funds: None });
+        } else {
+            rest.push(name);
+        }
+    }
+    if messages.is_empty() {
+        return Err(Failure::usage(format!("no contract has an active guardian other than {address}")));
+    }
+    let mut text = "# Add no other kind of message, or the old guardian can veto the proposal.\n".to_string();
+    if !rest.is_empty() {
+        text += &format!("# Once it has been executed, run this command again for {}.\n", rest.join(", "));
+    }
+    let (title, description) = ("Replace the guardian".into(), "Explain your proposal here.".into());
+    Ok(Output::plain(format!("{text}\n{}", Proposal { title, description, messages }.to_toml()?)))
 }
 
 fn blank(kind: Kind) -> Outcome {
