@@ -33,13 +33,22 @@ const SOURCES = /app\/src\//;
 const LISTS = /sdk\/dist\/lists/;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
 const FIRST_PAGES = /app\/src\/(main|shell\/alerts|pages\/overview)\.tsx$/;
+/** Likewise for the trade page, whose form most other pages use too. */
+const TRADE_PAGE = /app\/src\/pages\/trade\.tsx$/;
 
-/** Whether one of the first pages imports the module, by way of others too. */
-function firstPagesUse(id: string, graph: Rolldown.ChunkingContext, seen = new Set<string>()): boolean {
-  if (FIRST_PAGES.test(id)) return true;
+/** Whether one of these pages imports the module, by way of others too. */
+function isUsedBy(
+  pages: RegExp,
+  id: string,
+  graph: Rolldown.ChunkingContext,
+  seen = new Set<string>(),
+): boolean {
+  if (pages.test(id)) return true;
   if (seen.has(id)) return false;
   seen.add(id);
-  return (graph.getModuleInfo(id)?.importers ?? []).some((importer) => firstPagesUse(importer, graph, seen));
+  return (graph.getModuleInfo(id)?.importers ?? []).some((importer) =>
+    isUsedBy(pages, importer, graph, seen),
+  );
 }
 
 export default defineConfig({
@@ -68,11 +77,15 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             {
-              name: (id, graph) => (firstPagesUse(id, graph) ? "first" : null),
+              name: (id, graph) => (isUsedBy(FIRST_PAGES, id, graph) ? "first" : null),
               test: (id) => SOURCES.test(id) || LISTS.test(id),
               minShareCount: 2,
             },
-            { name: "shared", test: SOURCES, minShareCount: 5 },
+            {
+              name: (id, graph) => (isUsedBy(TRADE_PAGE, id, graph) ? "forms" : null),
+              test: SOURCES,
+              minShareCount: 2,
+            },
           ],
         },
       },

@@ -32,6 +32,15 @@ export default defineConfig({
       inBrowser("screenshots", "e2e/screenshots.ts"),
       inBrowser("wasmd", "e2e/wasmd.ts"),
       inBrowser("network", "e2e/network.ts"),
+      inBrowser("keplr", "e2e/keplr/*.test.ts"),
+      {
+        test: {
+          name: "two-chains",
+          include: ["e2e/keplr/two-chains.ts"],
+          testTimeout: 400_000,
+          hookTimeout: 1_800_000,
+        },
+      },
       inBrowser("release", "e2e/release.ts"),
     ],
   },

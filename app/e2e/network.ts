@@ -6,7 +6,7 @@ import type { NetworkFile } from "mars-sdk";
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { press, sees, sign, type } from "./act";
+import { pick, press, sees, sign, type } from "./act";
 import { start } from "./processes";
 import { Stage } from "./stage";
 
@@ -22,7 +22,7 @@ async function arrival(page: Page, amount: string, to: string): Promise<void> {
     .getByRole("listitem")
     .filter({ hasText: `${amount} to` })
     .first();
-  await sent.getByText(`Arrived on ${to}`).waitFor({ timeout: 90_000 });
+  await sent.getByText(`${amount} arrived on ${to}`).waitFor({ timeout: 90_000 });
 }
 
 const file = process.env.MARS_NETWORK ?? expect.unreachable("MARS_NETWORK is not set");
@@ -59,15 +59,15 @@ test(
   "the gateway mints and sells for an account on another chain",
   { timeout: 600_000 },
   onStage("/gateway", "staker", async (page) => {
-    await sees(page, "Mint USDM from Orbit Local");
-    await page.getByLabel("Receive it on Orbit Local").check();
+    await pick(page, "You get", "USDM on Orbit Local");
     await type(page, "You pay", "37");
     await sign(page, "Mint 37 USDM");
-    await arrival(page, "37 USDC", "Mars Local");
-    await page.getByText("Balance 37", { exact: true }).waitFor({ timeout: 90_000 });
-    await press(page, "Sell");
+    await sees(page, "37 USDM arrived on Orbit Local");
+    await page.getByText("Balance 37", { exact: true }).waitFor();
+    await press(page, "Sell USDM");
     await type(page, "You pay", "37");
+    await press(page, /^Swap in the pools/);
     await sign(page, "Swap 37 USDM");
-    await arrival(page, "37 USDM", "Mars Local");
+    await sees(page, /3[67]\.\d+ USDC arrived on Orbit Local/);
   }),
 );

@@ -57,7 +57,7 @@ export async function openBridge(chain: Chain): Promise<string> {
 type Call = { id: number; params: { path?: string; query?: string } };
 
 /** Answers some calls of a page to its node, and passes on all others. */
-async function answer(page: Page, rpc: string, made: (call: Call) => unknown): Promise<void> {
+export async function answer(page: Page, rpc: string, made: (call: Call) => unknown): Promise<void> {
   await page.route(`${rpc}/`, async (route) => {
     const body = route.request().postDataJSON() as Call | Call[];
     const replies = new Map([body].flat().map((call) => [call.id, made(call)]));
@@ -77,7 +77,7 @@ async function answer(page: Page, rpc: string, made: (call: Call) => unknown): P
   });
 }
 
-const EVENTS: Partial<Record<Stage, string>> = { arrived: "acknowledge_packet", refunded: "timeout_packet" };
+const EVENTS: Partial<Record<Stage, string>> = { arrived: "acknowledge_packet", expired: "timeout_packet" };
 
 /** Makes the node tell the page of the channel, and of transfers of the minter over it: uusdm, and what became of them. */
 export async function pretendOrbit(

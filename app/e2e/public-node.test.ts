@@ -6,7 +6,12 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { PUBLIC_NODE, type UnreliableNode, unreliableNode } from "../../tests/e2e/unreliable.ts";
+import {
+  PUBLIC_NODE,
+  field as protobufField,
+  type UnreliableNode,
+  unreliableNode,
+} from "../../tests/e2e/unreliable.ts";
 import { pick, press, sees, sign, type } from "./act";
 import type { Chain } from "./chain";
 import { start } from "./processes";
@@ -120,4 +125,27 @@ test("without a node nothing is shown as 0, and the second address takes over", 
     .getByText(/\d,\d{3}/)
     .first()
     .waitFor();
+});
+
+test("a transaction that is outbid gets a higher fee on request, also after a reload", async () => {
+  const sent = new Set<string>();
+  node.faults = {
+    intercept: ({ params: { path, tx } = {} }) => {
+      if (tx !== undefined) return sent.add(tx).size === 1 ? { code: 0 } : undefined;
+      if (!path?.startsWith("/feemarket")) return undefined;
+      const price = `${sent.size === 0 ? 4 : 40}${"0".repeat(16)}`;
+      return { response: { value: protobufField(1, protobufField(2, price)).toString("base64") } };
+    },
+  };
+  spare.faults = node.faults;
+  const page = await stage.open("/mint?pay=9USDC");
+  await sign(page, "Mint 9 USDM");
+  await sees(page, "Blocks are full, and the network fee has risen.");
+  await page.reload();
+  await sees(page, "Blocks are full, and the network fee has risen.");
+  expect(sent.size).toBe(1);
+  await page.getByRole("button", { name: /^Raise the fee to / }).click();
+  await sees(page, "You minted 9 USDM");
+  expect(sent.size).toBe(2);
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain("mars.pending");
 });

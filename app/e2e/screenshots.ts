@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 
-import { addressOn } from "../src/actions/transfer";
+import { addressOn } from "../src/actions/addresses";
 import es from "../src/i18n/catalogs/es.json";
 import zh from "../src/i18n/catalogs/zh.json";
 import { press, sees, type } from "./act";
@@ -98,7 +98,7 @@ const SHOTS: Shot[] = [
       // No amount: this chain has no IBC, so the form would report that the transfer fails.
       const recipient = addressOn("orbit", await stage.chain.addressOf("minter"));
       await page.getByLabel(say("To an address on {to}")).fill(recipient);
-      await sees(page, say("Arrived on {to}"));
+      await sees(page, say("{amount} arrived on {to}"));
     },
   },
   { name: "pay", path: "/pay", ready: "Payment link" },

@@ -10,8 +10,8 @@ import { start, stop } from "./processes";
 import type { Script } from "./wallet";
 
 export type Visitor = {
-  /** Behaviour of the wallet; `null` for a browser without one. */
-  wallet?: Partial<Script> | null;
+  /** Behaviour of the wallet; `null` for a browser without one, or a function that installs another. */
+  wallet?: Partial<Script> | null | ((page: Page) => Promise<void>);
   width?: number;
   /** The browser's language and region. */
   locale?: string;
@@ -109,7 +109,8 @@ export class Stage<C extends AnyChain = Chain> {
       const own = known.some((address) => request.url().startsWith(address));
       if (!own && !request.url().startsWith("blob:")) this.faults.push(`a request to ${request.url()}`);
     });
-    if (wallet !== null) {
+    if (typeof wallet === "function") await wallet(page);
+    else if (wallet !== null) {
       await page.addInitScript(
         `window.script ??= ${JSON.stringify(wallet)}; localStorage["mars.wallet"] ??= "Keplr";`,
       );

@@ -1,7 +1,7 @@
 // Transfers to another chain, as far as a chain without IBC can show them.
 
 import { expect, test } from "vitest";
-import { addressOn } from "../src/actions/transfer";
+import { addressOn } from "../src/actions/addresses";
 import { openMore, sees, sign, type } from "./act";
 import { openBridge, pretendOrbit, writeState } from "./orbit";
 import { staged } from "./stage";
@@ -22,7 +22,7 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
   await pretendOrbit(page, chain, bridge, [
     ["1000000", "sent"],
     ["2000000", "arrived"],
-    ["5000000", "refunded"],
+    ["5000000", "expired"],
   ]);
   await page.reload();
   await openMore(page, "Other chains");
@@ -30,7 +30,7 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
   await sees(page, "20,000 USDM left");
   const transfer = (amount: string) => page.getByRole("listitem").filter({ hasText: `${amount} USDM to` });
   await transfer("1").getByText("Refunded unless it arrives by").waitFor();
-  await transfer("2").getByText("Arrived on Orbit").waitFor();
+  await transfer("2").getByText("2 USDM arrived on Orbit").waitFor();
   await transfer("5").getByText("Refunded", { exact: true }).waitFor();
   await sign(page, "Claim 3 USDM");
   await sees(page, "You received an outstanding bridge refund.");

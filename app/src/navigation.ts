@@ -44,6 +44,7 @@ export const PAGES: PageEntry[] = [
   entry("/", t("Overview"), () => import("./pages/overview"), { icon: "overview", needs: "treasury" }),
   entry("/mint", t("Trade"), () => import("./pages/trade"), { icon: "trade", needs: "treasury" }),
   entry("/swap", t("Trade"), () => import("./pages/trade"), { needs: "treasury" }),
+  entry("/gateway", t("Trade"), () => import("./pages/trade"), { needs: "treasury" }),
   entry("/notes", t("Loans"), () => import("./pages/notes"), { icon: "loans", needs: "fixed-income" }),
   entry("/stake", t("Stake"), () => import("./pages/stake"), { icon: "stake", needs: "staking" }),
   entry("/dao", "DAO", () => import("./pages/dao"), { icon: "dao", needs: "governance" }),
@@ -109,12 +110,6 @@ export const PAGES: PageEntry[] = [
     needs: "incentives",
     group: "earn",
     about: t("XMS for liquidity and trades"),
-  }),
-  entry("/gateway", t("USDM from another chain"), () => import("./pages/gateway"), {
-    needs: "gateway",
-    connected: true,
-    group: "money",
-    about: t("Mint or sell with one transfer"),
   }),
   entry("/transfer", t("Other chains"), () => import("./pages/transfer"), {
     connected: true,

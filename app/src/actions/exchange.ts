@@ -1,6 +1,6 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
-import type { Comparison, TradeRequest, Way } from "mars-sdk";
+import type { TradeRequest, Way } from "mars-sdk";
 import {
   type Asset,
   type AssetAmount,
@@ -12,7 +12,6 @@ import {
   type Refusal,
   type Simulation,
 } from "mars-sdk";
-import type { Live } from "../chain/live";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -73,12 +72,23 @@ export type Preview = {
   best?: boolean;
 };
 
+/** A trade that the package quotes, and how its quotes become previews. */
+export type Trading<Q> = {
+  /** Tells its quotes from other answers to the same request. */
+  name: string;
+  request(typed: Input): TradeRequest | undefined;
+  quote(chain: Querier, network: Network, request: TradeRequest): Promise<Q>;
+  read(quotes: Q, typed: Input): Preview[];
+};
+
 export type Exchange = {
   verb: string;
   /** Label of the amount to pay, where nothing is paid away. */
   payLabel?: string;
   /** What must be entered elsewhere first; the text of the button until then. */
   missing?: string;
+  /** Applies to every amount, so it is shown before one is entered. */
+  warning?: Terms["warning"];
   pays: Asset[];
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
@@ -93,14 +103,10 @@ export type Exchange = {
   fixedTolerance?: boolean;
   /** What the account can pay, where that is not its balance. */
   available?: (address: string) => Query<bigint>;
-  /** The chain that answers the previews, where it is not the one on which the transaction is signed. */
-  quotedBy?: Live;
-  /** The result goes to another chain, so the balance here does not grow. */
-  getsElsewhere?: boolean;
   /** Simulations by the contracts. The first that succeeds is used. */
   previews(typed: Input): Query<Preview>[];
-  /** For what the package quotes: the request, and its result as previews, which come before the others. */
-  trade?: { request(typed: Input): TradeRequest; read(quotes: Comparison, typed: Input): Preview[] };
+  /** Its previews come before the others. */
+  trade?: Trading<unknown>;
   /** Where previews name their way: the one that the user chose instead of the best. */
   choice?: { way: Way | undefined; choose(way: Way | undefined): void };
 };

@@ -1,16 +1,18 @@
-import type { TradeQuote } from "mars-sdk";
-import { type CoinTransfer, Network } from "mars-sdk";
+import { type Asset, type GatewayQuote, Network, NodeError, type Querier } from "mars-sdk";
 import { expect, test } from "vitest";
-import { answered, file, withCoins } from "../test/network";
-import { entrances, type Order, throughGateway } from "./gateway";
-import { voucher } from "./transfer";
+import { foreignAssets } from "../chain/reach";
+import { readAddress } from "../features/forms/form-address";
+import { labelOf, localOf } from "../money/located";
+import { file, withCoins } from "../test/network";
+import { voucher } from "./channels";
+import { acrossChains, orderCalls } from "./gateway";
 
 const end = (number: number) => ({ port: "transfer", channel: `channel-${number}` });
 const [impostor, real] = [
   { here: end(0), there: end(5) },
   { here: end(1), there: end(8) },
 ];
-const orbit = { ...file, chain_id: "orbit-1", mars: { contracts: {} } };
+const orbit = { ...file, chain_id: "orbit-1", chain_name: "orbit", mars: { contracts: {} } };
 const home = withCoins().file;
 const network = new Network({
   ...home,
@@ -22,62 +24,104 @@ const network = new Network({
 const [usdc, usdm] = [network.asset("USDC"), network.asset("USDM")];
 const chains = [{ chainId: "orbit-1", active: true, channels: [impostor, real] }];
 
-const owner = `mars1${"q".repeat(38)}`;
+const foreign = foreignAssets(network, chains);
+const [farUsdc = expect.unreachable(), farUsdm = expect.unreachable()] = foreign;
 
-/** The transfer for 1,000 units with a tolerance of 1%, given the receipt of a mint or the quote of a swap. */
-function transferFor(order: Order, receipt: object) {
-  const [entrance = expect.unreachable()] = entrances(network, chains, [network.asset("BTC"), usdc]);
-  const {
-    pays: [pay = usdc],
-    gets: [get = usdc],
-    previews,
-    trade,
-  } = throughGateway(network, entrance, order);
-  const typed = { side: "pay", amount: 1_000n, pay, get, tolerance: 100n } as const;
-  const quotes = { best: undefined, quotes: [receipt as TradeQuote], unavailable: [] };
-  const [preview] =
-    trade?.read(quotes, typed) ?? previews(typed).map((query) => answered(query, { receipt }));
-  const sent = preview?.outcome?.calls(600)[0] as CoinTransfer;
-  const shown = preview?.outcome?.facts.find(({ name }) => name === "Minimum received")?.value;
-  return { ...sent, memo: JSON.parse(sent.memo ?? ""), ...(trade && { shown }) };
+const owner = `mars1${"q".repeat(38)}`;
+const addresses = { owner, receiver: "orbit1me" };
+const typed = (pay: Asset, get: Asset) =>
+  ({ side: "pay", amount: 1_000n, pay, get, tolerance: 100n }) as const;
+
+/** The outcome of 1,000 units, given a quote of the package. */
+function outcomeFor(pay: Asset, get: Asset, given: Partial<GatewayQuote>, direct?: object) {
+  const gets = [{ asset: localOf(get), amount: 990n }];
+  const pays = { asset: localOf(pay), amount: 1_000n };
+  const values = { paysValue: 1_000n, getsValue: 990n, unpriced: [], stale: [] };
+  const quote = { pays, gets, minReceived: gets, route: [], forfeits: [], ...values, ...given };
+  const quotes = { best: quote, quotes: [quote], unavailable: [], direct: direct && { ...quote, ...direct } };
+  return acrossChains(network, { pay, get, addresses }).read(quotes, typed(pay, get))[0]?.outcome;
 }
 
-const minted = { asset: usdc.id, amount: "1000", usdm: "1000", fee: "0", price: "1" };
+const mint = { way: "mint", action: { mint: { min_out: "990" } } } as const;
+const exit = { way: "exit", action: { exit: { asset: usdc.id, min_out: "990" } } } as const;
+const forward = { receiver: "orbit1me", channel: "channel-1", timeout: 1_800 };
+const memoOf = (mars: object) => JSON.stringify({ dest_callback: { address: "mars1gateway" }, mars });
 
-test("a mint takes the channel that the treasury's USDC came over", () => {
-  expect(transferFor({ way: "mint", owner, receiver: undefined }, minted)).toEqual({
-    ...real.there,
-    coin: { denom: "uusdc", amount: "1000" },
-    receiver: "mars1gateway",
-    timeout: 2_400,
-    memo: {
-      dest_callback: { address: "mars1gateway" },
-      mars: { action: { mint: { min_out: "990" } }, deadline: 2_400, owner },
-    },
-  });
+test("a chain is offered only with a node, and over the channel of the treasury's USDC", () => {
+  expect(foreign.map(labelOf)).toEqual(["USDC on Orbit", "USDM on Orbit"]);
+  expect(foreignAssets(network, [{ chainId: "orbit-1", active: true, channels: [impostor] }])).toEqual([]);
+  const mars = { ...home.mars, chains: [{ ...orbit, apis: { rpc: [], rest: [] } }] };
+  expect(foreignAssets(new Network({ ...network.file, mars }), chains)).toEqual([]);
 });
 
-test("a sale sends the voucher of USDM, and names the route in the gateway's denoms", () => {
-  const receipt = {
-    way: "swap",
-    pays: { asset: usdm, amount: 1_000n },
-    gets: [{ asset: usdc, amount: 900n }],
-    minReceived: [{ asset: usdc, amount: 900n }],
-    route: [{ pool: 2, ask: usdc.id }],
-  };
-  expect(transferFor({ way: "sell", owner, receiver: "orbit1me" }, receipt)).toMatchObject({
-    coin: { denom: voucher(real.there, "uusdm") },
-    shown: expect.stringMatching(/^0\.000891\sUSDC$/),
-    memo: {
-      mars: {
-        action: { sell: { route: [{ pool: 2, ask: usdc.id }], min_out: "891" } },
-        forward: { receiver: "orbit1me" },
-      },
-    },
+test("a link names the chain of an asset", () => {
+  const assets = [usdm, usdc, ...foreign];
+  expect(readAddress("pay=5USDC@orbit-1&get=USDC", assets, assets)).toMatchObject({
+    text: "5",
+    pay: farUsdc,
+    get: usdc,
   });
+  expect(readAddress("pay=5USDC@other-1", assets, assets).text).toBe("");
+});
+
+test("a mint from another chain is one transfer there", () => {
+  expect(outcomeFor(farUsdc, usdm, mint)?.calls(600)).toEqual([
+    {
+      ...real.there,
+      coin: { denom: "uusdc", amount: "1000" },
+      receiver: "mars1gateway",
+      timeout: 2_400,
+      memo: memoOf({ action: mint.action, deadline: 2_400, owner }),
+    },
+  ]);
+});
+
+test("an exit is forwarded, whichever chain has the USDM", () => {
+  const order = { action: exit.action, deadline: 2_400, owner, forward };
+  expect(outcomeFor(farUsdm, farUsdc, exit)?.calls(600)).toMatchObject([
+    { coin: { denom: voucher(real.there, "uusdm") }, memo: memoOf(order) },
+  ]);
+  expect(outcomeFor(usdm, farUsdc, exit)?.calls(600)).toEqual([
+    { contract: "mars1gateway", msg: { order }, funds: [{ denom: "uusdm", amount: "1000" }] },
+  ]);
+});
+
+test("what an exit forfeits is named, and so is a better price on this chain", () => {
+  expect(outcomeFor(farUsdm, farUsdc, exit)?.warning).toBeUndefined();
+  const forfeits = [{ asset: network.asset("BTC"), amount: 7n }];
+  expect(outcomeFor(farUsdm, farUsdc, { ...exit, forfeits })?.warning?.text).toContain(
+    "forfeit 0.00000007 BTC",
+  );
+  const better = { way: "exit", gets: [{ asset: usdc, amount: 999n }], getsValue: 999n };
+  expect(outcomeFor(farUsdm, farUsdc, { way: "swap" }, better)?.warning?.text).toContain(
+    "An exit on Mars Test pays more: 0.000999 USDC",
+  );
+});
+
+test.each([
+  [farUsdc, usdc, real.there, "uusdc"],
+  [usdm, farUsdm, real.here, "uusdm"],
+])("an asset that only changes its chain needs no gateway: %#", (pay, get, end, denom) => {
+  const [preview] = acrossChains(network, { pay, get, addresses }).read(1_000n, typed(pay, get));
+  expect(preview?.outcome?.calls(600)).toEqual([
+    { ...end, coin: { denom, amount: "1000" }, receiver: "orbit1me", timeout: 2_400 },
+  ]);
+});
+
+test("what takes two steps says so, also with a gateway that has no `order`", async () => {
+  const released: Querier = { query: () => Promise.reject(new NodeError("unknown variant `payments`")) };
+  const quote = (pay: Asset, get: Asset) =>
+    acrossChains(network, { pay, get, addresses }).quote(released, network, typed(pay, get));
+  await expect(quote(farUsdc, network.asset("XMS"))).rejects.toThrow("First get USDC on Mars Test");
+  await expect(quote(usdm, farUsdc)).rejects.toThrow("then trade that for USDC on Orbit");
 });
 
 test("an owner on the wrong chain is refused", () => {
-  const order = { way: "mint", owner: owner.replace("mars", "orbit"), receiver: undefined } as const;
-  expect(() => transferFor(order, minted)).toThrow("is not an account on mars-test-1");
+  const calls = orderCalls(
+    network,
+    { asset: farUsdc, amount: 1n },
+    mint.action,
+    owner.replace("mars", "orbit"),
+  );
+  expect(() => calls(600)).toThrow("is not an account on mars-test-1");
 });

@@ -1,121 +1,187 @@
-// Mints and sells USDM from another chain. The quote comes from this chain, and the transfer is signed on that one.
+// Trades that start or end on another chain. This chain quotes them, and the chain that pays signs them.
 
-import type { Route } from "mars-sdk";
 import {
   type Asset,
-  type Channel,
-  type ConnectedChain,
+  type AssetAmount,
+  type CoinTransfer,
+  type GatewayAction,
+  type GatewayComparison,
+  type GatewayQuote,
+  gatewayCall,
+  gatewayFeatures,
   gatewayOrder,
-  mapQuery,
-  minOut,
-  Network,
-  TRANSFER_PORT,
+  type Message,
+  type Network,
+  quoteGateway,
+  type TradeQuote,
 } from "mars-sdk";
-import { t } from "../i18n";
-import type { Exchange, Input, Outcome, Preview } from "./exchange";
-import { mint } from "./mint";
-import { outcomeOf, requestOf, throughPools } from "./trade";
-import { RELAY_TIME, turned, voucherOf } from "./transfer";
+import { chainName } from "../chain/name";
+import { listOf, t } from "../i18n";
+import { type Foreign, isForeign, labelOf, localOf } from "../money/located";
+import { RELAY_TIME } from "./channels";
+import type { Fact, Outcome, Trading } from "./exchange";
+import { formatAmount } from "./preview";
+import { joinWarnings } from "./price-limits";
+import { outcomeOf, requestOf } from "./trade";
 
-/** A way to the gateway from another chain, with the accepted assets that come from there. */
-export type Entrance = { other: Network; channel: Channel; assets: Asset[] };
+/** The wallet's own word for its addresses: on this chain, and on the chain of the asset to get. */
+export type Addresses = { owner: string; receiver: string };
 
-/** A channel counts only if an accepted asset came over it, which the hash in that asset's denom proves. */
-export function entrances(network: Network, chains: ConnectedChain[], accepted: Asset[]): Entrance[] {
-  return (network.file.mars.chains ?? []).flatMap((file) => {
-    const other = new Network(file);
-    const channels = chains.find(({ chainId }) => chainId === file.chain_id)?.channels ?? [];
-    const all = channels
-      .filter(({ here, there }) => here.port === TRANSFER_PORT && there.port === TRANSFER_PORT)
-      .map((channel) => ({
-        other,
-        channel,
-        assets: accepted.filter((asset) => original(other, channel, asset)),
-      }));
-    return all.find(({ assets }) => assets.length > 0) ?? [];
-  });
+/** At least one of the assets is foreign. Without `addresses`, there is a quote but nothing to sign. */
+export type Crossing = { pay: Asset; get: Asset; addresses: Addresses | undefined };
+
+/** A better price here is mentioned if it is better by one part in this many. */
+const NOTABLE = 1_000n;
+
+const denomOf = ({ id, coin }: Asset): string | undefined => ("native" in id ? id.native : coin);
+
+/** The messages of an order, for the chain that has `paid`. A foreign `to.asset` is forwarded. */
+export const orderCalls =
+  (
+    network: Network,
+    paid: AssetAmount,
+    action: GatewayAction,
+    owner: string,
+    to?: { asset: Asset; receiver: string },
+  ) =>
+  (signedBy: number): Message[] => {
+    const forward = isForeign(to?.asset) && {
+      forward: { receiver: to.receiver, channel: to.asset.channel.here.channel, timeout: RELAY_TIME },
+    };
+    const deadline = signedBy + RELAY_TIME;
+    const order = { action, owner, deadline, ...forward };
+    if (!isForeign(paid.asset)) return [gatewayCall(network, paid, order)];
+    return [{ ...departure(paid, paid.asset, deadline), ...gatewayOrder(network, order) }];
+  };
+
+/** A transfer over the channel of `foreign`, in either direction. */
+const departure = (
+  { asset, amount }: AssetAmount,
+  { channel }: Foreign,
+  timeout: number,
+): Omit<CoinTransfer, "receiver"> => ({
+  ...(isForeign(asset) ? channel.there : channel.here),
+  coin: { denom: denomOf(asset) ?? "", amount: `${amount}` },
+  timeout,
+});
+
+const deliveryFacts = (addresses: Addresses | undefined): Fact[] => [
+  ...(addresses ? [{ name: t("Goes to"), value: addresses.receiver }] : []),
+  { name: t("Arrives"), value: t("Usually within a minute") },
+];
+
+/** Quotes one pair of assets: a plain transfer if only their chain differs, and otherwise an order for the gateway. */
+export function acrossChains(network: Network, crossing: Crossing): Trading<unknown> {
+  const { pay, get } = crossing;
+  const [foreign, second] = [pay, get].filter(isForeign);
+  const moves = foreign && !second && localOf(pay).key === localOf(get).key;
+  return {
+    name: `${pay.key} for ${get.key}`,
+    request: (typed) =>
+      typed.pay.key === pay.key && typed.get.key === get.key
+        ? requestOf({ ...typed, pay: localOf(pay), get: localOf(get) })
+        : undefined,
+    ...(moves ? plainTransfer(crossing, foreign) : throughGateway(network, crossing)),
+  };
 }
 
-const original = (other: Network, channel: Channel, asset: Asset) =>
-  other.assets.find((each) => "native" in each.id && voucherOf(each, channel).key === asset.key);
+type Quoting<Q> = Pick<Trading<Q>, "quote" | "read">;
 
-export type Order = {
-  way: "mint" | "sell";
-  /** The account on the gateway's chain. */
-  owner: string;
-  /** The account on the other chain, if the result is to go there. */
-  receiver: string | undefined;
-};
-
-/** The mint or the swap of this chain, in the assets of the other one. */
-export function throughGateway(
-  network: Network,
-  { other, channel, assets }: Entrance,
-  { way, owner, receiver }: Order,
-): Exchange {
-  const usdm = network.asset("USDM");
-
-  const abroad = (asset: Asset): Asset =>
-    original(other, channel, asset) ?? voucherOf(asset, turned(channel));
-  const atHome = ({ key }: Asset): Asset => assets.find((each) => abroad(each).key === key) ?? usdm;
-  const local = (typed: Input): Input => ({ ...typed, pay: atHome(typed.pay), get: atHome(typed.get) });
-  const ordered = (typed: Input, outcome: Outcome, route?: Route): Preview => {
-    const coin = { denom: typed.pay.key.replace("native:", ""), amount: typed.amount.toString() };
-    const amount = outcome.gets[0]?.amount ?? 0n;
-    const order = {
-      owner,
-      minOut: minOut(amount, typed.tolerance),
-      ...(route && { route }),
-      ...(receiver !== undefined && { forward: { receiver, timeout: RELAY_TIME } }),
+const plainTransfer = ({ pay, get, addresses }: Crossing, foreign: Foreign): Quoting<bigint> => ({
+  quote: async (_chain, _network, { amount }) => amount,
+  read(amount) {
+    const paid = { asset: pay, amount };
+    const outcome: Outcome = {
+      pays: [paid],
+      gets: [{ asset: get, amount }],
+      facts: deliveryFacts(addresses),
+      valued: true,
+      label: t("Send {amount}", { amount: formatAmount(paid) }),
+      calls: (signedBy) =>
+        addresses
+          ? [{ ...departure(paid, foreign, signedBy + RELAY_TIME), receiver: addresses.receiver }]
+          : [],
     };
+    return [{ outcome }];
+  },
+});
+
+function throughGateway(network: Network, { pay, get, addresses }: Crossing): Quoting<GatewayComparison> {
+  const [sold, bought] = [localOf(pay), localOf(get)];
+  const mints = bought.symbol === "USDM" && "native" in sold.id;
+  const sells = sold.symbol === "USDM" && bought.symbol !== "USDM" && denomOf(bought) !== undefined;
+  const twoSteps = () =>
+    new Error(
+      t("This takes two steps. First get {between} on {chain}, and then trade that for {wanted}.", {
+        between: (isForeign(pay) ? sold : bought).symbol,
+        chain: chainName(network),
+        wanted: labelOf(get),
+      }),
+    );
+
+  const outcome = (quote: GatewayQuote, direct: TradeQuote | undefined): Outcome => {
+    const { facts, warning, ...rest } = outcomeOf(network, { ...quote, calls: [] }, "pay");
+    const paid = { asset: pay, amount: quote.pays.amount };
     return {
-      outcome: {
-        ...outcome,
-        pays: [{ asset: typed.pay, amount: typed.amount }],
-        gets: [{ asset: typed.get, amount }],
-        // The form would ask the other chain for the sources.
-        facts: [
-          ...outcome.facts.map(({ source, ...fact }) => fact),
-          { name: t("Goes to"), value: receiver ?? owner },
-          { name: t("Arrives"), value: t("Usually within a minute") },
-        ],
-        calls(signedBy) {
-          const deadline = signedBy + RELAY_TIME;
-          return [
-            { ...channel.there, coin, timeout: deadline, ...gatewayOrder(network, { ...order, deadline }) },
-          ];
-        },
-      },
+      ...rest,
+      pays: [paid],
+      gets: quote.gets.map(({ amount }) => ({ asset: get, amount })),
+      // The form would ask the other chain for the sources.
+      facts: [...facts.map(({ source, ...fact }) => fact), ...deliveryFacts(addresses)],
+      warning: [forfeitWarning(quote), warning, betterHere(network, quote, direct)].reduce(joinWarnings),
+      calls: addresses
+        ? orderCalls(network, paid, quote.action, addresses.owner, {
+            asset: get,
+            receiver: addresses.receiver,
+          })
+        : () => [],
     };
   };
-  const common = { atPar: true, getsElsewhere: receiver === undefined };
-  if (way === "mint") {
-    return {
-      ...common,
-      verb: t("Mint"),
-      capped: () => true,
-      pays: assets.map(abroad),
-      gets: [abroad(usdm)],
-      previews: (typed) =>
-        mint(network, assets)
-          .previews(local(typed))
-          .map((query) =>
-            mapQuery(query, (preview) => (preview.outcome ? ordered(typed, preview.outcome) : preview)),
-          ),
-    };
-  }
+
   return {
-    ...common,
-    verb: t("Swap"),
-    pays: [abroad(usdm)],
-    gets: assets.map(abroad),
-    previews: () => [],
-    trade: {
-      request: (typed) => requestOf(local(typed)),
-      read(quotes, typed) {
-        const { quote, refusal } = throughPools(quotes, typed);
-        return [quote ? ordered(typed, outcomeOf(network, quote, "pay"), quote.route) : { refusal }];
-      },
+    async quote(chain, _, request) {
+      if (!mints && !sells) throw twoSteps();
+      // A gateway before 0.18.0 takes orders only from other chains.
+      if (!isForeign(pay) && !(await gatewayFeatures(chain, network)).exit) throw twoSteps();
+      const found = await quoteGateway(chain, network, request);
+      if (!found.best && found.direct && !mints) throw twoSteps();
+      return found;
     },
+    read: ({ best, quotes, unavailable, direct }) => [
+      ...quotes.map((quote) => ({
+        way: quote.way,
+        best: quote.way === best?.way,
+        outcome: outcome(quote, direct),
+      })),
+      ...unavailable,
+    ],
   };
+}
+
+function forfeitWarning({ forfeits }: GatewayQuote): Outcome["warning"] {
+  if (forfeits.length === 0) return undefined;
+  const amount = listOf(forfeits.map(formatAmount));
+  return { text: t("This exit pays only one asset, so you forfeit {amount}.", { amount }), severe: false };
+}
+
+function betterHere(
+  network: Network,
+  quote: GatewayQuote,
+  direct: TradeQuote | undefined,
+): Outcome["warning"] {
+  if (direct === undefined) return undefined;
+  // Each value times the other's cost, to compare the two rates.
+  const own = (quote.getsValue ?? 0n) * direct.pays.amount;
+  const other = (direct.getsValue ?? 0n) * quote.pays.amount;
+  if (other - own < own / NOTABLE) return undefined;
+  const text = t(
+    "{way, select, exit {An exit} other {A trade}} on {chain} pays more: {gets} for {pays}. It takes a separate transfer.",
+    {
+      way: direct.way,
+      chain: chainName(network),
+      gets: listOf(direct.gets.map(formatAmount)),
+      pays: formatAmount(direct.pays),
+    },
+  );
+  return { text, severe: false };
 }

@@ -1,4 +1,4 @@
-import { type Network, pay } from "mars-sdk";
+import { type Invoice, type Network, pay } from "mars-sdk";
 import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, preview } from "./exchange";
@@ -7,6 +7,9 @@ import { usdm } from "./notes";
 /** 12.50 USDM, or all digits if there are more. */
 export const invoiceAmount = ({ usdm: units }: { usdm: string }) =>
   BigInt(units) % 10_000n === 0n ? usdm(units) : `${formatExact(BigInt(units), 6)} USDM`;
+
+/** Identifies the transaction that pays an invoice. */
+export const invoicePlace = ({ merchant, id }: Invoice) => `pay ${merchant} ${id}`;
 
 /** Refunds a payment, in USDM whatever it was made with. */
 export function refund(

@@ -3,6 +3,7 @@
 import type { Asset, AssetAmount, Way } from "mars-sdk";
 import { t } from "../i18n";
 import { formatExact, min } from "../money/amount";
+import { labelOf } from "../money/located";
 import type { Exchange, Outcome, Preview } from "./exchange";
 import type { Explanation } from "./explain";
 import { bindingLimit, type Limit, type Used } from "./limit";
@@ -32,7 +33,7 @@ export function insufficientBalance(
 ): Explanation | undefined {
   const paid = amountOf(outcome?.pays, pay);
   if (pay === undefined || had === undefined || paid === undefined || paid <= had) return undefined;
-  if (had === 0n) return { problem: t("You have no {symbol}.", { symbol: pay.symbol }), advice: "" };
+  if (had === 0n) return { problem: t("You have no {symbol}.", { symbol: labelOf(pay) }), advice: "" };
   return {
     problem: t("You have {amount}.", { amount: formatAmount({ asset: pay, amount: had }) }),
     advice: t("Enter a smaller amount."),

@@ -59,8 +59,10 @@ export function trade(
     },
     choice,
     trade: {
+      name: "trade",
+      quote: quoteTrade,
       request: (typed) => ({ ...requestOf(typed), ...(miner && { miner }) }),
-      read: ({ best, quotes, unavailable }, { side }) => [
+      read: ({ best, quotes, unavailable }: Comparison, { side }) => [
         ...quotes.map((quote) => ({
           way: quote.way,
           best: quote.way === best?.way,

@@ -4,17 +4,10 @@ import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
 import { answered, file, network, withCoins } from "../test/network";
+import { addressOn, isAddressOf, prefixOf, sharesAddresses } from "./addresses";
+import { voucher } from "./channels";
 import type { Preview } from "./exchange";
-import {
-  addressOn,
-  isAddressOf,
-  laneLimit,
-  returnable,
-  sendable,
-  sharesAddresses,
-  transfer,
-  voucher,
-} from "./transfer";
+import { laneLimit, returnable, sendable, transfer } from "./transfer";
 
 const chain: ConnectedChain = {
   chainId: "orbit-1",
@@ -164,6 +157,8 @@ test("an address is checked, and the same key has one on each chain", () => {
   expect(there).toMatch(/^orbit1y2r2s0t77tggjt9e02kjl4kywsp0gxk0/);
   expect(isAddressOf(there, "orbit")).toBe(true);
   expect(isAddressOf(here, "orbit")).toBe(false);
+  expect(isAddressOf(addressOn("osmo", here), prefixOf(network, "noble-1"))).toBe(false);
+  expect(isAddressOf(addressOn("noble", here), prefixOf(network, "noble-1"))).toBe(true);
   expect(isAddressOf(here, undefined)).toBe(true);
   expect(isAddressOf(`${there.slice(0, -1)}q`, "orbit")).toBe(false);
 });

@@ -1,63 +1,33 @@
 // Sends assets to another chain: tokens over the bridge where it lists them, coins with the transfer module.
 
-import { sha256 } from "@cosmjs/crypto";
-import { fromBech32, toBech32 } from "@cosmjs/encoding";
 import {
   type Asset,
   type AssetAmount,
   bankBalances,
   type Channel,
   type ConnectedChain,
-  type End,
   mapQuery,
   type Network,
-  type NetworkFile,
   pay,
-  TRANSFER_PORT,
 } from "mars-sdk";
 import type { LaneResponse, PauseEntry, TransferMsg } from "mars-sdk/schema/bridge";
-import { toHex } from "mars-sdk/wire";
 
 import { t } from "../i18n";
 import { formatTime } from "../money/time";
+import { carriesCoins, coinAt, RELAY_TIME, turned, voucherOf } from "./channels";
 import { type Exchange, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 
-/** Time for a transfer to arrive, seconds. After that it is refunded. */
-export const RELAY_TIME = 1_800;
-
 /** An asset with the channel that it takes. */
 export type Sendable = { asset: Asset; channel: Channel };
-
-/** The coin that stands for an asset of another chain. `here`: the end of the channel over which it came. */
-export function voucher({ port, channel }: End, base: string): string {
-  const path = new TextEncoder().encode(`${port}/${channel}/${base}`);
-  return `ibc/${toHex(sha256(path)).toUpperCase()}`;
-}
-
-/** The coin in which an asset leaves through a port; undefined if it leaves as a token, over the bridge. */
-const coinAt = ({ id, coin }: Asset, port: string) =>
-  "native" in id ? id.native : port === TRANSFER_PORT ? coin : undefined;
-
-/** An asset of the chain at the other end of a channel, as it is on this end. */
-export function voucherOf(asset: Asset, { here, there }: Channel): Asset {
-  const native = voucher(here, coinAt(asset, there.port) ?? asset.key);
-  const { symbol, name, decimals } = asset;
-  return { id: { native }, key: `native:${native}`, symbol, name, decimals };
-}
 
 /** Both chains may have a USDC. The one from the other chain is then called `USDC.orbit`, after the chain id. */
 const distinct = (asset: Asset, own: Asset[], chainId: string): Asset =>
   own.some(({ symbol }) => symbol === asset.symbol)
     ? { ...asset, symbol: `${asset.symbol}.${chainId.split("-")[0]}` }
     : asset;
-export const turned = ({ here, there }: Channel): Channel => ({ here: there, there: here });
-const isForeign = ({ id }: Asset) => "native" in id && id.native.startsWith("ibc/");
-
-/** The channel that coins take. */
-const coinChannel = ({ channels }: ConnectedChain) =>
-  channels.find(({ here, there }) => here.port === TRANSFER_PORT && there.port === TRANSFER_PORT);
+const isVoucher = ({ id }: Asset) => "native" in id && id.native.startsWith("ibc/");
 
 /** The channel of the bridge that carries a token. */
 export const laneChannel = (network: Network, { channels }: ConnectedChain, lane: LaneResponse) =>
@@ -80,10 +50,10 @@ export function sendable(
     const channel = laneChannel(network, chain, lane);
     return channel === undefined ? [] : [{ asset: network.assetOf({ cw20: lane.token }), channel }];
   });
-  const channel = coinChannel(chain);
+  const channel = chain.channels.find(carriesCoins);
   if (channel === undefined) return tokens;
   const coins = network.assets.filter(
-    (asset) => "native" in asset.id && (!isForeign(asset) || came.get(asset.key) === channel.here.channel),
+    (asset) => "native" in asset.id && (!isVoucher(asset) || came.get(asset.key) === channel.here.channel),
   );
   const unbridged = network.assets.filter(
     ({ coin, key }) => coin !== undefined && tokens.every(({ asset }) => asset.key !== key),
@@ -107,33 +77,6 @@ export function returnable(
     return { asset: there, channel: turned(channel) };
   });
 }
-
-/** The longest address that Bech32 allows. */
-const MAX_ADDRESS = 90;
-
-/** Whether a text is an address, of a chain with this prefix if it is known. */
-export function isAddressOf(text: string, prefix: string | undefined): boolean {
-  try {
-    const address = fromBech32(text, MAX_ADDRESS);
-    return prefix === undefined || address.prefix === prefix;
-  } catch {
-    return false;
-  }
-}
-
-type KeyScheme = Partial<Pick<NetworkFile, "slip44" | "key_algos">>;
-const ETHEREUM_COIN_TYPE = 60;
-
-const hasCosmosKeys = ({ slip44, key_algos = [] }: KeyScheme) =>
-  slip44 !== undefined && slip44 !== ETHEREUM_COIN_TYPE && key_algos.every((algo) => algo === "secp256k1");
-
-/** Whether a wallet's addresses on two chains differ only in their prefix. */
-export const sharesAddresses = (here: KeyScheme, there: KeyScheme): boolean =>
-  here.slip44 === there.slip44 && hasCosmosKeys(here) && hasCosmosKeys(there);
-
-/** The same address with another prefix. It is the user's own only if `sharesAddresses` holds. */
-export const addressOn = (prefix: string, address: string) =>
-  toBech32(prefix, fromBech32(address, MAX_ADDRESS).data);
 
 type Terms = {
   /** Name of the other chain. */

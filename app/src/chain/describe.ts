@@ -285,6 +285,8 @@ export function describe(network: Network, events: Event[], you?: string): strin
   );
   const told = protocolEvents(own)
     .filter(({ name }) => !DETAILS.has(name))
+    // A payment without change.
+    .filter(({ name, attributes }) => name !== "mars_gateway_order" || attributes.amount !== "0")
     .map(({ name, attributes }) => {
       const sentence = SENTENCES[name];
       if (sentence !== undefined) return sentence(attributes, formatters);

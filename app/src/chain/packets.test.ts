@@ -1,15 +1,15 @@
 import type { Event, Transaction } from "mars-sdk";
 import { toHex } from "mars-sdk/wire";
 import { expect, test } from "vitest";
-
+import { network } from "../test/network";
 import type { Live } from "./live";
-import { type Packet, sentPackets, stageOf } from "./packets";
+import { fateOf, type Packet, refusalOf, sentPackets } from "./packets";
 
 const channel = {
   here: { port: "wasm.mars1bridge", channel: "channel-0" },
   there: { port: "transfer", channel: "channel-7" },
 };
-const packet = { channel: "channel-0", sequence: "5" } as Packet;
+const packet = { channel: "channel-0", farChannel: "channel-7", sequence: "5" } as Packet;
 
 const event = (type: string, attributes: Record<string, string>): Event => ({
   type,
@@ -40,16 +40,27 @@ const told = (type: string, message = "1") =>
     msg_index: message,
   });
 
+const hex = (value: object) => toHex(new TextEncoder().encode(JSON.stringify(value)));
+const stageOf = async (from: Live, to?: Live) => (await fateOf(packet, from, to)).stage;
+const answering = (ack: object, ...events: Event[]) => {
+  const { type, attributes } = told("write_acknowledgement");
+  const written = { type, attributes: [...attributes, { key: "packet_ack_hex", value: hex(ack) }] };
+  return indexed({ [type]: transaction(written, ...events) });
+};
+
 test("a transfer is read from its event", async () => {
   const data = { amount: "2500000", denom: "cw20:mars1usdm", receiver: "orbit1you", sender: "mars1you" };
   const send = event("send_packet", {
-    packet_data_hex: toHex(new TextEncoder().encode(JSON.stringify(data))),
+    packet_data_hex: hex(data),
     packet_sequence: "5",
     packet_src_channel: "channel-0",
+    packet_dst_channel: "channel-7",
     packet_timeout_timestamp: "1800000000000000001",
   });
   expect(
-    await sentPackets(indexed({ "wasm-mars_bridge_out": transaction(send) }), "mars1you", channel),
+    await sentPackets({ live: indexed({ "wasm-mars_bridge_out": transaction(send) }), network }, "mars1you", [
+      channel,
+    ]),
   ).toEqual([
     {
       channel: "channel-0",
@@ -58,28 +69,66 @@ test("a transfer is read from its event", async () => {
       amount: 2_500_000n,
       receiver: "orbit1you",
       timeout: 1_800_000_000,
-      height: 9,
+      farChannel: "channel-7",
+      sender: "mars1you",
+      memo: "",
     },
   ]);
 });
 
 test("the way of a transfer is followed over both chains", async () => {
   const nothing = indexed({});
-  expect(await stageOf(packet, channel, nothing, undefined)).toBe("sent");
-  const there = indexed({ recv_packet: transaction(told("recv_packet")) });
-  expect(await stageOf(packet, channel, nothing, there)).toBe("delivered");
+  expect(await stageOf(nothing)).toBe("sent");
+  const there = answering({ result: "AQ==" });
+  expect(await stageOf(nothing, there)).toBe("arrived");
   const confirmed = indexed({ acknowledge_packet: transaction(told("acknowledge_packet")) });
-  expect(await stageOf(packet, channel, confirmed, there)).toBe("arrived");
+  expect(await stageOf(confirmed)).toBe("arrived");
   const late = indexed({ timeout_packet: transaction(told("timeout_packet")) });
-  expect(await stageOf(packet, channel, late, undefined)).toBe("refunded");
+  expect(await stageOf(late)).toBe("expired");
 });
 
 test("only a refund of the same message counts, because relayers report several transfers at once", async () => {
   const refund = (index: string) => event("wasm-mars_bridge_refunded", { msg_index: index });
   const report = (...events: Event[]) =>
     indexed({ acknowledge_packet: transaction(told("acknowledge_packet"), ...events) });
-  expect(await stageOf(packet, channel, report(refund("2")), undefined)).toBe("arrived");
-  expect(await stageOf(packet, channel, report(refund("1")), undefined)).toBe("refunded");
+  expect(await stageOf(report(refund("2")))).toBe("arrived");
+  expect(await stageOf(report(refund("1")))).toBe("refunded");
   const coins = event("fungible_token_packet", { error: "ABCI code: 1", msg_index: "1" });
-  expect(await stageOf(packet, channel, report(coins), undefined)).toBe("refunded");
+  expect(await stageOf(report(coins))).toBe("refunded");
+});
+
+test("a rejection has its reason, and is a refund only once the sending chain knows", async () => {
+  const failed = event("ibccallbackerror-ibc_dest_callback", {
+    "ibccallbackerror-callback_error":
+      "paused: minting is paused (value mint, limit owner): execute wasm contract failed",
+    msg_index: "1",
+  });
+  const there = answering({ error: "ABCI code: 5" }, failed);
+  const fate = await fateOf(packet, indexed({}), there);
+  expect([fate.stage, refusalOf(fate)?.code]).toEqual(["rejected", "paused"]);
+  // A second relayer's report changes nothing, and so has no refund beside it.
+  const refund = event("fungible_token_packet", { error: "ABCI code: 5", msg_index: "1" });
+  const twice = indexed({
+    acknowledge_packet: transaction(told("acknowledge_packet", "0"), told("acknowledge_packet"), refund),
+  });
+  expect([await stageOf(twice), await stageOf(twice, there)]).toEqual(["refunded", "refunded"]);
+});
+
+test("one chain's index is enough, and none is an error", async () => {
+  const broken = { rpc: { batched: () => Promise.reject(new Error("no index")) } } as unknown as Live;
+  expect(await stageOf(broken, answering({ result: "AQ==" }))).toBe("arrived");
+  await expect(stageOf(broken, indexed({}))).rejects.toThrow("no index");
+});
+
+test("of a relayer's transaction, an account sees only what its own outbox sent", async () => {
+  const order = (name: string, contract = "mars1gateway", owner = name) => [
+    event("wasm-mars_gateway_order", { _contract_address: contract, owner, recipient: `outbox of ${name}` }),
+    event("send_packet", {
+      packet_src_channel: "channel-0",
+      packet_data_hex: hex({ amount: "1", sender: `outbox of ${name}` }),
+    }),
+  ];
+  const events = [...order("other"), ...order("you"), ...order("forger", "mars1forger", "you")];
+  const live = indexed({ "wasm-mars_outbox_sent": transaction(...events) });
+  expect(await sentPackets({ live, network }, "you", [channel])).toMatchObject([{ sender: "outbox of you" }]);
 });

@@ -1,6 +1,15 @@
 // Transfers to other chains, and what became of them, from the events of IBC.
 
-import { attributesOf, type Channel, type Event, TRANSFER_PORT, type Transaction } from "mars-sdk";
+import {
+  attributesOf,
+  type Channel,
+  type Event,
+  findEvents,
+  findRefusal,
+  type Network,
+  type Refusal,
+  TRANSFER_PORT,
+} from "mars-sdk";
 import { fromHex, toText } from "mars-sdk/wire";
 
 import { searchTransactions } from "./history";
@@ -9,79 +18,120 @@ import type { Live } from "./live";
 /** A transfer that left a chain. */
 export type Packet = {
   channel: string;
+  /** The channel's name on the other chain. */
+  farChannel: string;
   sequence: string;
   /** As the sending chain writes it: `cw20:…`, a coin, or `transfer/CHANNEL/…` for what came from the other chain. */
   denom: string;
   amount: bigint;
+  sender: string;
   receiver: string;
+  memo: string;
   /** Time from which it can no longer arrive, seconds. */
   timeout: number;
-  height: number;
 };
 
-/** `delivered`: the other chain has it, but this one does not know yet whether it was accepted. */
-export type Stage = "sent" | "delivered" | "arrived" | "refunded";
+/** `rejected`: the other chain refused it, and it becomes `refunded` once the sending chain knows. `expired` is refunded too. */
+export type Stage = "sent" | "arrived" | "rejected" | "refunded" | "expired";
+
+/** `events` are those of its arrival or rejection, if a node of the other chain has them. */
+export type Fate = { stage: Stage; events: Event[] };
 
 type Attributes = Record<string, string>;
 
-/** The events of one kind with their attributes, and the other events of the same message. */
-function eventsOf(transaction: Transaction, type: string): { attributes: Attributes; beside: Event[] }[] {
-  const { events } = transaction.tx_result;
-  return events
-    .filter((event) => event.type === type)
-    .map((event) => {
+/** The transfers among the events of a transaction. */
+export const packetsIn = (events: Event[]): Packet[] =>
+  events
+    .filter(({ type }) => type === "send_packet")
+    .flatMap((event) => {
       const attributes = attributesOf(event);
-      const beside = events.filter((each) => attributesOf(each).msg_index === attributes.msg_index);
-      return { attributes, beside };
-    });
-}
-
-/** The last transfers of an account over a channel, newest first. */
-export async function sentPackets(live: Live, sender: string, { here }: Channel): Promise<Packet[]> {
-  // The index finds only what is in one event, and that of the packet does not name the sender.
-  const event = here.port === TRANSFER_PORT ? "ibc_transfer" : "wasm-mars_bridge_out";
-  const query = `${event}.sender='${sender}'`;
-  const found = await searchTransactions(live, query, 1, 10);
-  return found.flatMap((transaction) =>
-    eventsOf(transaction, "send_packet")
-      .filter(({ attributes }) => attributes.packet_src_channel === here.channel)
-      .map(({ attributes }) => {
+      try {
         const data = JSON.parse(toText(fromHex(attributes.packet_data_hex ?? ""))) as Attributes;
+        if (data.amount === undefined) return [];
         return {
-          channel: here.channel,
+          channel: attributes.packet_src_channel ?? "",
+          farChannel: attributes.packet_dst_channel ?? "",
           sequence: attributes.packet_sequence ?? "",
           denom: data.denom ?? "",
-          amount: BigInt(data.amount ?? 0),
+          amount: BigInt(data.amount),
+          sender: data.sender ?? "",
           receiver: data.receiver ?? "",
+          memo: data.memo ?? "",
           timeout: Number(BigInt(attributes.packet_timeout_timestamp ?? 0) / 1_000_000_000n),
-          height: Number(transaction.height),
         };
-      }),
+      } catch {
+        // A packet of another protocol.
+        return [];
+      }
+    });
+
+/** The last transfers of an account and of its outbox over some channels, newest first. */
+export async function sentPackets(
+  { live, network }: { live: Live; network: Network },
+  account: string,
+  channels: Channel[],
+): Promise<Packet[]> {
+  // The index finds only what is in one event, and that of the packet does not name the sender.
+  const keys = new Set<string>(
+    channels.map(({ here }) =>
+      here.port === TRANSFER_PORT ? "ibc_transfer.sender" : "wasm-mars_bridge_out.sender",
+    ),
+  );
+  const gateway = network.has("gateway") && network.address("gateway");
+  if (gateway) keys.add("wasm-mars_outbox_sent.owner");
+  const found = await Promise.all(
+    [...keys].map((key) => searchTransactions(live, `${key}='${account}'`, 1, 10)),
+  );
+  return [...new Map(found.flat().map((each) => [each.hash, each])).values()]
+    .sort((a, b) => Number(b.height) - Number(a.height))
+    .flatMap(({ tx_result: { events } }) => {
+      // A relayer's transaction has the orders of other people too.
+      const orders = gateway ? findEvents(events, gateway, "mars_gateway_order") : [];
+      const own = [
+        account,
+        ...orders.filter(({ owner }) => owner === account).map(({ recipient }) => recipient),
+      ];
+      return packetsIn(events).filter(({ sender }) => own.includes(sender));
+    })
+    .filter(({ channel }) => channels.some(({ here }) => here.channel === channel));
+}
+
+/** The events of every message that emitted an event of this type for a packet. Relayers can repeat each other. */
+async function reports(live: Live, type: string, side: "src" | "dst", packet: Packet): Promise<Event[]> {
+  const [key, channel] = [`packet_${side}_channel`, side === "src" ? packet.channel : packet.farChannel];
+  const query = `${type}.${key}='${channel}' AND ${type}.packet_sequence='${packet.sequence}'`;
+  return (await searchTransactions(live, query, 1, 10)).flatMap(({ tx_result: { events } }) =>
+    events
+      .filter((event) => event.type === type)
+      .map(attributesOf)
+      .filter((found) => found.packet_sequence === packet.sequence && found[key] === channel)
+      .flatMap(({ msg_index }) => events.filter((event) => attributesOf(event).msg_index === msg_index)),
   );
 }
 
-/** What became of a transfer. `to` is the chain that it went to, where its node is known. */
-export async function stageOf(
-  { channel, sequence }: Packet,
-  { there }: Channel,
-  from: Live,
-  to: Live | undefined,
-): Promise<Stage> {
-  const search = async (live: Live, event: string, side: "src" | "dst", channel: string) => {
-    const query = `${event}.packet_${side}_channel='${channel}' AND ${event}.packet_sequence='${sequence}'`;
-    const found = await searchTransactions(live, query, 1, 3);
-    return found
-      .flatMap((transaction) => eventsOf(transaction, event))
-      .find(
-        ({ attributes }) =>
-          attributes.packet_sequence === sequence && attributes[`packet_${side}_channel`] === channel,
-      );
-  };
-  const acknowledged = await search(from, "acknowledge_packet", "src", channel);
-  if (acknowledged !== undefined) return isRefund(acknowledged.beside) ? "refunded" : "arrived";
-  if ((await search(from, "timeout_packet", "src", channel)) !== undefined) return "refunded";
-  const received = to && (await search(to, "recv_packet", "dst", there.channel));
-  return received === undefined ? "sent" : "delivered";
+/** What became of a transfer. `to` is the chain that it went to. The word of either chain is enough. */
+export async function fateOf(packet: Packet, from: Live, to: Live | undefined): Promise<Fate> {
+  // The sending chain learns last, so it is asked first.
+  const known = await stageAtSource(packet, from).catch((error: Error) => error);
+  const events = to ? await reports(to, "write_acknowledgement", "dst", packet).catch(() => []) : [];
+  const written = events
+    .map(attributesOf)
+    .find((each) => each.packet_ack_hex && each.packet_sequence === packet.sequence)?.packet_ack_hex;
+  if (written === undefined) {
+    if (known instanceof Error) throw known;
+    return { stage: known, events };
+  }
+  if (toText(fromHex(written)).startsWith('{"result"')) return { stage: "arrived", events };
+  return { stage: known === "refunded" ? known : "rejected", events };
+}
+
+async function stageAtSource(packet: Packet, from: Live): Promise<Stage> {
+  const [acknowledged, expired] = await Promise.all([
+    reports(from, "acknowledge_packet", "src", packet),
+    reports(from, "timeout_packet", "src", packet),
+  ]);
+  if (acknowledged.length > 0) return isRefund(acknowledged) ? "refunded" : "arrived";
+  return expired.length > 0 ? "expired" : "sent";
 }
 
 /** Whether the bridge or the transfer module paid the sender back because the other chain refused. */
@@ -90,4 +140,11 @@ const isRefund = (events: Event[]) =>
     (event) =>
       event.type === "wasm-mars_bridge_refunded" ||
       (event.type === "fungible_token_packet" && attributesOf(event).error !== undefined),
+  );
+
+/** Why a contract rejected a transfer. The acknowledgement has only a code, but the callback's event has the text. */
+export const refusalOf = ({ events }: Fate): Refusal | undefined =>
+  findRefusal(
+    events.flatMap(({ attributes }) => attributes).find(({ key }) => key.endsWith("callback_error"))?.value ??
+      "",
   );

@@ -26,12 +26,12 @@ export type Scenario = {
 
 export const dollars = (price: number) => `$${formatFloat(price, 4)}`;
 
-export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, rivals }) => {
+export const scenarios: Scenario[] = results.map(({ name, title, stage, usual, keeper, rivals }) => {
   const coins = [{ coin: "USDM", ...usual }, { coin: t("USDM + keeper"), ...keeper }, ...rivals];
   const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
   const got: number | null = usual.sellers_got;
   return {
-    title: translate(title),
+    title: t("{title} (stage {stage})", { title: translate(title), stage }),
     lowest: usual.lowest,
     runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
     facts: [

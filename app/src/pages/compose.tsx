@@ -7,6 +7,7 @@ import { Message } from "../features/dao/message";
 import { SchemaForm } from "../features/dao/schema-form";
 import { Timelock } from "../features/dao/timelock";
 import { TrialResult, useTrial } from "../features/dao/trial";
+import { UnsafeBacking } from "../features/dao/unsafe-backing";
 import { useConfig, useReader } from "../features/dao/use-reading";
 import { ActionButton } from "../features/forms/action-button";
 import { listOf, rich, t } from "../i18n";
@@ -129,6 +130,7 @@ export default function Compose() {
         <Weight messages={messages} />
         <Timelock messages={messages} />
         <Conflicts readings={readings} />
+        <UnsafeBacking messages={messages} />
         <Propose
           faulty={readings.findIndex(isFaulty)}
           title={title}

@@ -62,6 +62,16 @@ test("a closed market stays listed, with the reason", () => {
   );
 });
 
+test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) => {
+  const page = (median: string) => {
+    const oracle = { inspect: { price: { median }, verdicts: [] } };
+    const answers = { "fixed-income": { ...income, loans: { loans: [income.loan] } }, oracle };
+    return textOf(<Notes />, { answers, now: NOW, path: `/notes?way=${way}` });
+  };
+  expect(page("20000")).toContain("owe 200.00 USDM more than their collateral is worth");
+  expect(page("24000")).not.toContain("Insolvent");
+});
+
 test("a lender is offered the foreclosures that the contract allows", () => {
   const late = {
     ...income,

@@ -9,6 +9,7 @@ import { Source } from "../features/figures/source";
 import { ExchangeForm } from "../features/forms/exchange";
 import { Markets } from "../features/loans/markets";
 import { Positions } from "../features/loans/note-positions";
+import { useBadDebt } from "../features/loans/use-bad-debt";
 import { usePriced } from "../features/loans/use-priced";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
@@ -159,7 +160,12 @@ function Form({ way, date, terms }: FormProps) {
   if (way === "provide" || terms === undefined)
     return <Provide date={date} terms={terms} address={address} now={minute} />;
   if (way === "borrow") return <Borrow terms={terms} address={address} />;
-  return <ExchangeForm exchange={lend(network, terms, minute)} place={`lend ${date}`} />;
+  return <Lend terms={terms} now={minute} />;
+}
+
+function Lend({ terms, now }: { terms: DateResponse; now: number }) {
+  const exchange = { ...lend(useApp().network, terms, now), ...useBadDebt(terms) };
+  return <ExchangeForm exchange={exchange} place={`lend ${terms.date}`} />;
 }
 
 function Provide({ date, terms, address, now }: Omit<FormProps, "way"> & { address: string; now: number }) {
@@ -168,7 +174,10 @@ function Provide({ date, terms, address, now }: Omit<FormProps, "way"> & { addre
   const notes = useAnswer(terms && network.query("fixed-income", { account: { date, address } })).value
     ?.notes;
   const market = terms ?? { date, units: "0", lend_rate: "0" };
-  const exchange = provideTerm(network, market, { address, bounded, held: BigInt(notes ?? 0) }, now);
+  const exchange = {
+    ...provideTerm(network, market, { address, bounded, held: BigInt(notes ?? 0) }, now),
+    ...useBadDebt(terms),
+  };
   return (
     <ExchangeForm
       exchange={terms && notes === undefined ? { ...exchange, missing: t("Loading") } : exchange}

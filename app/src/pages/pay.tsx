@@ -1,16 +1,25 @@
 import "../ui/look/payments.css";
 
-import { allPools, balance, parseLink, payCall, type SignedInvoice } from "mars-sdk";
+import {
+  type Asset,
+  allPools,
+  balance,
+  gatewayFeatures,
+  parseLink,
+  payCall,
+  type SignedInvoice,
+} from "mars-sdk";
 import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
 import { Link } from "wouter";
 import { explain } from "../actions/explain";
 import { lossWarning } from "../actions/loss";
-import { invoiceAmount } from "../actions/pay-invoice";
+import { invoiceAmount, invoicePlace } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import { settles } from "../actions/till";
 import { outcomeOf, pooledAssets, throughPools } from "../actions/trade";
+import { useUnfunded } from "../features/account/account-gate";
 import { Connect } from "../features/account/connect";
 import { GetAsset } from "../features/account/get-asset";
 import { isHandheld, KeplrLink } from "../features/account/keplr-link";
@@ -22,11 +31,24 @@ import { useRehearsal } from "../features/forms/network-fee";
 import { busy } from "../features/forms/transaction-status";
 import { useTrade } from "../features/forms/use-trade";
 import { useConsent, Warning } from "../features/forms/warning";
+import { ForeignPayment, ForeignStatus, type PaymentProps } from "../features/payments/foreign-payment";
 import { ShopName, ShopWarnings } from "../features/payments/shop";
+import { OnChain } from "../features/transfers/other-chains";
 import { rich, t } from "../i18n";
 import { formatExact, formatPlain } from "../money/amount";
+import { type Foreign, isForeign } from "../money/located";
 import { formatCountdown, formatTime } from "../money/time";
-import { useAccount, useAnswer, useApp, useNextTime, useNow, useProgress, useTitle } from "../state/hooks";
+import {
+  useAccount,
+  useAnswer,
+  useApp,
+  useLoad,
+  useNextTime,
+  useNow,
+  useProgress,
+  useTitle,
+} from "../state/hooks";
+import { useForeignAssets } from "../state/use-reach";
 
 /** What a payment link opens. */
 export default function Pay() {
@@ -80,8 +102,12 @@ function Paste({ open }: { open: (link: string) => void }) {
 }
 
 function Payment({ signed }: { signed: SignedInvoice }) {
-  const { network } = useApp();
+  const { live, network } = useApp();
   const now = useNextTime();
+  const offered = useForeignAssets() ?? [];
+  const gateway = useLoad(["gateway"], offered.length > 0 ? () => gatewayFeatures(live, network) : undefined);
+  const foreign = gateway.value?.pay ? offered : [];
+  const byChannel = new Map(foreign.map((asset) => [asset.channel.here.channel, asset]));
   const { merchant, id, expiry } = signed.invoice;
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
   const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
@@ -127,17 +153,26 @@ function Payment({ signed }: { signed: SignedInvoice }) {
             <Paid payment={payment} />
           ) : (
             now <= expiry &&
-            !lossWarning(network, shop.details.payout) && <Form signed={signed} shop={shop} />
+            !lossWarning(network, shop.details.payout) && (
+              <Checkout signed={signed} shop={shop} foreign={foreign} />
+            )
           )}
-          <ActionStatus place={`pay ${merchant} ${id}`} />
+          <ActionStatus place={invoicePlace(signed.invoice)} />
+          {[...byChannel].map(([channel, asset]) => (
+            <OnChain key={channel} file={asset.chain.file}>
+              <ForeignStatus signed={signed} asset={asset} />
+            </OnChain>
+          ))}
         </article>
       )}
     </Answer>
   );
 }
 
-function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: PaymentResponse }) {
+function Paid({ payment }: { payment: PaymentResponse }) {
   const { network } = useApp();
+  const { time, asset, amount, refunded } = payment;
+  const payer = network.contractAt(payment.payer) === "gateway" ? payment.refund_to : payment.payer;
   const now = useNow();
   const you = useAccount()?.address;
   const paid = formatAmount({ asset: network.assetOf(asset), amount: BigInt(amount) });
@@ -153,18 +188,45 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
   );
 }
 
-function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse }) {
+/** Chooses the asset to pay with, and so the chain on which the buyer signs. */
+function Checkout({
+  signed,
+  shop,
+  foreign,
+}: {
+  signed: SignedInvoice;
+  shop: MerchantResponse;
+  foreign: Foreign[];
+}) {
+  const { network } = useApp();
+  const usdm = network.asset("USDM");
+  const [key, choose] = useState<string>();
+  const pools = useAnswer(allPools(network)).value?.pools ?? [];
+  const pooled = pooledAssets(network, pools).filter(
+    ({ id, key }) => key !== usdm.key && network.knownAsset(id),
+  );
+  const assets = [usdm, ...foreign, ...pooled];
+  const isNewcomer = useUnfunded();
+  const asset = assets.find((each) => each.key === key) ?? ((isNewcomer && foreign[0]) || usdm);
+  const facts = [
+    { name: t("Invoice"), value: invoiceAmount(signed.invoice) },
+    { name: t("Shop {merchant}", { merchant: shop.merchant }), value: shop.details.name },
+    { name: t("Goes to"), value: shop.details.payout },
+  ];
+  const common = { signed, assets, choose, facts };
+  if (!isForeign(asset)) return <Form {...common} asset={asset} />;
+  return (
+    <OnChain key={asset.key} file={asset.chain.file}>
+      <ForeignPayment {...common} asset={asset} />
+    </OnChain>
+  );
+}
+
+function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
   const { link, network } = useApp();
   const account = useAccount();
   const now = useNow();
   const usdm = network.asset("USDM");
-  const [key, choose] = useState(usdm.key);
-  const pools = useAnswer(allPools(network)).value?.pools ?? [];
-  const assets = [
-    usdm,
-    ...pooledAssets(network, pools).filter(({ id, key }) => key !== usdm.key && network.knownAsset(id)),
-  ];
-  const asset = assets.find((each) => each.key === key) ?? usdm;
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
   const slippage = readTolerance(tolerance);
   const amount = BigInt(signed.invoice.usdm);
@@ -211,7 +273,7 @@ function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse 
       : failure !== undefined
         ? { problem: t("There is no quote for this."), advice: failure }
         : undefined;
-  const place = `pay ${signed.invoice.merchant} ${signed.invoice.id}`;
+  const place = invoicePlace(signed.invoice);
   const step = useProgress(place);
   const { fee } = useRehearsal(cost && !words && !busy(step) ? calls : undefined);
 
@@ -290,12 +352,7 @@ function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse 
               : {
                   pays: [{ asset, amount: expected }],
                   gets: [],
-                  facts: [
-                    { name: t("Invoice"), value: invoiceAmount(signed.invoice) },
-                    { name: t("Shop {merchant}", { merchant: shop.merchant }), value: shop.details.name },
-                    { name: t("Goes to"), value: shop.details.payout },
-                    ...(swap?.facts ?? []),
-                  ],
+                  facts: [...facts, ...(swap?.facts ?? [])],
                   warning: swap?.warning,
                 }
           }

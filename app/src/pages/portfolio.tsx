@@ -1,7 +1,8 @@
-import type { Prices } from "mars-sdk";
+import { bankBalances, type Prices } from "mars-sdk";
 import { Link } from "wouter";
 import { Connect } from "../features/account/connect";
 import { Funding } from "../features/account/funding";
+import UnseenTokens from "../features/account/unseen-tokens";
 import { Answer } from "../features/figures/answer";
 import { Outbox } from "../features/transfers/outbox";
 import { Unpriced } from "../features/treasury/unpriced";
@@ -10,7 +11,7 @@ import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
 import { dollarValue } from "../money/dollars";
 import type { Holding } from "../portfolio/holdings";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
-import { useAccount, useApp, useTitle } from "../state/hooks";
+import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
 import { AssetMark } from "../ui/marks";
 import { Row } from "../ui/row";
@@ -31,6 +32,10 @@ export default function Portfolio() {
 
 function Yours({ address }: { address: string }) {
   const { network } = useApp();
+  const coins = useAnswer(bankBalances(address)).value ?? [];
+  const hasUnlisted = [...coins].some(
+    ([native]) => native.startsWith("ibc/") && !network.knownAsset({ native }),
+  );
   const priced = usePrices();
   const prices = priced.value;
   const sections = usePortfolio(address, prices);
@@ -69,7 +74,15 @@ function Yours({ address }: { address: string }) {
         </div>
         <div className="limits">
           {network.has("gateway") && <Outbox />}
-          {complete && all.length === 0 && <p>{t("This account holds nothing yet.")}</p>}
+          <UnseenTokens />
+          {hasUnlisted && (
+            <p className="note">
+              {t(
+                "This account holds coins from another chain that the app does not list, such as USDC that came by another route. Your wallet can send them back.",
+              )}
+            </p>
+          )}
+          {complete && all.length === 0 && !hasUnlisted && <p>{t("This account holds nothing yet.")}</p>}
           {sections.map(
             ({ name, holdings }) =>
               (holdings.value?.length !== 0 || holdings.error !== undefined) && (

@@ -10,6 +10,7 @@ import { statusText } from "../features/dao/status";
 import { standing, Tally, useCirculating } from "../features/dao/tally";
 import { Timelock } from "../features/dao/timelock";
 import { Trial } from "../features/dao/trial";
+import { UnsafeBacking } from "../features/dao/unsafe-backing";
 import { useReader } from "../features/dao/use-reading";
 import { Voters } from "../features/dao/voters";
 import { Answer } from "../features/figures/answer";
@@ -65,6 +66,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
       <section className="proposal-body">
         <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
         {messages.length === 0 && <Description of={proposal} />}
+        {open && <UnsafeBacking messages={messages} />}
         {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
         <ol>
           {readings.map((reading, at) => (

@@ -1,9 +1,10 @@
 import { balance, mapQuery, send } from "mars-sdk";
 import { useState } from "react";
+import { isAddressOf } from "../actions/addresses";
 import type { Exchange } from "../actions/exchange";
 import { lossWarning } from "../actions/loss";
-import { isAddressOf } from "../actions/transfer";
 import { chainName } from "../chain/name";
+import UnseenTokens from "../features/account/unseen-tokens";
 import { ExchangeForm } from "../features/forms/exchange";
 import { t } from "../i18n";
 import { useAccount, useApp, useTitle } from "../state/hooks";
@@ -74,6 +75,7 @@ export default function Send() {
               "A transfer cannot be undone. You cannot enter a memo here, so use your wallet for an exchange that asks for one.",
             )}
           </p>
+          <UnseenTokens />
           {you !== undefined && (
             <section>
               <h2>{t("Your receiving address")}</h2>

@@ -1,8 +1,8 @@
 import type { Way } from "mars-sdk";
-import { allPools, assetKey } from "mars-sdk";
+import { allPools, assetKey, balance } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import type { AssetEntry } from "mars-sdk/schema/treasury";
-import { useCallback, useEffect, useState } from "react";
+import { lazy, Suspense, useCallback, useEffect, useState } from "react";
 import { Link, useLocation, useSearch } from "wouter";
 import { acceptedAssets } from "../actions/exchange";
 import { cents, exitLimits } from "../actions/exit";
@@ -16,11 +16,16 @@ import { readAddress, withPair } from "../features/forms/form-address";
 import { Rulers } from "../features/forms/ruler";
 import { PoolRow } from "../features/pools/pool-row";
 import { Queue } from "../features/treasury/queue";
+import { useTreasuryWarning } from "../features/treasury/use-treasury-warning";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
+import { type Foreign, isForeign, linkName, localOf } from "../money/located";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
+import { useForeignAssets } from "../state/use-reach";
 import { useRelease } from "../state/use-release";
 import { Tabs } from "../ui/tabs";
+
+const CrossingForm = lazy(() => import("../features/transfers/crossing-form"));
 
 const LISTED_POOLS = 6;
 const GOALS = { get: t("Get USDM"), sell: t("Sell USDM"), swap: t("Swap") };
@@ -37,18 +42,30 @@ export default function Trade() {
   }, []);
   const held = useAnswer(network.query("treasury", { assets: {} }));
   const pools = useAnswer(allPools(network));
-  // An exit needs no pools, so their failure must not hide the form.
+  const foreign = useForeignAssets();
+  const asked = new URLSearchParams(useSearch());
+  // An exit needs neither pools nor other chains, so their trouble must not hide the form.
+  const staysHere = (asked.has("pay") || asked.has("way")) && !namesChain(asked);
   return (
     <Answer
-      of={together(held, pools.error === undefined ? pools : { value: { pools: [] }, ...pools })}
+      of={together(
+        held,
+        pools.error === undefined ? pools : { value: { pools: [] }, ...pools },
+        foreign || staysHere ? { value: foreign ?? [] } : {},
+      )}
       height="30rem"
     >
-      {([{ assets }, { pools }]) => <Desk key={visit} held={assets} pools={pools} />}
+      {([{ assets }, { pools }, foreign]) => (
+        <Desk key={visit} held={assets} pools={pools} foreign={foreign} />
+      )}
     </Answer>
   );
 }
 
-function Desk({ held, pools }: { held: AssetEntry[]; pools: PoolResponse[] }) {
+const namesChain = (search: URLSearchParams): boolean =>
+  `${search.get("pay")}${search.get("get")}`.includes("@");
+
+function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolResponse[]; foreign: Foreign[] }) {
   const { network } = useApp();
   const account = useAccount()?.address;
   const [path, navigate] = useLocation();
@@ -63,21 +80,44 @@ function Desk({ held, pools }: { held: AssetEntry[]; pools: PoolResponse[] }) {
   const miner = rewards !== undefined && rewards.trades !== "0" ? account : undefined;
 
   const accepted = acceptedAssets(network, held);
-  const all = [network.asset("USDM"), ...accepted, network.asset("XMS"), ...pooledAssets(network, pools)];
-  const assets = [...new Map(all.map((asset) => [asset.key, asset])).values()];
-  const cash = assets[1]?.symbol ?? "XMS";
+  const all = [
+    network.asset("USDM"),
+    ...accepted,
+    network.asset("XMS"),
+    ...pooledAssets(network, pools),
+    ...foreign.map(localOf),
+  ];
+  const local = [...new Map(all.map((asset) => [asset.key, asset])).values()];
+  const assets = local.toSpliced(2, 0, ...foreign);
+  const cash = local[1]?.symbol ?? "XMS";
+  // Most people's dollars are on the chain that issues them.
+  const abroad = foreign.find((each) => accepted.some(({ key }) => key === each.local.key));
+  const hasHere = useAnswer(account && abroad ? balance(account, abroad.local) : undefined).value;
+  const startsAbroad = abroad && (path === "/gateway" || (!hasHere && asked.size === 0));
   const search = withPair(
     asked,
     chosen === "exit"
       ? ["USDM", cash]
       : chosen === "redeem" || (path === "/swap" && chosen !== "mint")
         ? ["USDM", "XMS"]
-        : [cash, "USDM"],
+        : [startsAbroad ? linkName(abroad) : cash, "USDM"],
   );
   const { pay, get } = readAddress(search, assets, assets);
   const goal = get?.symbol === "USDM" ? "get" : pay?.symbol === "USDM" ? "sell" : "swap";
-  const links = { get: "/mint", sell: `/swap?pay=USDM&get=${cash}`, swap: `/swap?pay=${cash}&get=XMS` };
+  const crosses = isForeign(pay) || isForeign(get);
+  // The tabs keep each asset on its chain.
+  const kept = crosses && pay && get ? [pay, get] : [];
+  const [usdm = "USDM", dollars = cash] = [true, false].map(
+    (isUsdm) => kept.filter(({ symbol }) => (symbol === "USDM") === isUsdm).map(linkName)[0],
+  );
+  const links = {
+    get: crosses ? `/mint?pay=${dollars}&get=${usdm}` : "/mint",
+    sell: `/swap?pay=${usdm}&get=${dollars}`,
+    swap: `/swap?pay=${cash}&get=XMS`,
+  };
   useTitle(GOALS[goal]);
+
+  const [unreachable] = useState(!crosses && (namesChain(asked) || (path === "/gateway" && !abroad)));
 
   const choose = (way: Way | undefined) => {
     const next = new URLSearchParams(search);
@@ -86,20 +126,49 @@ function Desk({ held, pools }: { held: AssetEntry[]; pools: PoolResponse[] }) {
     navigate(`${path}?${next}`, { replace: true });
   };
   const way = chosen ?? quoted ?? ({ get: "mint", sell: "exit", swap: "swap" } as const)[goal];
+  const warning = useTreasuryWarning(way);
+  const lead = (
+    <div className="lead tabbed">
+      <h1>{GOALS[goal]}</h1>
+      <Tabs name={t("Direction")} of={GOALS} chosen={goal} choose={(next) => navigate(links[next])} />
+    </div>
+  );
+  if (crosses && pay && get) {
+    return (
+      <>
+        {lead}
+        <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
+          <CrossingForm
+            key={pay.key + get.key}
+            assets={assets}
+            pay={pay}
+            get={get}
+            choice={{ way: chosen, choose }}
+            search={search}
+          />
+        </Suspense>
+      </>
+    );
+  }
   return (
     <>
-      <div className="lead tabbed">
-        <h1>{GOALS[goal]}</h1>
-        <Tabs name={t("Direction")} of={GOALS} chosen={goal} choose={(next) => navigate(links[next])} />
-      </div>
+      {lead}
+      {unreachable && (
+        <p className="band">{t("The other chain is not available, so this form trades only on this one.")}</p>
+      )}
       <div className="desk">
         <ExchangeForm
-          exchange={trade(network, assets, { way: chosen, choose }, miner)}
+          exchange={{ ...trade(network, assets, { way: chosen, choose }, miner), warning }}
           place="trade"
           search={search}
           using={using}
         />
         <section className="limits">
+          {way === "redeem" && warning && (
+            <Link className="button" href="/swap?way=exit">
+              {WAY_NAMES.exit}
+            </Link>
+          )}
           <p className="dim">
             {t(
               "The app compares the treasury with every route through the pools, and selects what pays you most.",

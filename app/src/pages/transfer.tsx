@@ -1,19 +1,23 @@
 import { type ConnectedChain, Network, type NetworkFile } from "mars-sdk";
-import { useMemo, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { Link } from "wouter";
-import { laneChannel, laneLimit, returnable, sendable, turned } from "../actions/transfer";
+import { prefixOf } from "../actions/addresses";
+import { turned } from "../actions/channels";
+import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfer";
 import { chainName } from "../chain/name";
+import { type Reach, withNode } from "../chain/reach";
 import { Funding } from "../features/account/funding";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ManualReturn } from "../features/transfers/manual-return";
-import { appOf, ChainChoice, Elsewhere, type Reach, useReach } from "../features/transfers/other-chains";
+import { OnChain, useAddressOn } from "../features/transfers/other-chains";
 import { OwedRefunds } from "../features/transfers/owed-refunds";
 import { TransferForm } from "../features/transfers/transfer-form";
 import { Transfers } from "../features/transfers/transfers";
 import { rich, t } from "../i18n";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { useWay } from "../state/use-choice";
+import { useReach } from "../state/use-reach";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { out: t("Send"), back: t("Deposit") };
@@ -78,8 +82,7 @@ function Desk({ chains, came }: Reach) {
 type Props = { chain: ConnectedChain; came: Map<string, string>; way: Way; file: NetworkFile | undefined };
 
 function Open({ chain, came, way, file }: Props) {
-  const home = useApp();
-  const { network } = home;
+  const { network } = useApp();
   const bridge = network.has("bridge");
   const question = bridge ? network.query("bridge", { lanes: {} }) : undefined;
   const listed = useAnswer(question);
@@ -95,14 +98,15 @@ function Open({ chain, came, way, file }: Props) {
   if (way === "out") {
     const assets = sendable(network, chain, lanes, other, came);
     return (
-      <TransferForm assets={assets} to={chainName(network, chain.chainId)} there={other} limits={limits}>
+      <TransferForm
+        assets={assets}
+        to={chainName(network, chain.chainId)}
+        there={other}
+        prefix={prefixOf(network, chain.chainId)}
+        limits={limits}
+      >
         <OwedRefunds tokens={lanes.map((lane) => lane.token)} />
-        <Transfers
-          channels={chain.channels}
-          to={chainName(network, chain.chainId)}
-          other={file && account && appOf(file)}
-          names={other}
-        />
+        <Transfers channels={chain.channels} to={chainName(network, chain.chainId)} />
         {question && (
           <div className="more">
             <Source of={[question]} name={t("these limits")} />
@@ -111,37 +115,41 @@ function Open({ chain, came, way, file }: Props) {
       </TransferForm>
     );
   }
+  const reachable = withNode(network, chain.chainId);
   return (
     <>
       <InRecovery />
-      {file !== undefined && network.has("gateway") && (
+      {reachable && network.has("gateway") && (
         <p className="note">
           {rich("Want USDM? <link>Mint it with one transfer</link>, without needing a fee coin here.", {
             link: <Link href="/gateway" />,
           })}
         </p>
       )}
-      {other === undefined || file === undefined ? (
+      {other === undefined || reachable === undefined ? (
         <ManualReturn chain={chain} limits={limits} />
       ) : (
-        <Elsewhere file={file}>
+        <Elsewhere file={reachable}>
           <TransferForm
             assets={returnable(network, chain, lanes, other)}
             to={chainName(network)}
             there={network}
+            prefix={network.file.bech32_prefix}
+            own={account?.address}
             limits={limits}
           >
-            <Transfers
-              channels={chain.channels.map(turned)}
-              to={chainName(network)}
-              other={home}
-              names={network}
-            />
+            <Transfers channels={chain.channels.map(turned)} to={chainName(network)} />
           </TransferForm>
         </Elsewhere>
       )}
     </>
   );
+}
+
+/** Shows its children on another chain, once the wallet can sign there. */
+function Elsewhere({ file, children }: { file: NetworkFile; children: ReactNode }) {
+  const { gate } = useAddressOn(file, "sign");
+  return gate ? <div className="narrow">{gate}</div> : <OnChain file={file}>{children}</OnChain>;
 }
 
 /** In recovery, USDM is worth its share of the assets, but only on this chain. */
@@ -157,5 +165,30 @@ function InRecovery() {
         { link: <Link href="/mint?way=exit" /> },
       )}
     </p>
+  );
+}
+
+function ChainChoice({
+  ids,
+  chosen,
+  choose,
+}: {
+  ids: string[];
+  chosen: string;
+  choose: (id: string) => void;
+}) {
+  const { network } = useApp();
+  if (ids.length < 2) return null;
+  return (
+    <select
+      className="button quiet"
+      aria-label={t("Other chain")}
+      value={chosen}
+      onChange={(event) => choose(event.target.value)}
+    >
+      {ids.map((id) => (
+        <option key={id} value={id}>{`${chainName(network, id)} (${id})`}</option>
+      ))}
+    </select>
   );
 }

@@ -83,7 +83,8 @@ function NotFound() {
 
 function NavLink({ entry, icon }: { entry: PageEntry; icon: NonNullable<PageEntry["icon"]> }) {
   const [at] = useLocation();
-  const here = entry.path === "/" ? at === "/" : at.replace("/swap", "/mint").startsWith(entry.path);
+  const here =
+    entry.path === "/" ? at === "/" : at.replace(/^\/(swap|gateway)/, "/mint").startsWith(entry.path);
   return (
     <Link href={entry.path} aria-current={here ? "page" : undefined}>
       <Icon name={icon} />

@@ -1,4 +1,4 @@
-import type { Network } from "mars-sdk";
+import { ethereumKeyType, type Network } from "mars-sdk";
 
 import { t } from "../i18n";
 
@@ -40,6 +40,6 @@ export function chainInfo(network: Network) {
       gasPriceStep: { low, average, high },
     })),
     ...(stake !== undefined && { stakeCurrency: currency(stake) }),
-    features: ["cosmwasm"],
+    features: ["cosmwasm", ...(ethereumKeyType(network.file) ? ["eth-address-gen", "eth-key-sign"] : [])],
   };
 }

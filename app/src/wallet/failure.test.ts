@@ -15,6 +15,7 @@ test.each([
   ],
   [new NodeError("spendable balance 1uusdc is smaller than 2uusdc: insufficient funds"), "no funds"],
   [new NotSent("rejected", "spendable balance 0umars is smaller than 9umars: insufficient funds"), "no fee"],
+  [new NotSent("rejected", "the mempool is crowded: insufficient fee"), "fee too low"],
   [new NotSent("expired", ""), "expired"],
   [new Unreachable("HTTP status 429"), "unreachable"],
 ])("%s is classified", (error, kind) => {

@@ -12,6 +12,7 @@ export type Failure =
         | "unreachable"
         | "account changed"
         | "no funds"
+        | "fee too low"
         | Exclude<NotSent["reason"], "rejected" | "no fee">;
     }
   | { kind: "no fee" }
@@ -27,6 +28,7 @@ export function failure(error: unknown): Failure {
   const refusal = findRefusal(text);
   if (refusal !== undefined) return { kind: "refused", refusal };
   if (/insufficient funds/.test(text)) return { kind: error instanceof NotSent ? "no fee" : "no funds" };
+  if (error instanceof NotSent && /insufficient fee/.test(text)) return { kind: "fee too low" };
   const ofChain = [NodeError, NotSent, TransactionFailed].some((type) => error instanceof type);
   return !ofChain && /reject|denied|declined|cancell?ed/i.test(text)
     ? { kind: "declined" }

@@ -5,7 +5,10 @@ export type Keplr = {
   experimentalSuggestChain(info: object): Promise<void>;
   enable(chainId: string): Promise<void>;
   getKey(chainId: string): Promise<{ name: string; bech32Address: string; isNanoLedger?: boolean }>;
-  getOfflineSignerAuto(chainId: string, options?: { preferNoSetFee: boolean }): Promise<OfflineSigner>;
+  getOfflineSignerAuto(
+    chainId: string,
+    options?: { preferNoSetFee: boolean; disableBalanceCheck: boolean },
+  ): Promise<OfflineSigner>;
   suggestToken?(chainId: string, contract: string): Promise<void>;
 };
 

@@ -24,6 +24,8 @@ const extension = (name: WalletName) => EXTENSIONS.find((each) => each.name === 
 /** The connected wallet, if any. */
 export class WalletLink {
   wallet: Wallet = { state: "idle" };
+  /** Known once the wallet is `enabled`. */
+  isLedger = false;
   private connected: Keplr | undefined;
   private watchers = new Set<() => void>();
   private readonly network: Network;
@@ -41,6 +43,19 @@ export class WalletLink {
   restore(): void {
     const remembered = deviceStore.getItem(REMEMBERED) as WalletName | null;
     if (remembered !== null) void this.reconnect(remembered, MAX_RETRIES);
+  }
+
+  /** On another chain: whenever the account of `home` changes, this one falls back to what is remembered with it. */
+  follow(home: WalletLink): void {
+    const recall = () => {
+      const theirs = home.wallet.state === "connected" ? home.wallet.account : undefined;
+      const account = this.remembered;
+      const same = account && account.wallet === theirs?.wallet && account.name === theirs.name;
+      this.connected = undefined;
+      this.set(same ? { state: "connected", account } : { state: "idle" });
+    };
+    home.watch(recall);
+    recall();
   }
 
   watch = (changed: () => void) => {
@@ -85,9 +100,11 @@ export class WalletLink {
   }
 
   async signer(address: string) {
-    // The fee that the page shows, in the coin that the messages leave enough of.
     return (await this.confirm(address)).getOfflineSignerAuto(this.network.file.chain_id, {
+      // The fee that the page shows, in the coin that the messages leave enough of.
       preferNoSetFee: true,
+      // Keplr would not count the coins that the transaction itself converts from tokens.
+      disableBalanceCheck: true,
     });
   }
 
@@ -109,6 +126,10 @@ export class WalletLink {
     return `mars.account.${this.network.file.chain_id}`;
   }
 
+  private get remembered(): Account | null {
+    return JSON.parse(deviceStore.getItem(this.accountKey) ?? "null");
+  }
+
   private async enable(name: WalletName): Promise<Keplr> {
     const wallet = await this.open(name);
     const { chain_id } = this.network.file;
@@ -125,6 +146,7 @@ export class WalletLink {
     const key = await wallet.getKey(chain_id);
     const account = { name: key.name, address: key.bech32Address, wallet: name };
     this.connected = wallet;
+    this.isLedger = key.isNanoLedger === true;
     deviceStore.setItem(REMEMBERED, name);
     deviceStore.setItem(this.accountKey, JSON.stringify(account));
     this.set({ state: "connected", account });
@@ -143,7 +165,7 @@ export class WalletLink {
   private async reconnect(name: WalletName, retries: number): Promise<void> {
     if (name === "Test account") return this.connect(name);
     if (extension(name) !== undefined) {
-      const account = JSON.parse(deviceStore.getItem(this.accountKey) ?? "null") as Account | null;
+      const account = this.remembered;
       return account?.wallet === name ? this.set({ state: "connected", account }) : this.connect(name);
     }
     if (retries > 0) setTimeout(() => void this.reconnect(name, retries - 1), RETRY_AFTER);

@@ -1,5 +1,5 @@
-import type { AssetAmount, Calls, Event, Network } from "mars-sdk";
-import type { Included, Pending, Sender } from "mars-sdk/signing";
+import type { AssetAmount, Calls, Event, GasPrice, Network } from "mars-sdk";
+import type { BiddingOptions, Included, Pending, Raise, Sender } from "mars-sdk/signing";
 
 import type { Live } from "../chain/live";
 import type { Store } from "../state/storage";
@@ -11,8 +11,11 @@ import type { WalletLink } from "./link";
 export type Progress =
   | { stage: "queued" | "checking" }
   | { stage: "signing"; fee: AssetAmount }
-  /** `unclear`: no node confirmed that it has the transaction. `late`: its deadline has passed. */
-  | { stage: "waiting"; hash: string; unclear: boolean; late: boolean }
+  /**
+   * `hashes`: those of its versions, oldest first. `unclear`: no node confirmed that it has the transaction. `late`: its
+   * deadline has passed. `raise`: the gas price has risen above its fee.
+   */
+  | { stage: "waiting"; hashes: string[]; unclear?: boolean; late?: boolean; raise?: Raise }
   | { stage: "done"; hash: string; height: number; events: Event[] }
   | { stage: "failed"; why: Failure; hash?: string };
 
@@ -23,6 +26,11 @@ export const busy = (progress: Progress | undefined) =>
 
 type Stored = Pending & { place: string };
 type Library = typeof import("./sign");
+
+const hashesOf = ({ hash, replaces = [] }: Pending) => [...replaces, hash];
+/** A transaction keeps the identity of its first version when its fee is raised. */
+const idOf = (pending: Pending) => hashesOf(pending)[0];
+const waiting = (pending: Pending) => ({ stage: "waiting" as const, hashes: hashesOf(pending) });
 
 /** How long after its deadline a new visit still looks for a transaction, in milliseconds. */
 const REMEMBERED = 86_400_000;
@@ -51,8 +59,9 @@ export class Transactions {
     this.link = link;
     this.key = `mars.pending.${network.file.chain_id}`;
     const stored = storages().flatMap((storage) => this.stored(storage));
-    const byHash = new Map(stored.map((pending) => [pending.hash, pending]));
-    this.turn = Promise.allSettled([...byHash.values()].map((pending) => this.resume(pending)));
+    stored.sort((a, b) => hashesOf(a).length - hashesOf(b).length);
+    const latest = new Map(stored.map((pending) => [idOf(pending), pending]));
+    this.turn = Promise.allSettled([...latest.values()].map((pending) => this.resume(pending)));
   }
 
   watch = (changed: () => void) => {
@@ -72,20 +81,29 @@ export class Transactions {
     if (stage === "done" || stage === "failed") this.set(place, undefined);
   }
 
-  /** Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. */
-  async send(place: string, address: string, calls: Calls): Promise<void> {
+  /**
+   * Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. It offers
+   * no higher gas price than was `shown`, until the user raises the fee.
+   */
+  async send(place: string, address: string, calls: Calls, shown?: GasPrice[]): Promise<void> {
     if (busy(this.progress(place))) return;
     this.set(place, { stage: [...this.places.values()].some(busy) ? "queued" : "checking" });
     this.turn = this.turn
       .then(() => import("./sign"))
       .then(
-        (library) => this.settle(library, place, this.sign(library, place, address, calls)),
+        (library) => this.settle(library, place, this.sign(library, place, address, calls, shown)),
         () => this.set(place, { stage: "failed", why: { kind: "unreachable" } }),
       );
     await this.turn;
   }
 
-  private async sign({ Sender }: Library, place: string, address: string, calls: Calls): Promise<Included> {
+  private async sign(
+    { Sender }: Library,
+    place: string,
+    address: string,
+    calls: Calls,
+    maxGasPrices?: GasPrice[],
+  ): Promise<Included> {
     this.set(place, { stage: "checking" });
     const signer = await this.link.signer(address);
     const sender =
@@ -95,22 +113,43 @@ export class Transactions {
     return sender.send(calls, {
       onQueued: () => this.set(place, { stage: "queued" }),
       onPlanned: ({ fee }) => this.set(place, { stage: "signing", fee }),
-      onSigned: (pending) => {
-        this.store((all) => [...all, { ...pending, place }]);
-        this.set(place, { stage: "waiting", hash: pending.hash, unclear: false, late: false });
-      },
-      onUnclear: ({ hash }) => this.set(place, { stage: "waiting", hash, unclear: true, late: false }),
+      onUnclear: (pending) => this.set(place, { ...waiting(pending), unclear: true }),
+      maxGasPrices,
+      ...this.bidding(place),
     });
   }
 
-  private async resume(pending: Stored): Promise<void> {
-    this.set(pending.place, { stage: "waiting", hash: pending.hash, unclear: false, late: false });
-    const library = await import("./sign");
-    const signal = AbortSignal.timeout(Math.max(0, pending.until - Date.now()));
-    await this.settle(library, pending.place, library.follow(this.live.rpc, pending, signal), pending.hash);
+  private bidding(place: string, id?: string): BiddingOptions {
+    return {
+      onSigned: (pending) => {
+        id = idOf(pending);
+        this.store((all) => [...all.filter((each) => idOf(each) !== id), { ...pending, place }]);
+        this.set(place, waiting(pending));
+      },
+      onOutbid: (raise) => {
+        const shown = this.progress(place);
+        if (shown?.stage === "waiting" && shown.hashes[0] === id) this.set(place, { ...shown, raise });
+      },
+    };
   }
 
-  /** Shows an outcome. `earlier` is the hash of a transaction whose place may have gone on to another one. */
+  private async resume(pending: Stored): Promise<void> {
+    const { place, sender, until } = pending;
+    this.set(place, waiting(pending));
+    const library = await import("./sign");
+    const outcome = library.followBidding(
+      { network: this.network, rpc: this.live.rpc },
+      pending,
+      () => this.link.signer(sender),
+      {
+        signal: AbortSignal.timeout(Math.max(0, until - Date.now())),
+        ...this.bidding(place, idOf(pending)),
+      },
+    );
+    await this.settle(library, place, outcome, idOf(pending));
+  }
+
+  /** Shows an outcome. `earlier` identifies a transaction whose place may have gone on to another one. */
   private async settle(
     library: Library,
     place: string,
@@ -123,18 +162,18 @@ export class Transactions {
     } catch (error) {
       if (error instanceof library.OutcomeUnknown) {
         const { pending } = error;
-        next = { stage: "waiting", hash: pending.hash, unclear: true, late: true };
-        void this.settle(library, place, library.follow(this.live.rpc, pending), pending.hash);
+        next = { ...waiting(pending), unclear: true, late: true };
+        void this.settle(library, place, library.follow(this.live.rpc, pending), idOf(pending));
       } else {
         const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
         next = { stage: "failed", why: library.failure(error), ...inBlock };
       }
     }
     const shown = this.progress(place);
-    const awaited = shown?.stage === "waiting" ? shown.hash : undefined;
+    const awaited = shown?.stage === "waiting" ? shown.hashes[0] : undefined;
     this.set(earlier === undefined || earlier === awaited ? place : earlier, next);
     if (next.stage === "waiting") return;
-    this.store((all) => all.filter(({ hash }) => hash !== (earlier ?? awaited)));
+    this.store((all) => all.filter((each) => idOf(each) !== (earlier ?? awaited)));
     this.live.refresh();
   }
 

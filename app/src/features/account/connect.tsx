@@ -1,5 +1,5 @@
 import { balance } from "mars-sdk";
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { rich, t } from "../../i18n";
 import { formatSignificant, UNKNOWN } from "../../money/amount";
@@ -10,6 +10,8 @@ import { Sheet } from "../../ui/sheet";
 import { isHandheld, KeplrLink } from "./keplr-link";
 import { ShowToken } from "./show-token";
 import { TestAccounts } from "./test-accounts";
+
+const UnseenTokens = lazy(() => import("./unseen-tokens"));
 
 /** The connected account, or the button to connect one. */
 export function Connect({ className = "button quiet" }: { className?: string }) {
@@ -123,6 +125,9 @@ function Balances({ close }: { close: () => void }) {
       {balances.some(({ error }) => error !== undefined) && (
         <p className="note bad">{t("The balances could not be updated.")}</p>
       )}
+      <Suspense>
+        <UnseenTokens />
+      </Suspense>
       <p className="address">{address}</p>
       <div className="row">
         <Link href="/send" className="button quiet" onClick={close}>

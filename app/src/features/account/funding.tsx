@@ -1,3 +1,4 @@
+import { lazy, Suspense } from "react";
 import { Link } from "wouter";
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
@@ -6,22 +7,19 @@ import { CopyButton } from "../../ui/copy-button";
 import { Connect } from "./connect";
 import { TestCoins } from "./test-coins";
 
+const FundingRoutes = lazy(() => import("./funding-routes"));
+
 /** The ways to get coins into the connected account that need no fee on this chain. `isolated`: no channel is open. */
 export function Funding({ isolated = false }: { isolated?: boolean }) {
-  const { network } = useApp();
+  const { home, network } = useApp();
   const address = useAccount()?.address;
   const test = useTestChain();
   const connected = useConnected() && network.has("usdm") && !isolated;
   if (address === undefined) return <Connect className="button main" />;
-  const gateway = network.has("gateway") && (network.file.mars.chains ?? []).length > 0;
   return (
     <div className="stack funding">
       {test && <TestCoins address={address} className="button main" />}
-      {connected && gateway && (
-        <Link href="/gateway" className="button quiet">
-          {t("Get USDM from another chain")}
-        </Link>
-      )}
+      <Suspense>{(connected || home) && <FundingRoutes />}</Suspense>
       {connected && (
         <Link href="/transfer?way=back" className="button quiet">
           {t("Deposit from another chain")}

@@ -1,14 +1,17 @@
 import type { Asset } from "mars-sdk";
 import { Link } from "wouter";
 import { t } from "../../i18n";
+import { isForeign } from "../../money/located";
 import { useApp } from "../../state/hooks";
 import { SheetButton } from "../../ui/sheet-button";
 import { Funding } from "./funding";
 
 /** Where an account that lacks an asset can get it. */
-export function GetAsset({ asset: { id, symbol } }: { asset: Asset }) {
+export function GetAsset({ asset }: { asset: Asset }) {
   const { network } = useApp();
-  if (!network.has("treasury") || network.knownAsset(id)?.symbol !== symbol) return null;
+  const { id, symbol } = asset;
+  const listed = network.has("treasury") && network.knownAsset(id)?.symbol === symbol;
+  if (!listed && !isForeign(asset)) return null;
   return (
     <div className="row">
       {symbol === "USDM" && (

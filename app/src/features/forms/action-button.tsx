@@ -44,8 +44,8 @@ export function ActionButton({
   const closed = disabled || review === undefined;
   const rehearsed = !quiet && !closed && !busy(step) && step?.stage !== "done";
   const rehearsal = useRehearsal(rehearsed ? calls : undefined);
-  const send = (signed: Calls) => {
-    if (account !== undefined) void transactions.send(place, account.address, signed);
+  const send = (signed: Calls, prices = rehearsal.prices) => {
+    if (account !== undefined) void transactions.send(place, account.address, signed, prices);
   };
   return (
     <div className="act">

@@ -2,6 +2,7 @@ import type { Asset, AssetAmount } from "mars-sdk";
 import { type CSSProperties, type ReactNode, useId } from "react";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
+import { ownKey } from "../../money/located";
 import { Worth } from "../figures/worth";
 import { AssetPicker } from "./asset-picker";
 
@@ -87,7 +88,7 @@ type HadProps = {
 export function BalanceAfter({ asset, now, change, fee }: HadProps) {
   if (now === undefined) return <span>{"\u00a0"}</span>;
   const then =
-    change === undefined ? undefined : now + change - (fee?.asset.key === asset.key ? fee.amount : 0n);
+    change === undefined ? undefined : now + change - (fee?.asset.key === ownKey(asset) ? fee.amount : 0n);
   return (
     <span>
       {t("Balance {amount}", { amount: formatSignificant(now, asset.decimals) })}

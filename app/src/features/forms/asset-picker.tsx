@@ -3,10 +3,12 @@ import { balance } from "mars-sdk";
 import { useState } from "react";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
-import { useAccount, useAnswers } from "../../state/hooks";
+import { chainOf, labelOf, ownKey } from "../../money/located";
+import { useAccount, useAnswer } from "../../state/hooks";
 import { AssetMark, Icon } from "../../ui/marks";
 import { Sheet } from "../../ui/sheet";
 import { Worth } from "../figures/worth";
+import { OnItsChain } from "./on-its-chain";
 
 type Props = { label: string; assets: Asset[]; asset: Asset; choose: (key: string) => void };
 
@@ -16,7 +18,9 @@ export function AssetPicker({ label, assets, asset, choose }: Props) {
   const name = (
     <>
       <AssetMark symbol={asset.symbol} />
-      <span>{asset.symbol}</span>
+      <span>
+        {asset.symbol} <ChainLabel of={asset} />
+      </span>
     </>
   );
   if (assets.length === 1) return <span className="pick">{name}</span>;
@@ -26,7 +30,7 @@ export function AssetPicker({ label, assets, asset, choose }: Props) {
         type="button"
         className="pick"
         aria-haspopup="dialog"
-        aria-label={`${t("{label}: asset", { label })}, ${asset.symbol}`}
+        aria-label={`${t("{label}: asset", { label })}, ${labelOf(asset)}`}
         onClick={() => set(true)}
       >
         {name}
@@ -49,17 +53,14 @@ export function AssetPicker({ label, assets, asset, choose }: Props) {
 }
 
 function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
-  const account = useAccount();
   const [typed, type] = useState("");
-  const balances = useAnswers(account ? assets.map((asset) => balance(account.address, asset)) : []);
   const sought = typed.trim().toLowerCase();
   // Ids count only in full, because a few letters occur in any address.
-  const found = assets
-    .map((asset, at) => ({ asset, amount: balances[at]?.value }))
-    .filter(
-      ({ asset: { symbol, name, key } }) =>
-        `${symbol} ${name}`.toLowerCase().includes(sought) || key.toLowerCase().endsWith(`:${sought}`),
-    );
+  const found = assets.filter(
+    (asset) =>
+      `${labelOf(asset)} ${asset.name}`.toLowerCase().includes(sought) ||
+      ownKey(asset).toLowerCase().endsWith(`:${sought}`),
+  );
   return (
     <div className="input">
       <input
@@ -71,24 +72,21 @@ function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
         onKeyDown={(event) => {
           if (event.key !== "Enter") return;
           event.preventDefault();
-          if (found[0]) choose(found[0].asset.key);
+          if (found[0]) choose(found[0].key);
         }}
       />
       <ul className="assets">
-        {found.map(({ asset, amount }) => (
+        {found.map((asset) => (
           <li key={asset.key}>
             <button type="button" aria-current={asset.key === chosen.key} onClick={() => choose(asset.key)}>
               <AssetMark symbol={asset.symbol} />
               <span className="row-text">
-                <b>{asset.symbol}</b>
+                <b>{labelOf(asset)}</b>
                 <span className="dim small">{asset.name}</span>
               </span>
-              {amount !== undefined && (
-                <span className="row-end">
-                  <span>{formatSignificant(amount, asset.decimals)}</span>
-                  <Worth of={amount > 0n ? [{ asset, amount }] : []} />
-                </span>
-              )}
+              <OnItsChain asset={asset}>
+                <Held asset={asset} />
+              </OnItsChain>
             </button>
           </li>
         ))}
@@ -96,4 +94,22 @@ function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
       </ul>
     </div>
   );
+}
+
+function Held({ asset }: { asset: Asset }) {
+  const account = useAccount();
+  const amount = useAnswer(account && balance(account.address, asset)).value;
+  if (amount === undefined) return null;
+  return (
+    <span className="row-end">
+      <span>{formatSignificant(amount, asset.decimals)}</span>
+      <Worth of={amount > 0n ? [{ asset, amount }] : []} />
+    </span>
+  );
+}
+
+/** "on Noble", for an asset that names its chain. */
+export function ChainLabel({ of }: { of: Asset }) {
+  const chain = chainOf(of)?.name;
+  return chain && <span className="chain">{t("on {chain}", { chain })}</span>;
 }

@@ -1,13 +1,14 @@
-import type { Calls, Way } from "mars-sdk";
+import type { Calls, GasPrice, Way } from "mars-sdk";
 import { balance } from "mars-sdk";
 import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "react";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
 import { amountOf, buttonLabel, maxPayable, usedOfLimits } from "../../actions/preview";
-import { readTolerance } from "../../actions/price-limits";
+import { joinWarnings, readTolerance } from "../../actions/price-limits";
 import { WAY_NAMES, WAY_VERBS } from "../../actions/trade";
 import { t } from "../../i18n";
 import { min } from "../../money/amount";
+import { chainOf } from "../../money/located";
 import { useAccount, useAnswer, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";
 import { Icon } from "../../ui/marks";
@@ -16,6 +17,7 @@ import { GetAsset } from "../account/get-asset";
 import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
 import { NetworkFee, useFeeReserve, useRehearsal } from "./network-fee";
+import { OnItsChain } from "./on-its-chain";
 import { Review } from "./review";
 import { Sums } from "./sums";
 import { busy, Failed, TransactionStatus } from "./transaction-status";
@@ -37,6 +39,8 @@ type Props = {
   search?: string;
   /** What to read or choose before the amounts. */
   above?: ReactNode;
+  /** Takes the place of the button while the wallet cannot sign. */
+  gate?: ReactNode;
   /** More to enter, below the amounts. */
   children?: ReactNode;
 };
@@ -50,6 +54,7 @@ export function ExchangeForm({
   secondary = false,
   search,
   above,
+  gate,
   children,
 }: Props) {
   const { transactions } = useApp();
@@ -58,7 +63,8 @@ export function ExchangeForm({
   const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done", search);
   const { problem, pay, get, had, stale, way } = it;
   const valued = useValued(exchange.atPar ? it.outcome : undefined);
-  const outcome = valued ?? it.outcome;
+  const quote = valued ?? it.outcome;
+  const outcome = quote && { ...quote, warning: joinWarnings(quote.warning, exchange.warning) };
   const [agreed, agree] = useConsent(outcome?.warning);
   const [reviewer, setReviewer] = useState<string>();
 
@@ -90,8 +96,9 @@ export function ExchangeForm({
   };
   const checked = exchange.atPar ? valued : outcome;
   const possible = problem === undefined && exchange.missing === undefined ? checked : undefined;
-  const rehearsal = useRehearsal(busy(step) ? undefined : possible?.calls);
+  const rehearsal = useRehearsal(gate || busy(step) ? undefined : possible?.calls);
   const closed =
+    Boolean(gate) ||
     possible === undefined ||
     stale ||
     readTolerance(it.tolerance).problem !== undefined ||
@@ -101,8 +108,8 @@ export function ExchangeForm({
     event.preventDefault();
     if (!closed) setReviewer(account?.address);
   };
-  const send = async (sender: string, calls: Calls) => {
-    await transactions.send(place, sender, calls);
+  const send = async (sender: string, calls: Calls, prices?: GasPrice[]) => {
+    await transactions.send(place, sender, calls, prices);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
   const reserve = useFeeReserve(exchange.available ? undefined : pay);
@@ -165,8 +172,14 @@ export function ExchangeForm({
           choose={choose("get")}
           stale={stale}
         >
-          {get && !exchange.getsElsewhere && (
-            <HadOf asset={get} change={amountOf(outcome?.gets, get)} fee={rehearsal.fee} />
+          {get && (
+            <OnItsChain asset={get}>
+              <HadOf
+                asset={get}
+                change={amountOf(outcome?.gets, get)}
+                fee={chainOf(get)?.file === chainOf(pay)?.file ? rehearsal.fee : undefined}
+              />
+            </OnItsChain>
           )}
         </AmountField>
       )}
@@ -186,6 +199,7 @@ export function ExchangeForm({
             )}
           </div>
         )}
+        {!possible && exchange.warning && <p className="note warn">{exchange.warning.text}</p>}
         {possible && (
           <Warning of={possible} verb={way ? WAY_VERBS[way] : exchange.verb} agreed={agreed} agree={agree} />
         )}
@@ -215,7 +229,7 @@ export function ExchangeForm({
                 agree(false);
               }}
             />
-            {!busy(step) && !rehearsal.failure && (
+            {!gate && !busy(step) && !rehearsal.failure && (
               <NetworkFee of={rehearsal} terms={exchange.available ? undefined : outcome} />
             )}
           </>
@@ -226,12 +240,14 @@ export function ExchangeForm({
           </InView>
         )}
       </div>
-      <AccountGate>
-        <button type="submit" className="button main" disabled={closed || busy(step)}>
-          {it.amount === 0n ? t("Enter an amount") : (exchange.missing ?? buttonLabel(exchange, outcome))}
-        </button>
-      </AccountGate>
-      {account && reviewer === account.address && (
+      {gate ?? (
+        <AccountGate>
+          <button type="submit" className="button main" disabled={closed || busy(step)}>
+            {it.amount === 0n ? t("Enter an amount") : (exchange.missing ?? buttonLabel(exchange, outcome))}
+          </button>
+        </AccountGate>
+      )}
+      {!gate && account && reviewer === account.address && (
         <Review
           current={
             possible && {
@@ -241,7 +257,7 @@ export function ExchangeForm({
             }
           }
           consented={agreed}
-          confirm={(calls) => void send(account.address, calls)}
+          confirm={(calls, prices) => void send(account.address, calls, prices)}
           close={() => setReviewer(undefined)}
         />
       )}

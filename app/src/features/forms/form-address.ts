@@ -3,6 +3,7 @@
 import type { Asset } from "mars-sdk";
 import { numberLocale } from "../../i18n/language";
 import { decimalMark } from "../../money/amount";
+import { linkName } from "../../money/located";
 
 export type Field = { text: string; asset: string };
 
@@ -14,19 +15,19 @@ const read = (search: string, name: string): Field | undefined => {
 
 /** Ignores an amount of an asset that the form does not offer. */
 const known = (field: Field | undefined, assets: Asset[]) =>
-  field !== undefined && (field.asset === "" || assets.some((asset) => asset.symbol === field.asset))
+  field !== undefined && (field.asset === "" || assets.some((asset) => linkName(asset) === field.asset))
     ? field
     : undefined;
 
 const among = (assets: Asset[], symbol: string | undefined) =>
-  assets.find((asset) => asset.symbol === symbol) ?? assets[0];
+  assets.find((asset) => linkName(asset) === symbol) ?? assets[0];
 
 /** The input that an address asks for, as far as the form offers it. */
 export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
   const pay = known(read(search, "pay"), pays);
   const get = known(read(search, "get"), gets);
   const others = (assets: Asset[], symbol: string | undefined) =>
-    assets.length > 1 ? assets.filter((asset) => asset.symbol !== symbol) : assets;
+    assets.length > 1 ? assets.filter((asset) => linkName(asset) !== symbol) : assets;
   const paid = among(pay?.asset ? pays : others(pays, get?.asset), pay?.asset);
   const linked = pay?.text || get?.text || "";
   // 1,500 would be a thousand times more to one reader than to another.
@@ -36,7 +37,7 @@ export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
     // Links have a decimal point in every locale.
     text: /^\d*\.\d*$/.test(text) ? text.replace(".", decimalMark(numberLocale)) : text,
     pay: paid,
-    get: among(others(gets, paid?.symbol), get?.asset),
+    get: among(others(gets, paid && linkName(paid)), get?.asset),
   };
 }
 
@@ -54,7 +55,7 @@ export function withPair(search: URLSearchParams, usual: [pay: string, get: stri
   );
 }
 
-/** `pay` and `get` are symbols. */
+/** `pay` and `get` are names as `linkName` gives them. */
 export function writeAddress(side: "pay" | "get", amount: string, pay = "", get = ""): void {
   const search = new URLSearchParams(location.search);
   const put = (name: "pay" | "get", symbol: string) => {

@@ -1,9 +1,10 @@
-import type { AssetAmount } from "mars-sdk";
+import type { AssetAmount, GasPrice } from "mars-sdk";
 import { type Asset, balance, bankBalances, type Calls, feeReserve, gasPrices } from "mars-sdk";
 import { useEffect, useRef, useState } from "react";
 import type { Terms } from "../../actions/exchange";
 import { amountOf, formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
+import { ownKey } from "../../money/located";
 import { useAccount, useAnswer, useApp, useLoad } from "../../state/hooks";
 import { Row } from "../../ui/row";
 import type { Failure } from "../../wallet/failure";
@@ -18,10 +19,10 @@ const RETRY = 4_000;
 const FEES_LEFT = 3n;
 
 /** The result of simulating a transaction. If the node could not say, it has neither `fee` nor `failure`. */
-export type Rehearsal = { pending: boolean; fee?: AssetAmount; failure?: Failure };
+export type Rehearsal = { pending: boolean; fee?: AssetAmount; prices?: GasPrice[]; failure?: Failure };
 
-/** Simulates these messages for the connected account. */
-export function useRehearsal(calls: Calls | undefined): Rehearsal {
+/** Simulates these messages for the connected account, and again after `every` milliseconds. */
+export function useRehearsal(calls: Calls | undefined, every = CURRENT): Rehearsal {
   const { network, live } = useApp();
   const address = useAccount()?.address;
   const unfunded = useUnfunded();
@@ -34,10 +35,8 @@ export function useRehearsal(calls: Calls | undefined): Rehearsal {
   const simulate = async (): Promise<Rehearsal> => {
     const { plan, failure, willRecur } = await import("../../wallet/sign");
     try {
-      return {
-        pending: false,
-        fee: (await plan({ network, rpc: live.rpc }, address ?? "", calls ?? [])).fee,
-      };
+      const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? []);
+      return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
     } catch (error) {
       const why = failure(error);
       return { pending: false, ...(willRecur(why) && { failure: why }) };
@@ -47,7 +46,7 @@ export function useRehearsal(calls: Calls | undefined): Rehearsal {
   // The last result stays until the next, because some quotes change with every block.
   const last = useRef<Rehearsal>(undefined);
   const { value, error } = useLoad(["fee", address, key], wanted && settled === key ? simulate : undefined, {
-    every: last.current?.fee ? CURRENT : RETRY,
+    every: last.current?.fee ? every : RETRY,
   });
   last.current =
     wanted && error === undefined ? (value ?? { ...last.current, pending: true }) : { pending: false };
@@ -64,7 +63,9 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
   const lastFeeCoin = Boolean(useFeeReserve(fee?.asset));
   if (account === undefined || unfunded) return null;
   if (failure) return <Failed why={failure} />;
-  const change = (amountOf(terms?.gets, fee?.asset) ?? 0n) - (amountOf(terms?.pays, fee?.asset) ?? 0n);
+  const change =
+    (amountOf(terms?.gets, fee?.asset) ?? 0n) -
+    (terms?.pays.find(({ asset }) => ownKey(asset) === fee?.asset.key)?.amount ?? 0n);
   return (
     <>
       <dl className="facts-list">
@@ -85,7 +86,9 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
 export function useFeeReserve(asset: Asset | undefined): bigint | undefined {
   const { network, live } = useApp();
   const account = useAccount();
-  const denom = network.feeCoins.find((fee) => network.assetOfCoin(fee.denom).key === asset?.key)?.denom;
+  const denom = network.feeCoins.find(
+    (fee) => network.assetOfCoin(fee.denom).key === (asset && ownKey(asset)),
+  )?.denom;
   const asked = account !== undefined && denom !== undefined;
   const coins = useAnswer(asked ? bankBalances(account.address) : undefined).value;
   const prices = useLoad(["gas prices"], asked ? () => gasPrices(live, network) : undefined, {

@@ -1,4 +1,4 @@
-import type { Calls } from "mars-sdk";
+import type { Calls, GasPrice } from "mars-sdk";
 import { useState } from "react";
 import type { Terms } from "../../actions/exchange";
 import { formatAmount } from "../../actions/preview";
@@ -13,12 +13,15 @@ import { useConsent, Warning } from "./warning";
 
 export type Signable = Terms & { calls: Calls };
 
+/** The gas price on display is the one that gets signed, so it must be recent; in milliseconds. */
+const FEE_REFRESH = 5_000;
+
 type Props = {
   /** The terms as of the newest block, unless the action has become impossible. */
   current: Signable | undefined;
   /** Whether the warning of `current` was accepted in the form. */
   consented: boolean;
-  confirm: (calls: Calls) => void;
+  confirm: (calls: Calls, prices?: GasPrice[]) => void;
   close: () => void;
 };
 
@@ -26,7 +29,7 @@ type Props = {
 export function Review({ current, consented, confirm, close }: Props) {
   const [shown, show] = useState(current);
   const [agreed, agree] = useConsent(shown?.warning, consented);
-  const rehearsal = useRehearsal(shown?.calls);
+  const rehearsal = useRehearsal(shown?.calls, FEE_REFRESH);
   if (shown === undefined) return null;
   const messages = ({ calls }: Signable) => JSON.stringify(typeof calls === "function" ? calls(0) : calls);
   const changed =
@@ -89,7 +92,7 @@ export function Review({ current, consented, confirm, close }: Props) {
             // The second half of a double click on the form's button can land here.
             if (clicks > 1) return;
             close();
-            confirm(shown.calls);
+            confirm(shown.calls, rehearsal.prices);
           }}
         >
           {t("Confirm")}

@@ -2,6 +2,7 @@ import type { AssetAmount } from "mars-sdk";
 import { formatAmount } from "../../actions/preview";
 import { AssetMark } from "../../ui/marks";
 import { Worth } from "../figures/worth";
+import { ChainLabel } from "./asset-picker";
 
 /** Amounts that cannot be edited, each with its value in dollars. */
 export function Sums({ label, of }: { label: string; of: AssetAmount[] }) {
@@ -13,7 +14,7 @@ export function Sums({ label, of }: { label: string; of: AssetAmount[] }) {
         {of.map((sum) => (
           <li key={sum.asset.key}>
             <span className="row-text">
-              <b>{formatAmount(sum)}</b>
+              <b>{formatAmount(sum)}</b> <ChainLabel of={sum.asset} />
               <Worth of={[sum]} />
             </span>
             <AssetMark symbol={sum.asset.symbol} />

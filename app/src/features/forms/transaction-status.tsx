@@ -1,42 +1,35 @@
-import { attributesOf, type Event, type Network } from "mars-sdk";
+import { lazy, Suspense, useEffect } from "react";
 import { Link } from "wouter";
 
 import { type Explanation, explain } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";
-import { describe } from "../../chain/describe";
 import { rich, t } from "../../i18n";
-import { formatCount } from "../../money/amount";
-import { useAccount, useApp, useNow } from "../../state/hooks";
+import { useApp, useNow } from "../../state/hooks";
 import { Steps } from "../../ui/steps";
 import type { Failure } from "../../wallet/failure";
 import type { Progress } from "../../wallet/transactions";
 import { FeeHelp } from "../account/funding";
-import { ShowToken } from "../account/show-token";
-import { Receipt } from "./receipt";
 
 export { busy } from "../../wallet/transactions";
+
+const loadDone = () => import("./done");
+const Done = lazy(loadDone);
+
+const RaiseFee = lazy(() => import("./raise-fee"));
 
 const NAMES = [t("Check"), t("Confirm in your wallet"), t("Wait for a block"), t("Done")];
 const PLACE = { queued: 0, checking: 0, signing: 1, waiting: 2 };
 
 /** Progress of a transaction, and then what it did or why it failed. */
 export function TransactionStatus({ step }: { step: Progress }) {
-  const { network } = useApp();
-  const you = useAccount()?.address;
+  // Loads the receipt before it is needed.
+  useEffect(() => void loadDone().catch(() => {}), []);
   if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} tried />;
   if (step.stage === "done") {
-    const told = describe(network, step.events, you);
     return (
-      <div className="note good" role="status">
-        <b>{told.length > 0 ? `${told.join(". ")}.` : t("Done.")}</b>
-        <Receipt events={step.events} />
-        <span className="row">
-          <Reference hash={step.hash}>{t("Block {height}", { height: formatCount(step.height) })}</Reference>
-          {received(network, step.events, you).map(({ token, symbol }) => (
-            <ShowToken key={token} token={token} name={symbol} />
-          ))}
-        </span>
-      </div>
+      <Suspense fallback={<Steps names={NAMES} at={3} />}>
+        <Done step={step} />
+      </Suspense>
     );
   }
   return (
@@ -45,6 +38,11 @@ export function TransactionStatus({ step }: { step: Progress }) {
       {step.stage === "queued" && <p className="note">{t("Waiting for your previous transaction.")}</p>}
       {step.stage === "signing" && (
         <p className="dim">{t("The network fee is {fee}.", { fee: formatAmount(step.fee) })}</p>
+      )}
+      {step.stage === "waiting" && step.raise && (
+        <Suspense>
+          <RaiseFee raise={step.raise} />
+        </Suspense>
       )}
       {step.stage === "waiting" && step.unclear && (
         <p className="note">
@@ -55,7 +53,7 @@ export function TransactionStatus({ step }: { step: Progress }) {
             : rich(
                 "<b>Looking for it.</b> The node has not confirmed your transaction. Do not send it again.",
               )}{" "}
-          <span className="address">{step.hash}</span>
+          <span className="address">{step.hashes.join(" ")}</span>
         </p>
       )}
     </div>
@@ -63,21 +61,9 @@ export function TransactionStatus({ step }: { step: Progress }) {
 }
 
 /** A link to the transaction, or its hash if it is on another chain, for which the app has no page. */
-function Reference({ hash, children }: { hash: string; children: string }) {
-  const home = useApp().network.has("usdm");
+export function Reference({ hash, children }: { hash: string; children: string }) {
+  const home = useApp().home === undefined;
   return home ? <Link href={`/tx/${hash}`}>{children}</Link> : <span className="address">{hash}</span>;
-}
-
-/** The tokens of the protocol that the account got. */
-function received(network: Network, events: Event[], you: string | undefined) {
-  return network.assets.flatMap(({ id, symbol }) => {
-    if (!("cw20" in id)) return [];
-    const got = events.some((event) => {
-      const { _contract_address, to } = attributesOf(event);
-      return event.type === "wasm" && _contract_address === id.cw20 && to === you;
-    });
-    return got ? { token: id.cw20, symbol } : [];
-  });
 }
 
 type FailedProps = { why: Failure; hash?: string | undefined; tried?: boolean };
@@ -112,6 +98,8 @@ function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number, tried: 
       return { problem: t("The transaction expired while it was in your wallet."), advice };
     case "busy":
       return { problem: t("An earlier transaction of yours is still waiting for its block."), advice };
+    case "fee too low":
+      return { problem: t("The node asks for a higher network fee."), advice };
     case "replaced":
       return {
         problem: t("Another of your transactions replaced it."),

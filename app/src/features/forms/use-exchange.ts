@@ -7,10 +7,11 @@ import { amountOf, choosePreview, insufficientBalance } from "../../actions/prev
 import { DEFAULT_TOLERANCE, readTolerance } from "../../actions/price-limits";
 import { t } from "../../i18n";
 import { formatExact, formatPlain } from "../../money/amount";
+import { linkName } from "../../money/located";
 import { formatTyped, parseTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
 import { readAddress, writeAddress } from "./form-address";
-import { useTrade } from "./use-trade";
+import { useQuote } from "./use-trade";
 
 export type Side = "pay" | "get";
 
@@ -39,10 +40,15 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   };
   const asked = typed !== undefined && amount > 0n;
   const previews = asked ? exchange.previews(typed) : [];
-  const answers = useSteadyAnswers(previews, exchange.quotedBy);
-  const traded = useTrade(asked ? exchange.trade?.request(typed) : undefined);
+  const answers = useSteadyAnswers(previews);
+  const { trade } = exchange;
+  const request = asked ? trade?.request(typed) : undefined;
+  const traded = useQuote(
+    [trade?.name, request],
+    trade && request && ((chain, network) => trade.quote(chain, network, request)),
+  );
   const all = [
-    ...((asked && traded.value && exchange.trade?.read(traded.value, typed)) || []),
+    ...(asked && trade && traded.value !== undefined ? trade.read(traded.value, typed) : []),
     ...answers.flatMap(({ value, error }) => (error === undefined && value) || []),
   ];
   const quoting =
@@ -61,10 +67,11 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   const edits = useRef(0);
   // A reload must not offer an amount again that is on its way.
   const linked = amount > 0n && !sent ? formatPlain(amount, field?.decimals ?? 0) : "";
+  const [paid, got] = [pay && linkName(pay), get && linkName(get)];
   useEffect(() => {
     if (!secondary && (linked !== "" || location.search !== "" || edits.current > 0))
-      writeAddress(side, linked, pay?.symbol, get?.symbol);
-  }, [side, linked, pay?.symbol, get?.symbol, secondary]);
+      writeAddress(side, linked, paid, got);
+  }, [side, linked, paid, got, secondary]);
 
   const type = (where: Side, value: string) => {
     edits.current++;
@@ -121,11 +128,10 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       const enter = (units: bigint) => type("pay", formatTyped(units, typed.pay.decimals));
       enter(most);
       const edit = edits.current;
-      const chain = exchange.quotedBy ?? live;
       const paying = (amount: bigint): Input => ({ ...typed, side: "pay", amount });
-      if (!(await exchange.capped?.(paying(most), chain))) return;
+      if (!(await exchange.capped?.(paying(most), live))) return;
       const accepts = async (amount: bigint) => {
-        const found = await Promise.all(exchange.previews(paying(amount)).map((each) => chain.query(each)));
+        const found = await Promise.all(exchange.previews(paying(amount)).map((each) => live.query(each)));
         return found.some(({ outcome }) => outcome !== undefined);
       };
       // If the node fails, the preview of `most` says so.

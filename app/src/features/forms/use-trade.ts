@@ -1,17 +1,25 @@
 import { useQueries } from "@tanstack/react-query";
-import type { Comparison, TradeRequest } from "mars-sdk";
+import type { Comparison, Network, Querier, TradeRequest } from "mars-sdk";
 import { quoteTrade } from "mars-sdk";
 import type { Answered } from "../../state/hooks";
 import { useApp, useSteady } from "../../state/hooks";
 
-/** The quotes of every way to make a trade, as of the newest block. After a failure there are none. */
-export function useTrade(request: TradeRequest | undefined): Answered<Comparison> {
+/**
+ * A quote from the protocol's chain, as of its newest block. After a failure there is none. `inputs` must name
+ * everything that `quote` depends on.
+ */
+export function useQuote<Q>(
+  inputs: unknown[],
+  quote: ((chain: Querier, network: Network) => Promise<Q>) | undefined,
+): Answered<Q> {
   const app = useApp();
   const { live, network } = app.home ?? app;
-  const key = JSON.stringify(request, (_, value) => (typeof value === "bigint" ? String(value) : value));
-  const queries = (request ? [request] : []).map((each) =>
-    live.followed(key, () => quoteTrade(live, network, each)),
-  );
-  const [answer = {}] = useSteady(useQueries({ queries }, live.cache).map(({ data }) => data ?? {}));
+  const key = JSON.stringify(inputs, (_, value) => (typeof value === "bigint" ? String(value) : value));
+  const queries = (quote ? [quote] : []).map((each) => live.followed(key, () => each(live, network)));
+  const [answer = {}] = useSteady<Q>(useQueries({ queries }, live.cache).map(({ data }) => data ?? {}));
   return answer.error === undefined ? answer : { error: answer.error };
 }
+
+/** The quotes of every way to make a trade. */
+export const useTrade = (request: TradeRequest | undefined): Answered<Comparison> =>
+  useQuote([request], request && ((chain, network) => quoteTrade(chain, network, request)));

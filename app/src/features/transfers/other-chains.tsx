@@ -1,94 +1,112 @@
-// The chains that this one is connected to, and how to act on them.
+// How to act on another chain with the same wallet.
 
-import { type ConnectedChain, connectedChains, type NetworkFile, originOf, unlessRefused } from "mars-sdk";
+import { ethereumKeyType, type NetworkFile } from "mars-sdk";
 import { type ReactNode, useEffect, useMemo } from "react";
-import { trusted } from "../../actions/channels";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { openApp } from "../../open-app";
-import { type Answered, type App, AppContext, useAccount, useApp, useLoad } from "../../state/hooks";
+import { type App, AppContext, useApp, useStore } from "../../state/hooks";
 import { Connect } from "../account/connect";
-
-/** The other chains, and the channels over which this chain's assets came from them, by the assets' keys. */
-export type Reach = { chains: ConnectedChain[]; came: Map<string, string> };
-
-export function useReach(): Answered<Reach> {
-  const { live, network } = useApp();
-  const vouchers = network.assets.flatMap(({ id }) =>
-    "native" in id && id.native.startsWith("ibc/") ? id.native : [],
-  );
-  return useLoad(["reach", vouchers], async () => {
-    const [chains, origins] = await Promise.all([
-      connectedChains(live),
-      // A chain does not know a coin before the first one has arrived.
-      Promise.all(vouchers.map((denom) => unlessRefused(originOf(live, denom)))),
-    ]);
-    const came = new Map<string, string>();
-    for (const [at, origin] of origins.entries()) {
-      const [last, before] = origin?.channels ?? [];
-      // Coins that came over several chains have to go back the same way.
-      if (last && !before) came.set(`native:${vouchers[at]}`, last.channel);
-    }
-    return { chains: trusted(network.file, chains, [...came.values()]), came };
-  });
-}
 
 /** The apps of other chains. They stay open, so that transactions there are followed after leaving the page. */
 const opened = new Map<string, App>();
 
-export function appOf(file: NetworkFile): App {
-  const app = opened.get(file.chain_id) ?? openApp(file);
-  opened.set(file.chain_id, app);
+export function appOf(home: App, file: NetworkFile): App {
+  if (file.chain_id === home.network.file.chain_id) return home;
+  let app = opened.get(file.chain_id);
+  if (app === undefined) {
+    app = openApp(file);
+    app.link.follow(home.link);
+    opened.set(file.chain_id, app);
+  }
+  return { ...app, home };
+}
+
+/** The app of the protocol's chain, on whichever chain the component is. */
+export function useHome(): App {
+  const app = useApp();
+  return app.home ?? app;
+}
+
+/** With `connects`, it asks the wallet for its account there, unless the wallet may be locked or has refused. */
+function useAppOf(file: NetworkFile, connects: boolean): App {
+  const home = useHome();
+  const app = useMemo(() => appOf(home, file), [home, file]);
+  const here = useStore(home.link.watch, () => home.link.wallet);
+  useEffect(() => {
+    const { link } = app;
+    const asked = link.enabled || ["asking", "refused"].includes(link.wallet.state);
+    if (connects && !asked && here.state === "connected" && home.link.enabled)
+      void link.connect(here.account.wallet);
+  }, [app, connects, here, home.link]);
   return app;
 }
 
-/**
- * Shows its children with another chain in place of this one, and the same wallet. That needs no fee coin here, but
- * the wallet's word that the account here, which receives what is sent, is still its own.
- */
-export function Elsewhere({ file, children }: { file: NetworkFile; children: ReactNode }) {
-  const home = useApp();
-  const { link } = home;
-  const account = useAccount();
-  const app = useMemo(() => ({ ...appOf(file), home }), [file, home]);
-  useEffect(() => {
-    if (account !== undefined && link.enabled) void app.link.connect(account.wallet);
-  }, [app.link, link, account]);
-  if (account !== undefined && link.enabled) return <AppContext value={app}>{children}</AppContext>;
+type Props = { file: NetworkFile; connects?: boolean; children: ReactNode };
+
+/** Shows its children with that chain in place of the current one. */
+export function OnChain({ file, connects = false, children }: Props) {
   return (
-    <div className="narrow">
-      {account === undefined ? (
-        <Connect className="button main" />
-      ) : (
-        <button type="button" className="button main" onClick={() => void link.connect(account.wallet)}>
-          {t("Continue with {wallet}", { wallet: account.wallet })}
-        </button>
-      )}
-    </div>
+    <AppContext key={file.chain_id} value={useAppOf(file, connects)}>
+      {children}
+    </AppContext>
   );
 }
 
-export function ChainChoice({
-  ids,
-  chosen,
-  choose,
-}: {
-  ids: string[];
-  chosen: string;
-  choose: (id: string) => void;
-}) {
-  const { network } = useApp();
-  if (ids.length < 2) return null;
-  return (
-    <select
-      className="button quiet"
-      aria-label={t("Other chain")}
-      value={chosen}
-      onChange={(event) => choose(event.target.value)}
-    >
-      {ids.map((id) => (
-        <option key={id} value={id}>{`${chainName(network, id)} (${id})`}</option>
-      ))}
-    </select>
-  );
+/**
+ * The wallet's address on a chain, or else the `gate` that says what is missing. Money may be sent to it, so it is never
+ * a remembered address or one that was derived from another chain's.
+ */
+export function useAddressOn(
+  file: NetworkFile,
+  use: "sign" | "receive",
+): { address?: string; gate?: ReactNode } {
+  const home = useHome();
+  const { link, network } = useAppOf(file, true);
+  const [here, there] = [home.link.wallet, useStore(link.watch, () => link.wallet)];
+  const chain = chainName(network);
+  if (here.state !== "connected") {
+    return {
+      gate: (
+        <AppContext value={home}>
+          <Connect className="button main" />
+        </AppContext>
+      ),
+    };
+  }
+  if (use === "sign" && home.link.isLedger && ethereumKeyType(file) !== undefined) {
+    return {
+      gate: (
+        <p className="note bad" role="alert">
+          {t(
+            "This app cannot sign with a Ledger on {chain}. Use your wallet's own IBC transfer to send the coins to your address on {home}, and continue there.",
+            { chain, home: chainName(home.network) },
+          )}
+        </p>
+      ),
+    };
+  }
+  if (there.state === "connected" && link.enabled) return { address: there.account.address };
+  const { wallet } = here.account;
+  return {
+    gate: (
+      <div className="act">
+        {there.state === "refused" && (
+          <p className="note bad" role="alert">
+            <b>{t("{wallet} could not be connected to {chain}.", { wallet, chain })}</b> {there.reason}
+          </p>
+        )}
+        <button
+          type="button"
+          className="button main"
+          disabled={there.state === "asking"}
+          onClick={() => void (home.link.enabled ? link : home.link).connect(wallet)}
+        >
+          {there.state === "asking"
+            ? t("Open {wallet}", { wallet })
+            : t("Continue with {wallet}", { wallet })}
+        </button>
+      </div>
+    ),
+  };
 }

@@ -1,8 +1,9 @@
 import type { Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
+import { addressOn, isAddressOf, sharesAddresses } from "../../actions/addresses";
 import type { Limit, Used } from "../../actions/limit";
 import { lossWarning } from "../../actions/loss";
-import { addressOn, isAddressOf, type Sendable, sharesAddresses, transfer } from "../../actions/transfer";
+import { type Sendable, transfer } from "../../actions/transfer";
 import { t } from "../../i18n";
 import { useAccount, useApp, useNextTime } from "../../state/hooks";
 import { ExchangeForm } from "../forms/exchange";
@@ -14,13 +15,17 @@ type Props = {
   to: string;
   /** The same chain, where the network file describes it. */
   there: Network | undefined;
+  /** The prefix of its addresses, if that is known. */
+  prefix: string | undefined;
+  /** The wallet's address there, if the wallet has named it. */
+  own?: string | undefined;
   limits: Limit[];
   /** Shown beside the form. */
   children: ReactNode;
 };
 
 /** Sends assets of the chain that is shown to another one. */
-export function TransferForm({ assets, to, there, limits, children }: Props) {
+export function TransferForm({ assets, to, there, prefix, own: named, limits, children }: Props) {
   const { network } = useApp();
   const account = useAccount()?.address;
   // The form must not change with every block.
@@ -28,11 +33,11 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
   const id = useId();
   const [typed, type] = useState<string>();
   const [used, setUsed] = useState<Used>({});
-  const prefix = there?.file.bech32_prefix;
   const own =
-    account !== undefined && there !== undefined && sharesAddresses(network.file, there.file)
+    named ??
+    (account !== undefined && there !== undefined && sharesAddresses(network.file, there.file)
       ? addressOn(there.file.bech32_prefix, account)
-      : undefined;
+      : undefined);
   const receiver = typed ?? own ?? "";
   const loss = there && lossWarning(there, receiver);
   const valid = isAddressOf(receiver, prefix) && loss === undefined;
@@ -70,7 +75,9 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
               ? (loss ?? t("This is not an address on {to}.", { to }))
               : receiver === own && receiver !== ""
                 ? t("Your own address there")
-                : "\u00a0"}
+                : prefix === undefined
+                  ? t("The app cannot check that this address belongs to {to}.", { to })
+                  : "\u00a0"}
           </div>
         </div>
       </ExchangeForm>

@@ -1,0 +1,152 @@
+// The app and Keplr sign for Injective, and Injective's own package must arrive at the same bytes. Its node and the
+// channel to it are mocks.
+
+import "./loopback";
+
+import {
+  CosmosTxV1Beta1TxPb,
+  createTransaction,
+  PrivateKey,
+  MsgTransfer as TheirTransfer,
+} from "@injectivelabs/sdk-ts";
+import { BaseAccount } from "cosmjs-types/cosmos/auth/v1beta1/auth";
+import { Tx } from "cosmjs-types/cosmos/tx/v1beta1/tx";
+import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
+import type { NetworkFile } from "mars-sdk";
+import { fromBase64, toBase64 } from "mars-sdk/wire";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test, vi } from "vitest";
+import published from "../../../packages/marsd/assets/accounts?raw";
+import { channel, clientOf, message } from "../../../sdk/test/protobuf";
+import { addressOn } from "../../src/actions/addresses";
+import { voucher } from "../../src/actions/channels";
+import { sees, sign } from "../act";
+import { answer } from "../orbit";
+import { staged } from "../stage";
+import { type Extension, openKeplr } from "./extension";
+
+const stage = staged();
+const mnemonic = /^mnemonic (.+)/m.exec(published)?.[1] ?? "";
+const key = PrivateKey.fromMnemonic(mnemonic);
+const DENOM = `erc20:0x${"aB".repeat(20)}`;
+const coin = (base: string, symbol: string, exponent: number) => ({
+  base,
+  symbol,
+  name: symbol,
+  display: symbol,
+  denom_units: [
+    { denom: base, exponent: 0 },
+    { denom: symbol, exponent },
+  ],
+});
+
+beforeAll(async () => {
+  const { chain } = stage();
+  const file = await chain.network();
+  const node = [{ address: `${chain.rpc}/injective` }];
+  const injective: NetworkFile = {
+    chain_id: "injective-1",
+    chain_name: "injective",
+    bech32_prefix: "inj",
+    slip44: 60,
+    key_algos: ["ethsecp256k1"],
+    extra_codecs: ["injective"],
+    fees: { fee_tokens: [{ denom: "inj", average_gas_price: 160_000_000 }] },
+    apis: { rpc: node, rest: node },
+    assets: [coin("inj", "INJ", 18), coin(DENOM, "USDC", 6)],
+    mars: { contracts: {} },
+  };
+  const arrived = coin(voucher({ port: "transfer", channel: "channel-0" }, DENOM), "USDX", 6);
+  await chain.writeNetwork({
+    ...file,
+    assets: [...file.assets, arrived],
+    mars: { ...file.mars, chains: [injective] },
+  });
+});
+
+type Request = { id: number; method: string; params: Record<string, string> };
+const found = (bytes: Uint8Array | undefined) =>
+  bytes && { response: { height: "5", value: toBase64(bytes) } };
+
+/** Answers as Injective's node, and collects what is broadcast. */
+async function mockInjective(page: Page, sent: string[]): Promise<void> {
+  const { rpc } = stage().chain;
+  const base = {
+    address: key.toBech32(),
+    pubKey: key.toPublicKey().toAny(),
+    accountNumber: 77n,
+    sequence: 3n,
+  };
+  const account = message([1, BaseAccount.encode(base).finish()], [2, new Uint8Array(32)]);
+  const here: Record<string, Uint8Array> = {
+    Channels: message([1, channel("transfer/channel-0", "transfer/channel-9")]),
+    ChannelClientState: clientOf("injective-1"),
+    ClientStatus: message([1, "Active"]),
+  };
+  const there: Record<string, Uint8Array> = {
+    Account: message([1, message([1, "/injective.types.v1beta1.EthAccount"], [2, account])]),
+    AllBalances: message(
+      [1, message([1, "inj"], [2, `${10n ** 18n}`])],
+      [1, message([1, DENOM], [2, "250000000"])],
+    ),
+    Simulate: message([1, message([2, 150_000])]),
+  };
+  const methods: Record<string, (params: Request["params"]) => unknown> = {
+    status: () => ({
+      node_info: { network: "injective-1" },
+      sync_info: { latest_block_height: "5", latest_block_time: new Date().toISOString() },
+    }),
+    abci_query: ({ path = "" }) => found(there[path.split("/")[2] ?? ""]) ?? { response: { code: 6 } },
+    broadcast_tx_sync: ({ tx = "" }) => sent.push(tx) && { code: 0 },
+    tx_search: () => ({ txs: [] }),
+  };
+  const reply = ({ id, method, params }: Request) => ({ id, result: methods[method]?.(params) ?? {} });
+  await answer(page, rpc, ({ params: { path = "" } }) => found(here[path.split("/")[2] ?? ""]));
+  await page.route(`${rpc}/injective`, (route) => {
+    const body: Request | Request[] = route.request().postDataJSON();
+    return route.fulfill({ json: Array.isArray(body) ? body.map(reply) : reply(body) });
+  });
+}
+
+const openDeposit = (keplr: Extension, sent: string[] = []) =>
+  stage().open("/mint?pay=100USDX@injective-1&get=USDX", {
+    wallet: (page) => keplr.install(page).then(() => mockInjective(page, sent)),
+  });
+
+test("a transfer has the bytes that Injective's package signs, and goes to an address that the wallet owns", async () => {
+  const sent: string[] = [];
+  const page = await openDeposit(await openKeplr(mnemonic), sent);
+  await sees(page, "Balance 250");
+  await sign(page, "Send 100 USDX");
+  const ours = await vi.waitUntil(() => sent[0], { timeout: 60_000 });
+
+  // The app chooses the fee and the timeout. Everything else is stated here.
+  const { body, authInfo } = Tx.decode(fromBase64(ours));
+  const { timeoutTimestamp } = MsgTransfer.decode(body?.messages[0]?.value ?? new Uint8Array());
+  const receiver = await stage().chain.addressOf("minter");
+  expect(receiver).not.toBe(addressOn("mars", key.toBech32()));
+  const { txRaw, signBytes } = createTransaction({
+    message: TheirTransfer.fromJSON({
+      port: "transfer",
+      channelId: "channel-9",
+      amount: { denom: DENOM, amount: "100000000" },
+      sender: key.toBech32(),
+      receiver,
+      timeout: Number(timeoutTimestamp),
+      height: { revisionHeight: 0, revisionNumber: 0 },
+    }),
+    fee: { amount: authInfo?.fee?.amount ?? [], gas: `${authInfo?.fee?.gasLimit}` },
+    pubKey: key.toPublicKey().toBase64(),
+    accountNumber: 77,
+    sequence: 3,
+    chainId: "injective-1",
+  });
+  const theirs = CosmosTxV1Beta1TxPb.TxRaw.toBinary({ ...txRaw, signatures: [await key.sign(signBytes)] });
+  expect(ours).toBe(toBase64(theirs));
+});
+
+test("a Ledger is refused, with what to do instead", async () => {
+  const page = await openDeposit(await openKeplr(mnemonic, { ledger: true }));
+  await sees(page, "This app cannot sign with a Ledger on Injective. Use your wallet's own IBC transfer");
+  expect(await page.getByRole("button", { name: /^Send/ }).count()).toBe(0);
+});

@@ -1,0 +1,50 @@
+// The cases that marsd passes too.
+
+import { expect, test } from "vitest";
+import vectors from "../../../tests/vectors/warnings.json";
+import { UnsafeBacking } from "../features/dao/unsafe-backing";
+import Trade from "../pages/trade";
+import { execute } from "../test/messages";
+import { type Answers, textOf } from "../test/render";
+import { badDebt } from "./warnings";
+
+const asset = { native: "uusdc" };
+const treasury = {
+  assets: { assets: [{ asset, cap: "1", held: "1", listed: true }] },
+  config: { params: { mint_limit: { rate: 10_000, floor: "10000000000000" } } },
+};
+const tradePage = (way: string, answers: Answers) =>
+  textOf(<Trade />, {
+    answers: { treasury, swap: { pools: { pools: [] } }, ...answers },
+    now: 0,
+    path: `/swap?way=${way}`,
+  });
+
+test.each(vectors.redemptions)("redeeming at $twap_24h while XMS costs $mint", ({ warns, ...market }) => {
+  const text = tradePage("redeem", { oracle: { market: { market } } });
+  expect(/XMS has fallen to \$0\.25.*Exit to the assets/.test(text)).toBe(warns);
+});
+
+test.each(vectors.mints)("minting at a coverage of $coverage", ({ coverage, warns }) => {
+  const text = tradePage("mint", { treasury: { ...treasury, solvency: { coverage, unpriced: [] } } });
+  expect(text.includes("cover only")).toBe(warns);
+});
+
+test.each(vectors.lending)("a bad debt of $bad_debt", ({ loans, bad_debt }) => {
+  const read = loans.map(([debt, value]) => ({
+    debt: BigInt(debt ?? 0),
+    value: value ? BigInt(value) : undefined,
+  }));
+  expect(badDebt(read)).toBe(BigInt(bad_debt));
+});
+
+test.each(vectors.backing)("proposals: $name", ({ messages, risks }) => {
+  const calls = messages.map(([contract, message]) => execute(String(contract), message ?? ""));
+  const malformed = [null, execute("treasury", "{"), execute("oracle", { set_source: { asset: 1 } })];
+  const oracle = { sources: { sources: [{ asset, source: { fixed: { price: "1" } } }] } };
+  const text = textOf(<UnsafeBacking messages={[...calls, ...malformed]} />, {
+    answers: { treasury, oracle },
+    now: 0,
+  });
+  expect(["fixed price", "mint limit"].filter((risk) => text.includes(risk))).toEqual(risks);
+});

@@ -1,0 +1,84 @@
+// The chains that this one is connected to, and its assets on them.
+
+import {
+  type Asset,
+  type Channel,
+  type ConnectedChain,
+  connectedChains,
+  Network,
+  type NetworkFile,
+  originOf,
+  type Querier,
+  unlessRefused,
+} from "mars-sdk";
+import { carriesCoins, trusted, turned, voucherOf } from "../actions/channels";
+import type { Foreign, Located } from "../money/located";
+import { chainName } from "./name";
+
+export type Reach = {
+  chains: ConnectedChain[];
+  /** The channels over which this chain's assets came, by the assets' keys. */
+  came: Map<string, string>;
+  foreign: Foreign[];
+};
+
+export async function readReach(chain: Querier, network: Network): Promise<Reach> {
+  const vouchers = network.assets.flatMap(({ id }) =>
+    "native" in id && id.native.startsWith("ibc/") ? id.native : [],
+  );
+  const [all, origins] = await Promise.all([
+    connectedChains(chain),
+    // A chain does not know a coin before the first one has arrived.
+    Promise.all(vouchers.map((denom) => unlessRefused(originOf(chain, denom)))),
+  ]);
+  const came = new Map<string, string>();
+  for (const [at, origin] of origins.entries()) {
+    const [last, before] = origin?.channels ?? [];
+    // Coins that came over several chains have to go back the same way.
+    if (last && !before) came.set(`native:${vouchers[at]}`, last.channel);
+  }
+  const foreign = foreignAssets(network, all);
+  const known = [...came.values(), ...foreign.map(({ channel }) => channel.here.channel)];
+  return { chains: trusted(network.file, all, known), came, foreign };
+}
+
+/** The network file's entry for another chain, if it names a node. */
+export const withNode = ({ file }: Network, chainId: string): NetworkFile | undefined =>
+  file.mars.chains?.find(({ chain_id, apis }) => chain_id === chainId && apis?.rpc?.length > 0);
+
+/**
+ * The listed coins on the chains that issue them, and USDM there. A channel counts only if such a coin comes over it,
+ * which the hash in the coin's denom proves.
+ */
+export function foreignAssets(network: Network, chains: ConnectedChain[]): Foreign[] {
+  return chains.flatMap(({ chainId, channels }) => {
+    const file = withNode(network, chainId);
+    if (file === undefined) return [];
+    const foreign = (local: Asset, { id }: Asset, channel: Channel): Foreign => ({
+      id,
+      key: `${local.key}@${chainId}`,
+      symbol: local.symbol,
+      name: local.name,
+      decimals: local.decimals,
+      chain: { name: chainName(network, chainId), file },
+      local,
+      channel,
+      backing: (amount) => [{ asset: local, amount }],
+    });
+    const coins = channels.filter(carriesCoins).flatMap((channel) =>
+      new Network(file).assets.flatMap((coin) => {
+        const local = "native" in coin.id && network.knownAsset(voucherOf(coin, channel).id);
+        return local ? foreign(local, coin, channel) : [];
+      }),
+    );
+    const usdm = network.assets.find(({ symbol, coin }) => symbol === "USDM" && coin !== undefined);
+    const channel = coins[0]?.channel;
+    return usdm && channel ? [...coins, foreign(usdm, voucherOf(usdm, turned(channel)), channel)] : coins;
+  });
+}
+
+/** Names this chain as that of an asset, unless the asset is foreign. */
+export const located = (network: Network, asset: Asset): Located => ({
+  chain: { name: chainName(network), file: network.file },
+  ...asset,
+});

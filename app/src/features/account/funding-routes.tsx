@@ -1,0 +1,70 @@
+import { Link } from "wouter";
+import { chainName } from "../../chain/name";
+import { rich, t } from "../../i18n";
+import { type Foreign, labelOf, linkName } from "../../money/located";
+import { useApp } from "../../state/hooks";
+import { useForeignAssets, useReach } from "../../state/use-reach";
+import { CopyButton } from "../../ui/copy-button";
+import { SheetButton } from "../../ui/sheet-button";
+import { useAddressOn } from "../transfers/other-chains";
+
+/** How coins from elsewhere reach the protocol's chain, and how they go back. */
+export default function FundingRoutes() {
+  const { home, network } = useApp();
+  const { chains = [], came = new Map<string, string>() } = useReach().value ?? {};
+  const coins = (useForeignAssets() ?? []).filter(
+    ({ symbol, chain }) => symbol !== "USDM" && (!home || chain.file.chain_id === network.file.chain_id),
+  );
+  if (home) return coins.some(isUsdc) && <Cctp chain={chainName(network)} />;
+  const origins = [...came].flatMap(([key, channel]) => {
+    const from = chains.find(({ channels }) => channels.some(({ here }) => here.channel === channel));
+    return from ? { asset: network.assetOf(key), chain: chainName(network, from.chainId) } : [];
+  });
+  const usdc = coins.find(isUsdc);
+  const issuer = usdc?.chain.name ?? origins.find(({ asset }) => isUsdc(asset))?.chain;
+  return (
+    <>
+      {coins.map((coin) => (
+        <Link key={coin.key} href={`/mint?pay=${linkName(coin)}`} className="button quiet">
+          {t("Get USDM with {asset}", { asset: labelOf(coin) })}
+        </Link>
+      ))}
+      {origins.map(({ asset: { key, symbol }, chain }) => (
+        <p key={key}>
+          {t(
+            "{symbol} must come here directly from {chain}. By any other route, it arrives as a different coin that the app cannot use.",
+            { symbol, chain },
+          )}
+        </p>
+      ))}
+      {issuer && <Cctp chain={issuer} />}
+      {usdc && (
+        <SheetButton name={t("Your address on {chain}", { chain: issuer })}>
+          <Address of={usdc} />
+        </SheetButton>
+      )}
+    </>
+  );
+}
+
+const isUsdc = ({ symbol }: { symbol: string }) => symbol === "USDC";
+
+const Cctp = ({ chain }: { chain: string }) => (
+  <p>
+    {rich(
+      "<b>USDC on Ethereum, Avalanche or Solana?</b> Move it to your address on {chain} with a service that uses Circle's CCTP. To go back, sell USDM for USDC on {chain}, and use CCTP again. <link>How it works</link>",
+      { chain, link: <Link href="/manual/guides/web-app#from-ethereum-avalanche-or-solana" /> },
+    )}
+  </p>
+);
+
+function Address({ of: { chain } }: { of: Foreign }) {
+  const { address, gate } = useAddressOn(chain.file, "receive");
+  if (address === undefined) return gate;
+  return (
+    <div className="stack">
+      <p className="address">{address}</p>
+      <CopyButton text={address}>{t("Copy address")}</CopyButton>
+    </div>
+  );
+}

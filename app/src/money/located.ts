@@ -1,0 +1,28 @@
+// The same asset on different chains: "USDC on Noble".
+
+import { type Asset, assetKey, type Channel, type NetworkFile } from "mars-sdk";
+import { t } from "../i18n";
+import type { Backed } from "./dollars";
+
+/** An asset that names its chain, as those of a form that spans chains do. */
+export type Located = Asset & { chain: { name: string; file: NetworkFile } };
+
+/** An asset of this chain, `local`, at the far end of `channel`. Its `id` is its denom there. */
+export type Foreign = Located & Backed & { local: Asset; channel: Channel };
+
+export const isForeign = (asset: Asset | undefined): asset is Foreign =>
+  asset !== undefined && "local" in asset;
+export const localOf = (asset: Asset): Asset => (isForeign(asset) ? asset.local : asset);
+export const chainOf = (asset: (Asset & Partial<Located>) | undefined) => asset?.chain;
+
+/** The key by which the asset's own chain knows it, for example as a fee coin. */
+export const ownKey = (asset: Asset): string => (isForeign(asset) ? assetKey(asset.id) : asset.key);
+
+export const labelOf = (asset: Asset): string =>
+  isForeign(asset)
+    ? t("{symbol} on {chain}", { symbol: asset.symbol, chain: asset.chain.name })
+    : asset.symbol;
+
+/** The asset's name in a link: `USDC`, or `USDC@noble-1`. */
+export const linkName = (asset: Asset): string =>
+  isForeign(asset) ? `${asset.symbol}@${asset.chain.file.chain_id}` : asset.symbol;

@@ -1,0 +1,20 @@
+import type { Reach } from "../chain/reach";
+import type { Foreign } from "../money/located";
+import { type Answered, useApp, useLoad } from "./hooks";
+
+/** The chains that the protocol's chain is connected to. */
+export function useReach(wanted = true): Answered<Reach> {
+  const app = useApp();
+  const { live, network } = app.home ?? app;
+  const read = async () => (await import("../chain/reach")).readReach(live, network);
+  return useLoad(["reach", network.assets.map(({ key }) => key)], wanted ? read : undefined);
+}
+
+/** The assets on other chains that forms offer; undefined until they are known. There are none if the node fails. */
+export function useForeignAssets(): Foreign[] | undefined {
+  const app = useApp();
+  const { network } = app.home ?? app;
+  const offered = network.has("gateway") && Boolean(network.file.mars.chains?.length);
+  const { value, error } = useReach(offered);
+  return offered ? (value?.foreign ?? (error === undefined ? undefined : [])) : [];
+}
