@@ -12,17 +12,21 @@ pub struct NamedScenario {
     pub scenario: Scenario,
 }
 
+/// `NAME in stage 1` sets the stage of a file that has none, and is called `NAME-stage-1`.
 macro_rules! scenarios {
-    ($($name:literal),* $(,)?) => {
-        [$(($name, include_str!(concat!("../scenarios/", $name, ".toml")))),*]
+    ($($name:literal $(in stage $stage:literal)?),* $(,)?) => {
+        [$((
+            concat!($name $(, "-stage-", $stage)?),
+            concat!($("stage = ", $stage, "\n",)? include_str!(concat!("../scenarios/", $name, ".toml"))),
+        )),*]
     };
 }
 
 /// In the order of the tables in docs/protocol/stability.md.
 #[rustfmt::skip]
-const SCENARIOS: [(&str, &str); 27] = scenarios![
+const SCENARIOS: [(&str, &str); 28] = scenarios![
     "month", "sold-30", "2022-05-luna", "2020-03",
-    "2021-05", "2021-05-xvs", "2021-11-bear", "2022-05", "2023-03-usdc",
+    "2021-05", "2021-05-xvs", "2021-11-bear", "2022-05", "2023-03-usdc" in stage 1, "2023-03-usdc",
     "slow", "sold-10", "sold-50", "at-once", "margin", "nervous", "leave", "empty",
     "halved", "both-30", "both-50", "iron", "attack", "silent", "late", "volatile-calm", "volatile", "winter",
 ];

@@ -76,8 +76,9 @@ impl Lab {
     pub fn compare(&self, change: &ParamChange, scenarios: &[NamedScenario]) -> Result<String, Error> {
         let mut jobs = vec![];
         for scenario in scenarios {
-            let before = [&change.before, &scenario.scenario.params];
-            for params in [parameters(&before)?, parameters(&[before[0], before[1], &change.change])?] {
+            let stage = scenario.scenario.stage.params();
+            let layers = [&stage, &change.before, &scenario.scenario.params, &change.change];
+            for params in [parameters(&layers[..3])?, parameters(&layers)?] {
                 jobs.push(Job { scenario, subject: Subject::Usdm(Some(params)), seeds: &self.seeds });
             }
         }

@@ -49,8 +49,10 @@ impl Job<'_> {
         let scenario = &self.scenario.scenario;
         match &self.subject {
             Subject::Usdm(params) => {
-                let params = params.clone().map_or_else(|| parameters(&[&scenario.params]), Ok)?;
-                let mut protocol = Protocol::new(&scenario.start, &params)?;
+                let params = params
+                    .clone()
+                    .map_or_else(|| parameters(&[&scenario.stage.params(), &scenario.params]), Ok)?;
+                let mut protocol = Protocol::new(scenario.stage, &scenario.start, &params)?;
                 self.each_seed(|seed| {
                     protocol.reset();
                     let run = simulate(scenario, &mut protocol, seed);

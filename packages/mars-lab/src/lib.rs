@@ -28,4 +28,5 @@ mod results;
 pub mod rivals;
 pub mod scenario;
 pub mod simulation;
+pub mod stage;
 mod world;

@@ -15,7 +15,8 @@ const FOLDER: &str = "docs/protocol/stability";
 /// Scenarios whose plots are on the page.
 const PLOTS: [&str; 3] = ["sold-30", "2022-05-luna", "iron"];
 const README: &str = "README.md";
-const README_SCENARIOS: [&str; 4] = ["2022-05-luna", "2020-03", "sold-50", "at-once"];
+const README_SCENARIOS: [&str; 6] =
+    ["2022-05-luna", "2020-03", "2023-03-usdc", "2023-03-usdc-stage-1", "sold-50", "at-once"];
 const BEGIN: &str = "<!-- written by scripts/lab --update -->\n";
 const END: &str = "<!-- end -->\n";
 
@@ -48,7 +49,7 @@ pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result
     let mut files: Vec<(PathBuf, String)> = vec![
         (json, serde_json::to_string_pretty(&all).unwrap_or_default() + "\n"),
         (PAGE.into(), page.with(&report::tables(&all))),
-        (README.into(), readme.with(&report::lowest_prices(excerpt))),
+        (README.into(), readme.with(&report::price_ranges(excerpt))),
     ];
     for NamedScenario { name, scenario } in scenarios.iter().filter(|of| PLOTS.contains(&of.name.as_str())) {
         let plot = plot::draw(&scenario.title, &first_seed(&records, name));

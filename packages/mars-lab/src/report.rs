@@ -3,6 +3,8 @@
 use crate::catalog::NamedScenario;
 use crate::jobs::{Record, USDM, USDM_WITH_KEEPER};
 use crate::results::{self, Figures, Results};
+use crate::scenario::Scenario;
+use crate::stage::Stage;
 
 /// Price differences and hours below which two runs count as equal.
 const SAME_PRICE: f64 = 0.002;
@@ -67,21 +69,28 @@ pub fn tables(all: &[Results]) -> String {
     )
 }
 
-/// The lowest price of USDM in each scenario, and what `trade` got, for the README.
-pub(crate) fn lowest_prices<'a>(all: impl Iterator<Item = &'a Results>) -> String {
-    let row = |Results { title, usual, keeper, .. }: &Results| {
-        let prices = [Some(usual.lowest), Some(keeper.lowest), usual.trade_got].map(price_or_none);
-        [title.clone()].into_iter().chain(prices).collect()
+/// The first two cells of a row.
+fn label(title: &str, stage: Stage) -> Vec<String> {
+    vec![title.into(), u8::from(stage).to_string()]
+}
+
+/// The range of USDM's price in each scenario, and what `trade` got, for the README.
+pub(crate) fn price_ranges<'a>(all: impl Iterator<Item = &'a Results>) -> String {
+    let row = |Results { title, stage, usual, keeper, .. }: &Results| {
+        let highest = usual.highest.max(keeper.highest);
+        let prices = [Some(usual.lowest), Some(keeper.lowest), Some(highest), usual.trade_got];
+        label(title, *stage).into_iter().chain(prices.map(price_or_none)).collect()
     };
-    markdown(&["Scenario", "Lowest pool price", "With a keeper", "`trade` got"], all.map(row))
+    markdown(&["Scenario", "Stage", "Lowest", "Lowest with a keeper", "Highest", "`trade` got"], all.map(row))
 }
 
 /// Each column twice: with the usual arbitrageurs, and with the keeper.
 fn of_usdm(all: &[Results], columns: &[Column]) -> String {
-    let mut head = vec!["scenario", "runs"];
+    let mut head = vec!["scenario", "stage", "runs"];
     head.extend(columns.iter().flat_map(|(name, _)| [*name, "+ keeper"]));
     let row = |results: &Results| {
-        let mut cells = vec![results.title.clone(), results.runs.to_string()];
+        let mut cells = label(&results.title, results.stage);
+        cells.push(results.runs.to_string());
         cells.extend(columns.iter().flat_map(|(_, show)| [show(&results.usual), show(&results.keeper)]));
         cells
     };
@@ -89,11 +98,11 @@ fn of_usdm(all: &[Results], columns: &[Column]) -> String {
 }
 
 fn of_rivals(all: &[Results]) -> String {
-    let mut head = vec!["scenario", USDM_WITH_KEEPER, USDM];
+    let mut head = vec!["scenario", "stage", USDM_WITH_KEEPER, USDM];
     head.extend(results::rivals());
     let cell = |lowest: f64, hours: f64| format!("{lowest:.4} / {hours:.0}");
     let row = |results: &Results| {
-        let mut cells = vec![results.title.clone()];
+        let mut cells = label(&results.title, results.stage);
         cells.extend([results.keeper, results.usual].map(|own| cell(own.lowest, own.hours_below_99)));
         cells.extend(results.rivals.iter().map(|rival| cell(rival.lowest, rival.hours_below_99)));
         cells
@@ -106,7 +115,8 @@ pub fn comparison<'a>(rows: impl Iterator<Item = (&'a NamedScenario, Runs<'a>, R
     let head = ["scenario", "lowest price / hours below 0.99: before", "after", "verdict"];
     let row = |(scenario, before, after): (&NamedScenario, Runs, Runs)| {
         let verdict = verdict(&before, &after).into();
-        vec![scenario.scenario.title.clone(), before.short(), after.short(), verdict]
+        let Scenario { title, stage, .. } = &scenario.scenario;
+        vec![format!("{title} (stage {})", u8::from(*stage)), before.short(), after.short(), verdict]
     };
     markdown(&head, rows.map(row))
 }

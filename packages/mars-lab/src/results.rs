@@ -6,11 +6,13 @@ use crate::catalog::NamedScenario;
 use crate::jobs::{DAI_WITH_KEEPER, Record, USDM, USDM_WITH_KEEPER};
 use crate::rivals::Kind;
 use crate::simulation::Outcome;
+use crate::stage::Stage;
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct Results {
     pub name: String,
     pub title: String,
+    pub stage: Stage,
     /// Number of runs of each coin.
     pub runs: usize,
     /// USDM with the usual arbitrageurs alone, and with a keeper's `peg` job beside them.
@@ -60,6 +62,7 @@ impl Results {
         Self {
             name: name.clone(),
             title: scenario.title.clone(),
+            stage: scenario.stage,
             runs: runs(USDM).len(),
             usual: Figures::worst(&runs(USDM)),
             keeper: Figures::worst(&runs(USDM_WITH_KEEPER)),

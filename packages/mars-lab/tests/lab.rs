@@ -103,6 +103,15 @@ fn minting_counts_as_closed_while_usdc_is_off_its_peg() {
     assert!((5.5..6.5).contains(&outcome.hours_without_mint), "{outcome:?}");
 }
 
+#[test]
+fn in_stage_1_usdm_follows_usdc_and_the_reserve_pays_nothing() {
+    let text = "stage = 1\ndays = 0.125\nstep = 600\nvolatility = 0\nusdc = [{ at = 1, by = -0.1 }]";
+    let scenario = scenario(text, 0.0);
+    assert_eq!(scenario.scenario.stage.params()["mint_limit"]["rate"], 10_000);
+    let outcome = usdm(&scenario, &[1]).remove(0).outcome;
+    assert!((0.89..0.901).contains(&outcome.end_price) && outcome.reserve > 99.9e6, "{outcome:?}");
+}
+
 /// Each of the real coins kept its peg in ordinary markets.
 #[test]
 fn no_rival_collapses_in_a_calm_month() {
@@ -136,6 +145,8 @@ fn invalid_scenarios_are_refused_with_a_reason() {
     };
     refused("title = 'x'\ndays = 0", "days must be above 0 and at most 400, not 0");
     refused("title = 'x'\ndays = 1\nstep = 0", "step must be 1 to 600 seconds, not 0");
+    refused("title = 'x'\ndays = 1\nstage = 3", "stage must be 1 or 2, not 3");
+    refused("title = 'x'\ndays = 1\nstage = 1\nstart.btc = 0.1", "stage 1 has no volatile assets");
     refused("title = 'x'\ndays = 1\nselll = []", "unknown field `selll`");
     let scenario = scenario("days = 1\nparams.exit_fee = 0", 0.0);
     let job = Job { scenario: &scenario, subject: Subject::Usdm(None), seeds: &[1] };

@@ -72,7 +72,7 @@ impl Protocol {
     /// Reports all prices, unless that happened in this second.
     pub(super) fn report_prices(&mut self) {
         let time = self.bench.now();
-        if self.prices.silent || self.feeders.last_report == time {
+        if self.prices.silent || self.feeders.tokens.is_empty() || self.feeders.last_report == time {
             return;
         }
         self.feeders.last_report = time;

@@ -56,7 +56,7 @@ impl Protocol {
         } else {
             match self.market() {
                 Some(market) => {
-                    let price = market.redeem.atomics().u128() as f64 / 1e18;
+                    let price = market.payout_price().atomics().u128() as f64 / 1e18;
                     let now = if self.view.queue > 0.0 { 0.0 } else { now };
                     Some(Redemption { usdc: 0.0, shares: self.redeemed / price, now, daily })
                 }
@@ -67,7 +67,7 @@ impl Protocol {
         self.view.exit = self.exit_pays().map(|pays| Exit { pays, left: whole(window.left) });
     }
 
-    /// Minting also closes in recovery, without prices, and while USDC is off its peg.
+    /// Minting also closes in recovery, without prices, and while feeders report USDC off its peg.
     fn can_mint(&self) -> bool {
         let (asset, amount) = (self.bench.unchecked(Usdc), uint(SAMPLE));
         let query = QueryMsg::SimulateMint { asset, amount, min_out: None, deadline: None };
