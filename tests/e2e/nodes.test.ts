@@ -12,7 +12,7 @@ import { fromBech32, toBech32 } from "@cosmjs/encoding";
 import * as chain from "./chain.ts";
 import { listen } from "./loopback.ts";
 import { exit, failure, home, output, result } from "./marsd.ts";
-import { type Call, type Faults, PUBLIC_NODE, type UnreliableNode, unreliableNode } from "./unreliable.ts";
+import { type Call, type Faults, field, PUBLIC_NODE, type UnreliableNode, unreliableNode } from "./unreliable.ts";
 
 const FUNDS = 1_000_000;
 const PAYERS = 13;
@@ -58,12 +58,6 @@ async function overstated(call: Call): Promise<object | undefined> {
   const status = await direct<{ sync_info: { latest_block_height: string } }>(call);
   status.sync_info.latest_block_height = String(Number(status.sync_info.latest_block_height) + 3);
   return status;
-}
-
-/** A protobuf field of less than 128 bytes. */
-function field(tag: number, ...parts: (string | Buffer)[]): Buffer {
-  const bytes = Buffer.concat(parts.map((part) => Buffer.from(part)));
-  return Buffer.concat([Buffer.from([(tag << 3) | 2, bytes.length]), bytes]);
 }
 
 /** A chain that has these queries, and no others of IBC. */
@@ -187,7 +181,7 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     for (const market of [feemarket(price), osmosis("umars"), injective]) assert.equal(await fee(...(await on(market))), "100000");
     assert.equal(await fee(...(await on(osmosis("uosmo")))), await fee(...send));
     assert.equal(await fee(...(await on(injective)), "--gas-prices", "1umars"), "200000");
-    assert.match((await failure(...(await on(feemarket(`${price}00`))))).message, /more than 100 times/);
+    assert.equal(await fee(...(await on(feemarket(`${price}00`)))), "750000");
   });
 
   test("finds the origin of a coin with ibc-go 8 and 10", async (t) => {

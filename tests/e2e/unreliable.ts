@@ -88,6 +88,12 @@ const invalid = (data: string): object => ({ jsonrpc: "2.0", id: -1, error: { co
 const refusedQuery = (code: number, log: string): Reply => ({ result: { response: { code, codespace: "sdk", log, height: "0" } } });
 const isBroadcast = ({ method }: Call): boolean => method.startsWith("broadcast_tx_");
 
+/** A protobuf field of less than 128 bytes, for the results of `intercept`. */
+export function field(tag: number, ...parts: (string | Buffer)[]): Buffer {
+  const bytes = Buffer.concat(parts.map((part) => Buffer.from(part)));
+  return Buffer.concat([Buffer.from([(tag << 3) | 2, bytes.length]), bytes]);
+}
+
 async function ask(node: string, method: string, params: object = {}): Promise<{ result?: Result }> {
   const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
   const response = await fetch(node, { method: "POST", headers: { "content-type": "application/json" }, body });

@@ -1,13 +1,14 @@
 //! Queries a chain and broadcasts transactions, all through CometBFT's RPC. Like CosmJS, it sends gRPC
 //! queries with `abci_query`.
 
+mod backlog;
 mod delivery;
 mod fee_market;
 mod lookup;
 mod pace;
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use cosmrs::proto::cosmos::auth::v1beta1::{
@@ -28,7 +29,7 @@ use tokio::time::{Instant, sleep};
 
 use self::delivery::Pending;
 pub(crate) use self::delivery::Validity;
-use self::fee_market::FeeMarket;
+use self::fee_market::Discovery;
 use crate::error::Refused;
 use crate::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
 pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
@@ -58,7 +59,7 @@ struct Shared {
     transport: Transport,
     /// The latest broadcasts.
     sent: Mutex<VecDeque<Pending>>,
-    fee_market: OnceLock<Option<FeeMarket>>,
+    fee_market: Mutex<Discovery>,
 }
 
 /// The status of a node.
@@ -122,6 +123,12 @@ impl Included {
         })
     }
 
+    /// Whether the transaction used its sequence and paid its fee. One that fails before that, for example behind
+    /// another version of itself, has no events.
+    pub fn used_its_sequence(&self) -> bool {
+        self.code == 0 || !self.events.is_empty()
+    }
+
     /// Values of `key` in all events of type `kind`, in order.
     pub fn attributes<'a>(&'a self, kind: &'a str, key: &'a str) -> impl Iterator<Item = &'a str> {
         self.events.iter().filter(move |e| e.kind == kind).filter_map(move |e| e.attribute(key))
@@ -138,7 +145,7 @@ impl Chain {
     /// those with an invalid address or another chain than `chain_id` are not used.
     pub fn with_nodes(nodes: &[&str], chain_id: Option<&str>) -> Result<Self> {
         let transport = Transport::new(nodes, chain_id)?;
-        let shared = Shared { transport, sent: Mutex::default(), fee_market: OnceLock::new() };
+        let shared = Shared { transport, sent: Mutex::default(), fee_market: Mutex::default() };
         Ok(Self { shared: Arc::new(shared), height: None })
     }
 
@@ -194,8 +201,17 @@ impl Chain {
 
     /// The name of the application that the node runs, such as `WasmApp` for stock wasmd.
     pub async fn app_name(&self) -> Result<String> {
+        self.app_info("/response/data").await
+    }
+
+    /// The version of the application that the node runs, such as `0.18.0`.
+    pub async fn app_version(&self) -> Result<String> {
+        self.app_info("/response/version").await
+    }
+
+    async fn app_info(&self, pointer: &str) -> Result<String> {
         let info: Value = self.call("abci_info", json!({})).await?;
-        Ok(info.pointer("/response/data").and_then(Value::as_str).unwrap_or_default().into())
+        Ok(info.pointer(pointer).and_then(Value::as_str).unwrap_or_default().into())
     }
 
     /// Whether the node is waiting for transactions before it produces the next block. Nodes that produce
@@ -290,7 +306,7 @@ impl Chain {
     }
 
     /// Also returns the public key, which the chain learns from the account's first transaction.
-    pub(crate) async fn account_with_key(&self, address: &str) -> Result<(Account, Option<cosmrs::Any>)> {
+    pub async fn account_with_key(&self, address: &str) -> Result<(Account, Option<cosmrs::Any>)> {
         let request = QueryAccountRequest { address: address.into() };
         let response: QueryAccountResponse =
             self.query("/cosmos.auth.v1beta1.Query/Account", &request).await?;

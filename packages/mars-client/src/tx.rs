@@ -1,7 +1,9 @@
 //! Builds, signs and sends transactions.
 //!
-//! A [`Signer`] sends the transactions of one key in sequence. It signs the same messages again only
-//! when the first transaction can no longer succeed: it has expired, lost its sequence, or run out of gas.
+//! A [`Signer`] sends the transactions of one key in sequence. It signs the same messages with another sequence
+//! only when the first transaction can no longer succeed: it has expired, lost its sequence, or run out of gas.
+
+mod bidding;
 
 use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
@@ -18,8 +20,10 @@ use cosmrs::{AccountId, Any};
 use cosmwasm_std::Decimal;
 use prost::{Message, Name};
 use sha2::{Digest, Sha256};
-use tokio::sync::{Mutex, MutexGuard};
+use tokio::sync::Mutex;
 
+pub(crate) use self::bidding::Bidder;
+pub use self::bidding::{Bidding, Replacement};
 use crate::chain::{Chain, Event, Included, Simulation, Validity};
 use crate::error::Refused;
 use crate::gas::{self, multiply};
@@ -264,6 +268,16 @@ impl Signer {
         options: &TxOptions,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<String> {
+        self.submit(messages, options, None, report).await
+    }
+
+    async fn submit(
+        &self,
+        messages: &[Any],
+        options: &TxOptions,
+        bidder: Option<Bidder<'_>>,
+        report: &(dyn Fn(Progress) + Sync),
+    ) -> Result<String> {
         let mut account = self.account.lock().await;
         let _lock = match &self.lock_file {
             Some(file) => Some(lock(file).await?),
@@ -275,9 +289,9 @@ impl Signer {
             if estimate.gas_used.is_none() {
                 self.learn_sequence(&mut account, report).await?;
             }
-            let sent = self.broadcast_at(&mut account, messages, &options.note, &estimate, report).await;
+            let sent = self.broadcast_at(&mut account, messages, &options.note, &estimate, bidder).await;
             if !matches!(sent, Err(Error::NotIncluded { .. })) || corrections.next().is_none() {
-                return sent;
+                return sent.inspect(|txhash| report(Progress::Broadcast { txhash: txhash.clone() }));
             }
         }
     }
@@ -294,12 +308,27 @@ impl Signer {
         limit: Duration,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<Included> {
-        let txhash = self.broadcast(messages, options, report).await.or_else(Error::into_pending)?;
-        let (gas_used, price) = match (self.chain.wait(&txhash, limit).await?.success(), options) {
+        self.send_bidding(messages, options, None, limit, report).await
+    }
+
+    /// Like [`Signer::send`], but replaces the transaction while the fee market's price rises, as far as `bidding`
+    /// allows. Returns whichever version was included.
+    pub async fn send_bidding(
+        &self,
+        messages: &[Any],
+        options: &TxOptions,
+        bidding: Option<&Bidding<'_>>,
+        limit: Duration,
+        report: &(dyn Fn(Progress) + Sync),
+    ) -> Result<Included> {
+        let bidder = bidding.map(|bidding| Bidder { signer: self, bidding });
+        let txhash = self.submit(messages, options, bidder, report).await.or_else(Error::into_pending)?;
+        let outcome = self.chain.follow(&txhash, bidder, limit).await?.success();
+        let (txhash, gas_used, price) = match (outcome, options) {
             (
-                Err(Error::Failed { refused, gas_used, .. }),
+                Err(Error::Failed { txhash, refused, gas_used, .. }),
                 TxOptions { gas: Gas::Auto { .. }, fee: FeeChoice::AtPrice(price), .. },
-            ) if refused.is_out_of_gas() => (gas_used, price),
+            ) if refused.is_out_of_gas() => (txhash, gas_used, price),
             (outcome, _) => return outcome,
         };
         let gas_limit = multiply(gas_used, OUT_OF_GAS_ADJUSTMENT)?;
@@ -309,13 +338,13 @@ impl Signer {
             fee: FeeChoice::AtPrice(price.clone()),
             note: options.note.clone(),
         };
-        let txhash = self.broadcast(messages, &again, report).await.or_else(Error::into_pending)?;
-        self.chain.wait(&txhash, limit).await?.success()
+        let txhash = self.submit(messages, &again, bidder, report).await.or_else(Error::into_pending)?;
+        self.chain.follow(&txhash, bidder, limit).await?.success()
     }
 
     async fn estimate_at(
         &self,
-        account: &mut MutexGuard<'_, Option<AccountState>>,
+        account: &mut Option<AccountState>,
         messages: &[Any],
         options: &TxOptions,
         report: &(dyn Fn(Progress) + Sync),
@@ -358,7 +387,7 @@ impl Signer {
     /// Only a simulation shows the sequence after the transactions in the mempool. It need not succeed for that.
     async fn learn_sequence(
         &self,
-        account: &mut MutexGuard<'_, Option<AccountState>>,
+        account: &mut Option<AccountState>,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<()> {
         self.account(account).await?;
@@ -370,7 +399,7 @@ impl Signer {
 
     async fn simulate_at(
         &self,
-        account: &mut MutexGuard<'_, Option<AccountState>>,
+        account: &mut Option<AccountState>,
         body: Vec<u8>,
         fee: Fee,
         report: &(dyn Fn(Progress) + Sync),
@@ -380,7 +409,7 @@ impl Signer {
 
     async fn simulation_at(
         &self,
-        account: &mut MutexGuard<'_, Option<AccountState>>,
+        account: &mut Option<AccountState>,
         body: Vec<u8>,
         fee: Fee,
         report: &(dyn Fn(Progress) + Sync),
@@ -404,11 +433,11 @@ impl Signer {
 
     async fn broadcast_at(
         &self,
-        account: &mut MutexGuard<'_, Option<AccountState>>,
+        account: &mut Option<AccountState>,
         messages: &[Any],
         note: &str,
         estimate: &Estimate,
-        report: &(dyn Fn(Progress) + Sync),
+        bidder: Option<Bidder<'_>>,
     ) -> Result<String> {
         let at = self.account(account).await?;
         let status = self.chain.status().await?;
@@ -419,7 +448,6 @@ impl Signer {
         };
         let last_block = blocks.map(|blocks| status.height.saturating_add(blocks).max(1));
         let bytes = self.sign(body(messages, note, last_block.unwrap_or(0)), self.fee(estimate), at)?;
-        let txhash = hash(&bytes);
         let sender = self.address.to_string();
         let validity = Validity {
             sender,
@@ -429,15 +457,14 @@ impl Signer {
             last_block,
         };
         // Unless a node accepts the transaction, the next sequence is unknown.
-        **account = None;
-        self.chain.deliver(bytes, Some(validity)).await?;
-        **account = Some(AccountState { sequence: at.sequence.saturating_add(1), ..at });
-        report(Progress::Broadcast { txhash: txhash.clone() });
+        *account = None;
+        let txhash = self.chain.deliver(bytes, Some(validity), bidder).await?;
+        *account = Some(AccountState { sequence: at.sequence.saturating_add(1), ..at });
         Ok(txhash)
     }
 
-    async fn account(&self, cached: &mut MutexGuard<'_, Option<AccountState>>) -> Result<AccountState> {
-        if let Some(known) = **cached {
+    async fn account(&self, cached: &mut Option<AccountState>) -> Result<AccountState> {
+        if let Some(known) = *cached {
             return Ok(known);
         }
         let (account, key) = self.chain.account_with_key(self.address.as_ref()).await.map_err(|e| match e {
@@ -452,7 +479,7 @@ impl Signer {
         let members = multisig.map(|multisig| multisig.public_keys.len());
         let found =
             AccountState { account_number: account.account_number, sequence: account.sequence, members };
-        **cached = Some(found);
+        *cached = Some(found);
         Ok(found)
     }
 
@@ -565,7 +592,7 @@ fn body(messages: &[Any], note: &str, timeout_height: u64) -> Vec<u8> {
 
 /// Adopts the sequence that the chain expects. Other errors are returned.
 fn correct(
-    account: &mut MutexGuard<'_, Option<AccountState>>,
+    account: &mut Option<AccountState>,
     refused: Refused,
     report: &(dyn Fn(Progress) + Sync),
 ) -> Result<()> {

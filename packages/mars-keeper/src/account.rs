@@ -1,6 +1,7 @@
 //! A key that sends transactions, within a daily limit for fees.
 
 use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use cosmwasm_std::{Decimal, Uint128};
@@ -8,7 +9,7 @@ use mars_client::chain::{Chain, Included};
 use mars_client::coins::Coins;
 use mars_client::keyring::Key;
 use mars_client::network::{GasPrice, Network};
-use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
+use mars_client::tx::{Bidding, FeeChoice, GAS_ADJUSTMENT, Gas, Replacement, Signer, TxOptions};
 use mars_client::{AccountId, Any, Error, Kind, Refused, Result};
 
 use crate::jobs::{Call, Job};
@@ -33,6 +34,37 @@ pub struct Account {
     granter: Option<AccountId>,
     chain_id: String,
     bid: Bid,
+}
+
+/// What a call may cost.
+pub struct Budget<'a> {
+    pub max_daily_spend: Uint128,
+    /// Whether the call is still worth a fee that has risen.
+    pub is_worth: &'a (dyn Fn(Uint128) -> bool + Sync),
+}
+
+/// The fees that the versions of one transaction offer. The chain charges at most one of them.
+struct Offers {
+    first: Uint128,
+    raised: Vec<Replacement>,
+}
+
+impl Offers {
+    fn highest(&self) -> Uint128 {
+        self.raised.iter().map(|version| version.fee).fold(self.first, Uint128::max)
+    }
+
+    /// Transactions that fail in a block cost their fee too, and an unknown outcome counts as the worst.
+    fn charged(&self, outcome: &Result<Included>) -> Uint128 {
+        match outcome {
+            Ok(Included { txhash, .. }) | Err(Error::Failed { txhash, .. }) => {
+                let included = self.raised.iter().find(|version| version.txhash == *txhash);
+                included.map_or(self.first, |version| version.fee)
+            }
+            Err(error) if error.kind() == Kind::TimedOut => self.highest(),
+            Err(_) => Uint128::zero(),
+        }
+    }
 }
 
 /// The gas price to offer.
@@ -101,11 +133,8 @@ impl Account {
 
     /// Simulates messages, and returns their fee in base units of the fee coin.
     pub async fn cost(&self, chain: &Chain, messages: &[Any]) -> Result<Uint128> {
-        Ok(self.estimate(chain, messages, self.gas_price(chain).await?).await?.1)
-    }
-
-    async fn gas_price(&self, chain: &Chain) -> Result<Decimal> {
-        Ok(self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?))
+        let price = self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?);
+        Ok(self.estimate(chain, messages, price).await?.1)
     }
 
     /// The gas limit and the fee.
@@ -127,7 +156,7 @@ impl Account {
         chain: &Chain,
         messages: &[Any],
         job: Job,
-        max_daily_spend: Uint128,
+        Budget { max_daily_spend, is_worth }: Budget<'_>,
         now: u64,
     ) -> Result<(Included, Uint128)> {
         self.bid.expire(now);
@@ -137,17 +166,33 @@ impl Account {
             Err(Error::Config(_)) if matches!(job, Job::Feed | Job::Guard) => Ok(()),
             result => result,
         };
+        let denom = self.bid.listed.denom.clone();
+        let reserve = |fee| recorded(spending.reserve(fee, job.spending_limit(max_daily_spend), &denom));
         let mut may_retry = true;
         loop {
-            let price = self.gas_price(chain).await?;
+            let market = chain.market_gas_price(&denom).await?;
+            let price = self.bid.price(market);
             let (gas, fee) = self.estimate(chain, messages, price).await?;
-            // With a fixed limit, the signer pays exactly this fee, and only once.
+            // With a fixed limit, the signer pays only once, and only a fee that is reserved here.
             let (signer, options) = (self.signer(chain)?, self.options(Gas::Exactly(gas), price));
-            recorded(spending.reserve(fee, job.spending_limit(max_daily_spend), &self.bid.listed.denom))?;
-            let outcome = signer.send(messages, &options, WAIT, &|_| {}).await;
-            // Transactions that fail in a block cost their fee too.
-            if !matches!(outcome.as_ref().map_err(Error::kind), Ok(_) | Err(Kind::Failed | Kind::TimedOut)) {
-                recorded(spending.release(fee))?;
+            reserve(fee)?;
+            let offers = Mutex::new(Offers { first: fee, raised: vec![] });
+            let approve = |replacement: &Replacement| {
+                let mut offers = offers.lock().unwrap_or_else(PoisonError::into_inner);
+                let extra = replacement.fee.saturating_sub(offers.highest());
+                let is_approved = is_worth(replacement.fee) && reserve(extra).is_ok();
+                if is_approved {
+                    offers.raised.push(replacement.clone());
+                }
+                is_approved
+            };
+            let may_rise = market.is_some() && price < self.bid.max;
+            let bidding = may_rise.then_some(Bidding { max_price: self.bid.max, approve: &approve });
+            let outcome = signer.send_bidding(messages, &options, bidding.as_ref(), WAIT, &|_| {}).await;
+            let offers = offers.into_inner().unwrap_or_else(PoisonError::into_inner);
+            let fee = offers.charged(&outcome);
+            if fee < offers.highest() {
+                recorded(spending.release(offers.highest().saturating_sub(fee)))?;
             }
             match outcome {
                 Err(Error::Rejected(refused))
@@ -192,6 +237,26 @@ mod tests {
         let bid = Bid::new("0.04umars".parse().unwrap(), Decimal::percent(8));
         let offered = [1, 6, 900].map(|market| bid.price(Some(Decimal::percent(market))));
         assert_eq!(offered, [1, 6, 8].map(Decimal::percent));
+    }
+
+    #[test]
+    fn the_version_in_a_block_decides_what_was_spent() {
+        let version = |txhash: &str, fee| Replacement {
+            txhash: txhash.into(),
+            replaces: String::new(),
+            fee: Uint128::new(fee),
+            denom: "umars".into(),
+        };
+        let offers = Offers { first: Uint128::new(10), raised: vec![version("B", 20), version("C", 30)] };
+        let failed = |txhash: &str| {
+            let refused = Refused { codespace: "wasm".into(), code: 5, log: String::new() };
+            Error::Failed { txhash: txhash.into(), height: 1, gas_used: 1, gas_wanted: 1, refused }
+        };
+        let unknown = Error::TimedOut { txhash: "C".into(), waited_seconds: 45, height: 1 };
+        let expired = Error::NotIncluded { txhash: "C".into(), reason: String::new() };
+        let charged =
+            [failed("A"), failed("B"), unknown, expired].map(|error| offers.charged(&Err(error)).u128());
+        assert_eq!(charged, [10, 20, 30, 0]);
     }
 
     #[test]

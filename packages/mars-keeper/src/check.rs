@@ -12,7 +12,7 @@ use mars_client::{Error, Result, http};
 use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery};
 
 use crate::account::Account;
-use crate::jobs::{View, asset_of, peg};
+use crate::jobs::{View, asset_of, guard, peg};
 use crate::keeper::Finding;
 use crate::markets::Sample;
 use crate::node::{self, clock};
@@ -63,6 +63,7 @@ pub async fn check(
     if let Some(guard) = guard {
         found
             .push(finding("role of the guardian", grant::check(view, guard, &shared.watcher.metrics).await?));
+        found.extend(unguarded_pegs(shared, view).await?);
     }
     for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
         let pool = peg::pool(view, limits).await.map(|pool| format!("pool {pool}"));
@@ -87,9 +88,13 @@ async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec
         let asset = find_asset(name, &view.network.assets)?;
         omitted.retain(|other| *other != asset_of(asset));
         for feeder in feeders {
-            let is_listed = feed::may_report(&sources, &asset.into(), feeder);
-            let text =
-                if is_listed { Ok("may report".into()) } else { Err("is not a feeder of this asset".into()) };
+            let text = if feed::may_report(&sources, &asset.into(), feeder) {
+                Ok("may report".into())
+            } else if feed::is_fixed(&sources, &asset.into()) {
+                Ok("needs no reports while its price is fixed".into())
+            } else {
+                Err("is not a feeder of this asset".into())
+            };
             found.push(finding(format!("{name} by {feeder}"), text));
         }
     }
@@ -107,6 +112,18 @@ async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec
     Ok(found)
 }
 
+/// Only the guard's own sources can show that a coin with a fixed price has lost its peg.
+async fn unguarded_pegs(shared: &Shared, view: View<'_>) -> Result<Vec<Finding>> {
+    let listed = shared.markets.names().filter_map(|name| find_asset(name, &view.network.assets).ok());
+    let listed: Vec<_> = listed.map(asset_of).collect();
+    let assets = guard::assets::query(view).await?;
+    let omitted = assets.iter().filter(|it| it.fixed_price().is_some() && !listed.contains(&it.entry.asset));
+    let text = "its price is fixed, so a depeg would go unnoticed: the file has no such [[asset]]";
+    Ok(omitted
+        .map(|it| finding(format!("guard of {}", view.symbol(&it.entry.asset)), Err(text.into())))
+        .collect())
+}
+
 fn alert_program(program: &str) -> Finding {
     let path = if program.contains('/') { ".".into() } else { std::env::var_os("PATH").unwrap_or_default() };
     let mut files = std::env::split_paths(&path).filter_map(|folder| folder.join(program).metadata().ok());
@@ -119,7 +136,7 @@ fn alert_program(program: &str) -> Finding {
 
 async fn gas_price(shared: &Shared) -> Result<Finding> {
     let [listed, GasPrice { amount: max, denom }] = shared.gas_prices()?;
-    let price = shared.watcher.chain.market_gas_price(&denom).await?.unwrap_or(listed.amount);
+    let price = shared.watcher.chain.quoted_gas_price(&denom).await?.unwrap_or(listed.amount);
     let text = format!("the network asks for {price}{denom}, and max_gas_price is {max}{denom}");
     Ok(finding("gas price", if price <= max { Ok(text) } else { Err(text) }))
 }

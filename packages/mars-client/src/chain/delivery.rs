@@ -1,8 +1,9 @@
 //! Takes a signed transaction to one of three outcomes: included, certainly not included, or unknown.
 //!
-//! Only the same bytes are ever sent again, and a chain executes them at most once. That a node does not find a
-//! transaction proves nothing, because the node may lag. There are two proofs: its sequence is unused after its
-//! last block, or a block shows another transaction that has succeeded with that sequence.
+//! What is sent again is the same bytes, or a replacement with the same sequence, so a chain executes the messages
+//! at most once. That a node does not find a transaction proves nothing, because the node may lag. There are two
+//! proofs: its sequence is unused after its last block, or a block shows another transaction that has succeeded
+//! with that sequence.
 
 use std::time::Duration;
 
@@ -18,6 +19,7 @@ use super::lookup::parse_hash;
 use super::{Chain, Included, POLL_INTERVAL};
 use crate::response::Broadcast;
 use crate::transport::{Call, Unanswered, Verdict, locked};
+use crate::tx::Bidder;
 use crate::{Error, Refused, Result, tx};
 
 const MAX_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -25,6 +27,10 @@ const MAX_POLL_INTERVAL: Duration = Duration::from_secs(1);
 const DOUBT_LIMIT: Duration = Duration::from_secs(10);
 /// How often a transaction that does not show up is sent again, and checked against its sender's account.
 const RECHECK_PERIOD: Duration = Duration::from_secs(3);
+/// How often the fee of a waiting transaction is compared with the market's price.
+const BID_PERIOD: Duration = Duration::from_secs(1);
+/// How many of those periods the market's price gets to catch up, after a node has refused a fee.
+const QUOTE_LAG: usize = 3;
 /// How long the last look for a transaction may go on after the time for waiting has ended.
 const GRACE: Duration = Duration::from_secs(5);
 /// A search begins this many blocks before the signing, because nodes differ in their heights.
@@ -60,7 +66,10 @@ impl Validity {
 /// A transaction whose outcome is not known yet.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Pending {
+    /// The hash of its latest version.
     txhash: String,
+    /// Those of the versions with lower fees, any of which can still be included.
+    replaced: Vec<String>,
     /// None if another client sent it.
     bytes: Option<Vec<u8>>,
     /// None if it was signed elsewhere.
@@ -71,6 +80,41 @@ pub(super) struct Pending {
     trouble: Option<String>,
 }
 
+impl Pending {
+    fn has_version(&self, txhash: &str) -> bool {
+        self.replaced.iter().chain([&self.txhash]).any(|version| version.eq_ignore_ascii_case(txhash))
+    }
+
+    /// Blocks can hold several versions, of which all but one fail without any effect.
+    fn is_settled_by(&self, found: &Included) -> bool {
+        self.has_version(&found.txhash) && (self.replaced.is_empty() || found.used_its_sequence())
+    }
+
+    /// Returns whether there is a new version to send.
+    async fn raise_fee(&mut self, bidder: Option<Bidder<'_>>) -> bool {
+        let Some((bidder, waiting)) = bidder.zip(self.bytes.as_deref()) else { return false };
+        let Some(bytes) = Box::pin(bidder.replacement(waiting)).await else { return false };
+        self.replaced.push(std::mem::replace(&mut self.txhash, tx::hash(&bytes)));
+        self.bytes = Some(bytes);
+        true
+    }
+
+    /// A crowded mempool can refuse a fee before the market's price shows the demand.
+    async fn raise_refused_fee(&mut self, error: &Error, bidder: Option<Bidder<'_>>) -> bool {
+        if bidder.is_some()
+            && error.refused().is_some_and(|refused| refused.is_sdk(Refused::INSUFFICIENT_FEE))
+        {
+            for _ in 0..QUOTE_LAG {
+                sleep(BID_PERIOD).await;
+                if self.raise_fee(bidder).await {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+}
+
 impl Chain {
     /// Broadcasts a transaction and returns once a node has accepted it into its mempool. Sending it twice
     /// is harmless, because it can only be included once.
@@ -78,11 +122,49 @@ impl Chain {
     /// # Errors
     /// One of the kind `TimedOut` if it is unknown whether a node has it; [`Chain::wait`] can still find out.
     pub async fn broadcast(&self, tx_bytes: Vec<u8>) -> Result<()> {
-        self.deliver(tx_bytes, None).await
+        self.deliver(tx_bytes, None, None).await.map(drop)
     }
 
-    pub(crate) async fn deliver(&self, bytes: Vec<u8>, validity: Option<Validity>) -> Result<()> {
-        let call = broadcast_call(&bytes);
+    /// Returns the hash of the version that a node has accepted.
+    pub(crate) async fn deliver(
+        &self,
+        bytes: Vec<u8>,
+        validity: Option<Validity>,
+        bidder: Option<Bidder<'_>>,
+    ) -> Result<String> {
+        let searched = validity.as_ref().map(|validity| validity.signed_after.saturating_sub(SEARCH_MARGIN));
+        let mut pending = Pending {
+            txhash: tx::hash(&bytes),
+            bytes: Some(bytes),
+            validity,
+            searched,
+            ..Pending::default()
+        };
+        pending.trouble = loop {
+            match self.offer(&pending).await {
+                Ok(doubt) => break doubt,
+                Err(error) if pending.raise_refused_fee(&error, bidder).await => {}
+                Err(error) => return Err(error),
+            }
+        };
+        self.remember(pending.clone());
+        if pending.trouble.is_none() {
+            return Ok(pending.txhash);
+        }
+        // From here on a refusal proves nothing, because the first copy may be its cause.
+        let clarify = async {
+            while !self.resend(&pending).await && self.look(&mut pending, true).await?.is_none() {
+                sleep(MAX_POLL_INTERVAL).await;
+            }
+            Ok(pending.txhash.clone())
+        };
+        let clarified = timeout(DOUBT_LIMIT, clarify).await;
+        clarified.unwrap_or_else(|_| Err(self.unknown(pending, DOUBT_LIMIT)))
+    }
+
+    /// The first broadcast. Fails if no node has the transaction, and returns the reason if that is in doubt.
+    async fn offer(&self, Pending { bytes, validity, .. }: &Pending) -> Result<Option<String>> {
+        let call = broadcast_call(bytes.as_deref().unwrap_or_default());
         let sequence = validity.as_ref().map(|validity| validity.sequence);
         let sequences = |refused: &Refused| refused.expected_sequence().zip(sequence);
         let judge = |response: &Result<Broadcast>| match response.as_ref().map(Broadcast::refused) {
@@ -91,28 +173,12 @@ impl Chain {
             Err(error) if is_turned_away(error) => Verdict::Elsewhere,
             _ => Verdict::Accept,
         };
-        let doubt = match self.shared.transport.call(&call, judge).await.map(accepted) {
-            Ok(Ok(())) => None,
-            Ok(Err(error)) if self.is_rejection(&error, validity.as_ref()).await => return Err(error),
-            Err(Unanswered { error, maybe_received: false }) => return Err(error),
-            Ok(Err(error)) | Err(Unanswered { error, .. }) => Some(error.to_string()),
-        };
-        let searched = validity.as_ref().map(|validity| validity.signed_after.saturating_sub(SEARCH_MARGIN));
-        let mut pending =
-            Pending { txhash: tx::hash(&bytes), bytes: Some(bytes), validity, searched, trouble: doubt };
-        self.remember(pending.clone());
-        if pending.trouble.is_none() {
-            return Ok(());
+        match self.shared.transport.call(&call, judge).await.map(accepted) {
+            Ok(Ok(())) => Ok(None),
+            Ok(Err(error)) if self.is_rejection(&error, validity.as_ref()).await => Err(error),
+            Err(Unanswered { error, maybe_received: false }) => Err(error),
+            Ok(Err(error)) | Err(Unanswered { error, .. }) => Ok(Some(error.to_string())),
         }
-        // From here on a refusal proves nothing, because the first copy may be its cause.
-        let clarify = async {
-            while !self.resend(&pending).await && self.look(&mut pending, true).await?.is_none() {
-                sleep(MAX_POLL_INTERVAL).await;
-            }
-            Ok(())
-        };
-        let clarified = timeout(DOUBT_LIMIT, clarify).await;
-        clarified.unwrap_or_else(|_| Err(self.unknown(pending, DOUBT_LIMIT)))
     }
 
     async fn is_rejection(&self, error: &Error, validity: Option<&Validity>) -> bool {
@@ -131,20 +197,40 @@ impl Chain {
     /// `NotIncluded` as soon as it never can be. After `limit`, an error of the kind `TimedOut`: it may be in a
     /// block, now or later.
     pub async fn wait(&self, txhash: &str, limit: Duration) -> Result<Included> {
+        self.follow(txhash, None, limit).await
+    }
+
+    /// Like [`Chain::wait`], and lets `bidder` replace the transaction.
+    pub(crate) async fn follow(
+        &self,
+        txhash: &str,
+        bidder: Option<Bidder<'_>>,
+        limit: Duration,
+    ) -> Result<Included> {
         parse_hash(txhash)?;
-        let sent = locked(&self.shared.sent).iter().rfind(|sent| sent.txhash == txhash).cloned();
+        let sent = locked(&self.shared.sent).iter().rfind(|sent| sent.has_version(txhash)).cloned();
         let mut pending = sent.unwrap_or_else(|| Pending { txhash: txhash.into(), ..Pending::default() });
         let start = Instant::now();
         let follow = async {
-            let mut rechecked = start;
+            let (mut rechecked, mut compared) = (start, start);
             loop {
                 let recheck = rechecked.elapsed() >= RECHECK_PERIOD;
                 let found = self.look(&mut pending, recheck).await?;
                 if found.is_some() || start.elapsed() >= limit {
                     return Ok::<_, Error>(found);
                 }
-                if recheck {
+                let compare = recheck || compared.elapsed() >= BID_PERIOD;
+                let is_raised = compare && pending.raise_fee(bidder).await;
+                if is_raised {
+                    self.remember(pending.clone());
+                }
+                if recheck || is_raised {
                     self.resend(&pending).await;
+                }
+                if compare {
+                    compared = Instant::now();
+                }
+                if recheck {
                     rechecked = Instant::now();
                 }
                 sleep((start.elapsed() / 8).clamp(POLL_INTERVAL, MAX_POLL_INTERVAL)).await;
@@ -156,6 +242,7 @@ impl Chain {
 
     fn remember(&self, pending: Pending) {
         let mut sent = locked(&self.shared.sent);
+        sent.retain(|earlier| !pending.has_version(&earlier.txhash));
         if sent.len() >= REMEMBERED {
             sent.pop_front();
         }
@@ -172,7 +259,7 @@ impl Chain {
     /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only error is
     /// `NotIncluded`.
     async fn look(&self, pending: &mut Pending, thorough: bool) -> Result<Option<Included>> {
-        let found = match self.indexed(&pending.txhash, Verdict::Accept).await {
+        let found = match self.indexed_version(pending, &pending.txhash).await {
             Ok(found) if found.is_some() || !thorough || pending.validity.is_none() => Ok(found),
             _ => self.trace(pending).await,
         };
@@ -185,13 +272,22 @@ impl Chain {
         }
     }
 
-    /// Finds the outcome without an index.
+    async fn indexed_version(&self, pending: &Pending, txhash: &str) -> Result<Option<Included>> {
+        Ok(self.indexed(txhash, Verdict::Accept).await?.filter(|found| pending.is_settled_by(found)))
+    }
+
+    /// Finds the outcome if the index does not have the latest version.
     async fn trace(&self, pending: &mut Pending) -> Result<Option<Included>> {
         let height = self.executed_height().await?;
         let Some(Validity { sender, sequence, last_block, .. }) = pending.validity.clone() else {
             return self.search(pending, height).await;
         };
         if self.clone().at(Some(height)).account(&sender).await?.sequence > sequence {
+            for txhash in &pending.replaced {
+                if let Ok(Some(found)) = self.indexed_version(pending, txhash).await {
+                    return Ok(Some(found));
+                }
+            }
             return self.search(pending, height).await;
         }
         match last_block {
@@ -217,7 +313,7 @@ impl Chain {
         };
         for height in searched.saturating_add(1)..=latest {
             match self.in_block(height, &wanted).await {
-                Ok(Some(found)) if found.txhash == txhash => return Ok(Some(found)),
+                Ok(Some(found)) if pending.is_settled_by(&found) => return Ok(Some(found)),
                 // One that has failed may not have used the sequence.
                 Ok(Some(other)) if other.code == 0 => {
                     let reason = format!("another transaction, {}, has used its sequence", other.txhash);
@@ -232,14 +328,22 @@ impl Chain {
         Ok(None)
     }
 
-    fn unknown(&self, Pending { txhash, validity, trouble, .. }: Pending, waited: Duration) -> Error {
+    fn unknown(
+        &self,
+        Pending { txhash, replaced, validity, trouble, .. }: Pending,
+        waited: Duration,
+    ) -> Error {
         let (waited_seconds, height) = (waited.as_secs(), self.shared.transport.height());
         let last_block = validity.and_then(|validity| validity.last_block);
-        if last_block.is_none() && trouble.is_none() {
+        if last_block.is_none() && trouble.is_none() && replaced.is_empty() {
             return Error::TimedOut { txhash, waited_seconds, height };
         }
         let unseen = || format!("it was not seen within {waited_seconds} s, up to block {height}");
-        Error::Unconfirmed { txhash, reason: trouble.unwrap_or_else(unseen), last_block }
+        let mut reason = trouble.unwrap_or_else(unseen);
+        if !replaced.is_empty() {
+            reason = format!("{reason} (it was also sent at lower fees, as {})", replaced.join(", "));
+        }
+        Error::Unconfirmed { txhash, reason, last_block }
     }
 }
 

@@ -1,21 +1,35 @@
 //! Gas prices of chains that set them by demand.
 
+use std::time::{Duration, Instant};
+
 use cosmrs::proto::cosmos::base::v1beta1::DecCoin;
 use cosmwasm_std::Decimal;
 use prost::Message;
 
 use super::Chain;
 use crate::network::{FeeToken, GasPrice};
+use crate::transport::locked;
 use crate::{Error, Result};
 
 /// Factor for the market's price, which can rise before the transaction is in a block.
 const MARGIN: Decimal = Decimal::percent(125);
-/// A node must not be able to name any fee: this many times the listed price is the limit.
-const MAX_FACTOR: u64 = 100;
+/// A node must not be able to name any fee, so its price counts only up to 100 times the listed one.
+const MAX_FACTOR: Decimal = Decimal::percent(10_000);
+/// How long a chain counts as having no fee market. An upgrade of its nodes can add one.
+const ABSENT_FOR: Duration = Duration::from_secs(60);
+
+/// What a client has found out about the chain's fee market.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) enum Discovery {
+    #[default]
+    NotAsked,
+    Found(FeeMarket),
+    Absent(Instant),
+}
 
 #[derive(Debug, Clone, Copy)]
 pub(super) enum FeeMarket {
-    /// The module `feemarket`, as on the Cosmos Hub and Neutron.
+    /// The queries of the module `feemarket`, as on the Mars chain, the Cosmos Hub and Neutron.
     Feemarket,
     Osmosis,
     Injective,
@@ -42,38 +56,49 @@ struct InjectiveResponse {
 
 impl Chain {
     /// The gas price to offer: that of the chain's fee market, or else `listed`, from the network file.
-    ///
-    /// # Errors
-    /// `Config` if the market's price is more than 100 times the listed one.
+    /// It is at most [`GasPrice::max_bid`] of `listed`.
     pub async fn gas_price(&self, listed: GasPrice) -> Result<GasPrice> {
-        offered(self.market_gas_price(&listed.denom).await?, listed, Decimal::zero())
+        Ok(offered(self.market_gas_price(&listed.denom).await?, listed, Decimal::zero()))
     }
 
     /// Like [`Chain::gas_price`], but never below the minimum that the network file gives for the coin.
     pub async fn gas_price_in(&self, token: &FeeToken) -> Result<GasPrice> {
         let minimum = FeeToken { average_gas_price: None, low_gas_price: None, ..token.clone() }.gas_price();
         let minimum = minimum.map_or(Decimal::zero(), |price| price.amount);
-        offered(self.market_gas_price(&token.denom).await?, token.gas_price()?, minimum)
+        Ok(offered(self.market_gas_price(&token.denom).await?, token.gas_price()?, minimum))
     }
 
     /// The gas price of the chain's fee market, plus a quarter. None if there is no market for this coin.
     pub async fn market_gas_price(&self, denom: &str) -> Result<Option<Decimal>> {
-        let all = [FeeMarket::Feemarket, FeeMarket::Osmosis, FeeMarket::Injective];
-        let known = &self.shared.fee_market;
-        for market in known.get().map_or(all.as_slice(), Option::as_slice) {
-            let price = match self.base_fee(*market, denom).await {
+        Ok(self.quoted_gas_price(denom).await?.map(|price| price.saturating_mul(MARGIN)))
+    }
+
+    /// The current gas price of the chain's fee market, without a margin. None if there is no market for this coin.
+    pub async fn quoted_gas_price(&self, denom: &str) -> Result<Option<Decimal>> {
+        let known = *locked(&self.shared.fee_market);
+        let markets = match known {
+            Discovery::Found(market) => vec![market],
+            Discovery::Absent(since) if since.elapsed() < ABSENT_FOR => return Ok(None),
+            _ => vec![FeeMarket::Feemarket, FeeMarket::Osmosis, FeeMarket::Injective],
+        };
+        // The Mars chain keeps no prices of past blocks.
+        let latest = self.clone().at(None);
+        for market in markets {
+            let price = match latest.base_fee(market, denom).await {
                 Err(Error::Rejected(refused)) if refused.is_unknown_query() => continue,
                 // The market does not take this coin.
                 Err(Error::Rejected(_) | Error::NotFound(_)) => return Ok(None),
                 price => price?,
             };
-            known.get_or_init(|| Some(*market));
+            *locked(&self.shared.fee_market) = Discovery::Found(market);
             let Some(text) = price else { return Ok(None) };
             // Protobuf has decimals as integers times 10^18.
             let atomics = text.parse().map_err(|_| self.protocol(format!("{text:?} is not a gas price")))?;
-            return Ok(Some(Decimal::new(atomics).saturating_mul(MARGIN)).filter(|price| !price.is_zero()));
+            return Ok(Some(Decimal::new(atomics)).filter(|price| !price.is_zero()));
         }
-        known.get_or_init(|| None);
+        if !matches!(known, Discovery::Found(_)) {
+            *locked(&self.shared.fee_market) = Discovery::Absent(Instant::now());
+        }
         Ok(None)
     }
 
@@ -103,17 +128,17 @@ impl Chain {
     }
 }
 
-/// `market` includes the margin.
-fn offered(market: Option<Decimal>, listed: GasPrice, minimum: Decimal) -> Result<GasPrice> {
-    let Some(amount) = market.filter(|price| !price.is_zero()) else { return Ok(listed) };
-    let GasPrice { amount: usual, denom } = listed;
-    if amount.atomics() > usual.saturating_mul(MARGIN).atomics().saturating_mul(MAX_FACTOR.into()) {
-        return Err(Error::Config(format!(
-            "the fee market needs a gas price of {amount}{denom}, more than {MAX_FACTOR} times the \
-                 {usual}{denom} of the network file; to pay it, set --gas-prices"
-        )));
+impl GasPrice {
+    /// The most that clients offer on a fee market, if the network file lists this price.
+    pub fn max_bid(&self) -> Decimal {
+        self.amount.saturating_mul(MAX_FACTOR).saturating_mul(MARGIN)
     }
-    Ok(GasPrice { amount: amount.max(minimum), denom })
+}
+
+/// `market` includes the margin.
+fn offered(market: Option<Decimal>, listed: GasPrice, minimum: Decimal) -> GasPrice {
+    let Some(amount) = market.filter(|price| !price.is_zero()) else { return listed };
+    GasPrice { amount: amount.min(listed.max_bid()).max(minimum), ..listed }
 }
 
 #[cfg(test)]
@@ -126,8 +151,7 @@ mod tests {
         for case in cases("fees", "fees") {
             let listed = GasPrice { amount: field(&case, "listed"), denom: "umars".into() };
             let market = field::<Option<Decimal>>(&case, "market").map(|price| price * MARGIN);
-            let price = offered(market, listed, field(&case, "minimum")).ok();
-            let fee = price.map(|price| price.times(field(&case, "gas")).unwrap());
+            let fee = offered(market, listed, field(&case, "minimum")).times(field(&case, "gas")).unwrap();
             assert_eq!(serde_json::json!(fee), case["fee"], "{case}");
         }
     }

@@ -134,7 +134,7 @@ impl Query {
             Noun::Contracts => contracts(context),
             Noun::Bank(bank) => bank.run(context, &chain).await,
             Noun::Auth(auth) => auth.run(context, &chain).await,
-            Noun::Tx(tx) => tx.run(&chain).await,
+            Noun::Tx(tx) => tx.run(context, &chain).await,
             Noun::Block(block) => block.run(&chain, self.height).await,
             Noun::Wasm(wasm) => wasm.run(context, &chain).await,
             Noun::Token(token) => token.run(context, &chain).await,

@@ -2,10 +2,12 @@ use clap::Args;
 use mars_client::Error;
 use mars_client::chain::{Chain, Included};
 
+use crate::context::Context;
 use crate::failure::Outcome;
 use crate::output::Output;
 use crate::output::table::{fields, list};
 use crate::output::tx::{contents, gas, json, result};
+use crate::submit::replacements;
 
 #[derive(Debug, Args)]
 pub struct Transaction {
@@ -14,8 +16,8 @@ pub struct Transaction {
 }
 
 impl Transaction {
-    pub async fn run(self, chain: &Chain) -> Outcome {
-        let tx = find(chain, &self.hash).await?;
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        let tx = find(chain, &self.hash, &replacements::versions(context, &self.hash)?).await?;
         let (messages, note) = contents(&tx.tx);
         let mut json = json(&tx);
         if let Some(object) = json.as_object_mut() {
@@ -42,15 +44,28 @@ impl Transaction {
 }
 
 /// A node that lags or is pruned does not know every transaction, so the error says how far it has got.
-async fn find(chain: &Chain, hash: &str) -> Result<Included, Error> {
-    if let Some(tx) = chain.tx(hash).await? {
+async fn find(chain: &Chain, hash: &str, versions: &[String]) -> Result<Included, Error> {
+    if let Some(tx) = included_version(chain, versions).await? {
         return Ok(tx);
     }
     // The height is only meaningful if it was read before the lookup.
     let height = chain.status().await?.height;
-    chain.tx(hash).await?.ok_or_else(|| {
+    included_version(chain, versions).await?.ok_or_else(|| {
         Error::NotFound(format!(
             "no block contains transaction {hash}, among those that the node keeps up to block {height}"
         ))
     })
+}
+
+/// The version that the chain has executed. An error matters only if none is found.
+async fn included_version(chain: &Chain, versions: &[String]) -> Result<Option<Included>, Error> {
+    let mut missing = Ok(None);
+    for hash in versions.iter().rev() {
+        match chain.tx(hash).await {
+            Ok(Some(tx)) if versions.len() == 1 || tx.used_its_sequence() => return Ok(Some(tx)),
+            Ok(_) => {}
+            Err(error) => missing = Err(error),
+        }
+    }
+    missing
 }

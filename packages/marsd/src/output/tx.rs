@@ -1,8 +1,9 @@
 //! Shows transactions before signing, while sending and in a block.
 
 use mars_client::chain::Included;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};
-use mars_client::tx::{Estimate, Progress};
+use mars_client::tx::{Estimate, Progress, Replacement};
 use mars_client::{AccountId, Refused, message};
 use prost::Message;
 use serde_json::{Value, json};
@@ -36,16 +37,23 @@ pub fn contents(tx: &[u8]) -> (Vec<Value>, String) {
     body.map(contents).unwrap_or_default()
 }
 
+/// What a transaction will cost, and who pays.
+pub struct Cost<'a> {
+    pub estimate: &'a Estimate,
+    /// The most that a replacement may pay. None if the fee is fixed.
+    pub max_fee: Option<Coin>,
+    pub fee_granter: Option<&'a AccountId>,
+}
+
 pub fn preview(
     context: &Context,
     messages: &[Value],
     expected: Option<&Output>,
-    estimate: &Estimate,
-    fee_granter: Option<&AccountId>,
+    Cost { estimate, max_fee, fee_granter }: Cost<'_>,
     note: &str,
 ) -> Output {
     let fee: Vec<String> = estimate.fee.iter().map(|c| context.show_coin(&c.denom, &c.amount)).collect();
-    let json = json!({"dry_run": true, "messages": messages, "expected": expected.map(Output::json),
+    let mut json = json!({"dry_run": true, "messages": messages, "expected": expected.map(Output::json),
         "gas_used": estimate.gas_used.map(|gas| gas.to_string()), "gas_limit": estimate.gas_limit.to_string(),
         "fee": message::coins(&estimate.fee), "fee_granter": fee_granter, "note": note});
     let mut text = String::new();
@@ -56,6 +64,11 @@ pub fn preview(
         text.push_str(&format!("{}\n", expected.text().trim_end()));
     }
     let mut rows = vec![("gas limit", grouped(&estimate.gas_limit.to_string())), ("fee", fee.join(", "))];
+    if let (Some(object), Some(max)) = (json.as_object_mut(), max_fee) {
+        let amount = context.show_coin(&max.denom, &max.amount);
+        rows.push(("max fee", format!("{amount}, if the gas price rises while the transaction waits")));
+        object.insert("max_fee".into(), message::coins(&[max]));
+    }
     rows.extend(fee_granter.map(|granter| ("fee granter", granter.to_string())));
     if !note.is_empty() {
         rows.push(("note", note.into()));
@@ -85,6 +98,19 @@ pub fn with_receipt(tx: &Included, receipt: Option<Output>) -> Output {
         None => Output::new(json, table),
     };
     shown.with_brief(&tx.txhash)
+}
+
+pub fn report_replacement(context: &Context, Replacement { txhash, replaces, fee, denom }: &Replacement) {
+    if context.globals.quiet {
+        return;
+    }
+    if context.globals.output == OutputFormat::Json {
+        let fee = json!([{"denom": denom, "amount": fee}]);
+        say(json!({"progress": "fee_raised", "txhash": txhash, "replaces": replaces, "fee": fee}));
+    } else {
+        let fee = context.show_coin(denom, &fee.to_string());
+        say(format_args!("the gas price has risen; offering a fee of {fee} as {txhash}"));
+    }
 }
 
 /// Reports progress, starting with the hash, which is needed if waiting fails.

@@ -1,10 +1,10 @@
-//! Chooses the coin in which a transaction pays its fee.
+//! Chooses the coin and the gas price in which a transaction pays its fee.
 
 use cosmwasm_std::Uint128;
 use mars_client::Kind;
 use mars_client::chain::Chain;
 use mars_client::coins::{Affordable, Lookup, Prepared};
-use mars_client::network::GasPrice;
+use mars_client::network::{FeeToken, GasPrice};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
 
@@ -57,14 +57,31 @@ impl TxFlags {
         chain: &Chain,
         price: &GasPrice,
     ) -> Result<GasPrice, Failure> {
-        if self.gas_prices.is_none()
-            && self.lookup() != Lookup::Nothing
-            && let Some(token) =
-                context.network()?.fees.fee_tokens.iter().find(|token| token.denom == price.denom)
-        {
-            return Ok(chain.gas_price_in(token).await?);
+        match self.listed(context, price)? {
+            Some(token) => Ok(chain.gas_price_in(token).await?),
+            None => Ok(price.clone()),
         }
-        Ok(price.clone())
+    }
+
+    /// The price up to which a waiting transaction follows the fee market. None if its fee is fixed.
+    pub async fn max_price(
+        &self,
+        context: &Context,
+        chain: &Chain,
+        options: &TxOptions,
+    ) -> Result<Option<GasPrice>, Failure> {
+        let FeeChoice::AtPrice(price) = &options.fee else { return Ok(None) };
+        let Some(token) = self.listed(context, price)? else { return Ok(None) };
+        let max = GasPrice { amount: token.gas_price()?.max_bid(), denom: price.denom.clone() };
+        Ok(chain.quoted_gas_price(&price.denom).await?.map(|_| max).filter(|max| max.amount > price.amount))
+    }
+
+    /// The network file's entry for the coin, unless the user has set the price or there is no node to ask.
+    fn listed<'a>(&self, context: &'a Context, price: &GasPrice) -> Result<Option<&'a FeeToken>, Failure> {
+        if self.gas_prices.is_some() || self.lookup() == Lookup::Nothing {
+            return Ok(None);
+        }
+        Ok(context.network()?.fees.fee_tokens.iter().find(|token| token.denom == price.denom))
     }
 }
 
@@ -171,6 +188,6 @@ impl Fees<'_> {
     }
 }
 
-fn coin(price: &GasPrice, fee: Uint128) -> Coin {
+pub fn coin(price: &GasPrice, fee: Uint128) -> Coin {
     Coin { denom: price.denom.clone(), amount: fee.to_string() }
 }

@@ -42,7 +42,7 @@ pub struct TxFlags {
     /// Factor to multiply simulated gas by
     #[arg(long, default_value_t = GAS_ADJUSTMENT, value_name = "FACTOR")]
     pub gas_adjustment: Decimal,
-    /// Gas price, like 0.025umars or 0.000000025MARS [default: from the network file, in a coin that the payer has]
+    /// Fixed gas price, like 0.025umars or 0.000000025MARS [default: the fee market's or the network file's, in a coin that the payer has]
     #[arg(long, value_name = "PRICE", conflicts_with = "fees")]
     pub gas_prices: Option<GasPrice>,
     /// Fixed fee, like 5000umars

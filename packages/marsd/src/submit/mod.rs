@@ -6,6 +6,7 @@ pub mod gifts;
 pub mod max;
 pub mod payment;
 mod plan;
+pub mod replacements;
 pub mod simulated;
 
 use cosmwasm_std::Uint128;
@@ -15,7 +16,7 @@ use mars_client::coins::Lookup;
 use mars_client::keyring::{Backend, KeyInfo};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Order;
-use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
+use mars_client::tx::{Bidding, FeeChoice, Gas, Replacement, Signer, TxOptions};
 use mars_client::{AccountId, Any, message};
 use mars_types::AssetUnchecked;
 use serde::Serialize;
@@ -29,7 +30,7 @@ use crate::failure::{Failure, Outcome};
 use crate::input::terms::Terms;
 use crate::local::controls::impersonated;
 use crate::operate::pauses::show::switched;
-use crate::output::tx::{accepted, preview, report_progress, with_receipt};
+use crate::output::tx::{Cost, accepted, preview, report_progress, with_receipt};
 use crate::output::{Output, Style};
 use crate::tx_file::show::explained;
 use crate::tx_file::{self, TxFile};
@@ -187,18 +188,17 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
     if flags.generate_only {
         return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
     }
+    let max_price = flags.max_price(context, &chain, &options).await?.filter(|_| !args.no_wait);
     let needs_confirmation = key.is_some() && !flags.yes && context.keyring()?.backend() == Backend::File;
     if flags.dry_run || needs_confirmation {
         let estimate = estimator.estimate(&messages, &options).await?;
         let described: Vec<Value> = messages.iter().map(message::describe).collect();
-        let preview = preview(
-            context,
-            &described,
-            draft.expected.as_ref(),
-            &estimate,
-            fee_granter.as_ref(),
-            &options.note,
-        );
+        let max_fee = match &max_price {
+            Some(price) => Some(fee::coin(price, price.times(estimate.gas_limit)?)),
+            None => None,
+        };
+        let cost = Cost { estimate: &estimate, max_fee, fee_granter: fee_granter.as_ref() };
+        let preview = preview(context, &described, draft.expected.as_ref(), cost, &options.note);
         if flags.dry_run {
             return Ok(preview);
         }
@@ -206,7 +206,7 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
         context.confirm("Sign and send?", false)?;
         // The answer may have taken longer than a deadline allows.
         estimator.estimate(&messages, &options).await?;
-        // What is signed is the fee that was confirmed.
+        // The fee and its limit stay as they were confirmed.
         options.gas = Gas::Exactly(estimate.gas_limit);
     }
     let report = |progress| report_progress(context, progress);
@@ -219,7 +219,9 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
     if args.no_wait {
         return Ok(accepted(signer.broadcast(&messages, &options, &report).await?));
     }
-    let tx = signer.send(&messages, &options, flags.timeout, &report).await?;
+    let approve = |replacement: &Replacement| replacements::announce(context, replacement);
+    let bidding = max_price.map(|price| Bidding { max_price: price.amount, approve: &approve });
+    let tx = signer.send_bidding(&messages, &options, bidding.as_ref(), flags.timeout, &report).await?;
     Ok(with_receipt(&tx, (draft.receipt)(context, &tx)))
 }
 

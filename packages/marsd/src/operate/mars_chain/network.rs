@@ -31,7 +31,7 @@ pub fn describe(file: &ChainFile) -> Result<Network, Failure> {
     serde_json::from_value(network).map_err(Failure::internal)
 }
 
-/// The chain has no fee market and takes transactions in the order of arrival, so there is only one price.
+/// There is only one price, which is enough until blocks are full. Clients then ask the node what to pay.
 pub fn fee_token(denom: &str, price: Decimal) -> Result<FeeToken, Failure> {
     let price = Some(price.to_string().parse::<Number>().map_err(Failure::internal)?);
     Ok(FeeToken {

@@ -1,0 +1,70 @@
+//! Records which transaction replaced which, so that `query tx` finds the outcome under the hash of any version.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::PathBuf;
+
+use mars_client::tx::Replacement;
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::output::tx::report_replacement;
+
+/// Each line has the hash of a transaction, and that of its replacement.
+fn path(context: &Context) -> PathBuf {
+    context.file(None, "replacements")
+}
+
+/// Records and reports a replacement. Without a record it must not be sent: a user who looked up only the first
+/// hash would find nothing, and pay again.
+pub fn announce(context: &Context, replacement: &Replacement) -> bool {
+    let path = path(context);
+    let line = format!("{} {}\n", replacement.replaces, replacement.txhash);
+    let append = || -> io::Result<()> {
+        File::options().create(true).append(true).open(&path)?.write_all(line.as_bytes())
+    };
+    append()
+        .inspect(|()| report_replacement(context, replacement))
+        .inspect_err(|error| {
+            context.say(format!("warning: the fee is not raised: {}: {error}", path.display()))
+        })
+        .is_ok()
+}
+
+/// The hashes of all versions of a transaction, oldest first.
+pub fn versions(context: &Context, txhash: &str) -> Result<Vec<String>, Failure> {
+    let path = path(context);
+    match fs::read_to_string(&path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            Err(Failure::config(format!("{} cannot be read: {error}", path.display())))
+        }
+        record => Ok(linked(&record.unwrap_or_default(), txhash)),
+    }
+}
+
+fn linked(record: &str, txhash: &str) -> Vec<String> {
+    let links = || record.lines().filter_map(|line| line.split_once(' '));
+    let first =
+        links().rfold(txhash, |hash, (old, new)| if new.eq_ignore_ascii_case(hash) { old } else { hash });
+    let mut versions = vec![first.to_string()];
+    for (old, new) in links() {
+        if versions.iter().any(|version| version.eq_ignore_ascii_case(old)) {
+            versions.push(new.into());
+        }
+    }
+    versions
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_version_leads_to_all_others() {
+        let record = "A1 A2\nB1 B2\nA2 A3\n";
+        for txhash in ["A1", "a2", "A3"] {
+            assert_eq!(linked(record, txhash), ["A1", "A2", "A3"]);
+        }
+        assert_eq!(linked(record, "C1"), ["C1"]);
+    }
+}
