@@ -47,8 +47,8 @@ async function marketPrice(chain: Querier, denom: string, own: boolean): Promise
 }
 
 /**
- * The price of gas in each accepted coin: the fee market's if there is one, else the network file's. A coin is left
- * out if the market asks over 100 times the file's price, because a node must not be able to name any fee.
+ * The price of gas in each accepted coin: the fee market's if there is one, else the network file's. The market's
+ * price counts only up to 100 times the file's price, because a node must not be able to name any fee.
  */
 export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]> =>
   Promise.all(
@@ -56,11 +56,12 @@ export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]>
       const [listed, floor] = [atomics(average), atomics(minimum)];
       const own = denom === network.file.fees.fee_tokens[0]?.denom;
       const market = await marketPrice(chain, denom, own);
-      if (market === 0n) return [{ denom, price: listed }];
-      const price = (market * MARKET_MARGIN) / 100n;
-      return market > listed * MAX_SURGE ? [] : [{ denom, price: price < floor ? floor : price }];
+      if (market === 0n) return { denom, price: listed };
+      const limit = listed * MAX_SURGE;
+      const price = ((market < limit ? market : limit) * MARKET_MARGIN) / 100n;
+      return { denom, price: price < floor ? floor : price };
     }),
-  ).then((prices) => prices.flat());
+  );
 
 const atomics = (price: number): bigint =>
   parseUnits(price.toLocaleString("en-US", { useGrouping: false, maximumFractionDigits: 18 }), 18);

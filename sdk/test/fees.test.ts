@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/fees.json" with { type: "json" };
 import { feeFor, feeReserve, gasPrices, Mars, parseUnits } from "../src/index.js";
+import { isRaise } from "../src/signing/bidding.js";
 import { gasLimit } from "../src/signing/gas.js";
 import { file, network, withCoins } from "./network.js";
 import { abci, node, serve } from "./node.js";
@@ -38,7 +39,11 @@ test.each(vectors.fees)("$name", async ({ listed, minimum, market, gas, fee }) =
     ),
   );
   const [price] = await gasPrices(mars, mars.network);
-  expect(price ? `${feeFor(gas, price)}` : null).toBe(fee);
+  expect(price && `${feeFor(gas, price)}`).toBe(fee);
+});
+
+test.each(vectors.raises)("$name", ({ offered, fee, replaces }) => {
+  expect(isRaise(BigInt(offered), BigInt(fee))).toBe(replaces);
 });
 
 test.each(vectors.gas_limits)("$name", async ({ used, events, assets, limit }) => {

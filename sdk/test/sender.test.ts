@@ -1,9 +1,20 @@
-import { DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
+import { DirectSecp256k1Wallet, decodeTxRaw, type OfflineDirectSigner } from "@cosmjs/proto-signing";
+import { AuthInfo } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { expect, test, vi } from "vitest";
 
 import vectors from "../../tests/vectors/retries.json" with { type: "json" };
-import { Mars } from "../src/index.js";
-import { follow, OutcomeUnknown, Sender, TransactionFailed, WouldFail } from "../src/signing/index.js";
+import { Mars, parseUnits } from "../src/index.js";
+import {
+  follow,
+  OutcomeUnknown,
+  type Pending,
+  plan,
+  type Raise,
+  Sender,
+  TransactionFailed,
+  WouldFail,
+} from "../src/signing/index.js";
+import { fromBase64, fromHex, toBase64, toHex } from "../src/wire.js";
 import { file } from "./network.js";
 import { abci, node, type Request, serve } from "./node.js";
 import { message } from "./protobuf.js";
@@ -161,4 +172,97 @@ test("an old state under too high a height does not make the search skip the blo
     return looks === 1 && params.path?.endsWith("Account") ? abci(old, 3) : undefined;
   });
   expect(await sender.send(payment, { signal: patience.signal })).toMatchObject({ height: 2 });
+});
+
+const feeOf = (tx: string) => Number(decodeTxRaw(fromBase64(tx)).authInfo.fee?.amount[0]?.amount);
+const quote = (price: string) => abci(message([1, message([1, "umars"], [2, `${parseUnits(price, 18)}`])]));
+const accept = (raise: Raise) => raise.accept();
+
+/** The gas price rises tenfold after the first broadcast. After the second, a block includes the one at `winner`. */
+async function congested(winner: number, override: (request: Request) => unknown = () => undefined) {
+  const sent: string[] = [];
+  return chain(
+    (tx, blocks) => (sent.push(tx) !== 2 || blocks.push(sent[winner] ?? "")) && { code: 0 },
+    (request) =>
+      request.params.path?.startsWith("/feemarket")
+        ? quote(sent.length === 0 ? "0.04" : "0.4")
+        : override(request),
+  );
+}
+
+test.each([0, 1])("after a raise, any stored version leads to version %i in its block", async (winner) => {
+  const { mars, sender, sent } = await congested(winner);
+  const stored: Pending[] = [];
+  const { hash } = await sender.send(payment, {
+    onOutbid: accept,
+    onSigned: (each) => void stored.push(each),
+  });
+  expect(sent.map(feeOf)).toEqual([4_900, 49_000]);
+  expect(stored.map(({ sequence }) => sequence)).toEqual([1, 1]);
+  expect(hash).toBe(stored[winner]?.hash);
+  for (const pending of stored) expect(await follow(mars.rpc, pending)).toMatchObject({ hash });
+});
+
+test("a fee is raised only with consent, which has no effect once the transaction is included", async () => {
+  const { sender, sent } = await congested(1);
+  const raises: Raise[] = [];
+  await sender.send(payment, { onOutbid: (raise) => void raises.push(raise) });
+  expect(raises.map(({ fee }) => fee.amount)).toEqual([49_000n]);
+  await raises[0]?.accept();
+  expect(sent.map(feeOf)).toEqual([4_900, 4_900]);
+});
+
+test("a replacement that fails behind the first version does not hide its success", async () => {
+  const stored: Pending[] = [];
+  const { sender } = await congested(0, ({ method, params }) =>
+    method === "tx" && params.hash === toBase64(fromHex(stored[1]?.hash ?? ""))
+      ? { height: "3", tx_result: { code: 5, codespace: "sdk", log: "insufficient funds", events: [] } }
+      : undefined,
+  );
+  const { hash } = await sender.send(payment, {
+    onOutbid: accept,
+    onSigned: (each) => void stored.push(each),
+  });
+  expect(stored.map((each) => each.hash === hash)).toEqual([true, false]);
+});
+
+test("no raise is offered if the messages need its coins", async () => {
+  const higherFee = toHex(new TextEncoder().encode("49000"));
+  const { sender } = await congested(1, ({ params }) =>
+    params.data?.includes(higherFee) ? abci("failed to execute message: insufficient funds") : undefined,
+  );
+  const onOutbid = vi.fn();
+  await sender.send(payment, { onOutbid });
+  expect(onOutbid).not.toHaveBeenCalled();
+});
+
+test("a replacement that the wallet gave the next sequence is never broadcast", async () => {
+  const { sender, sent } = await congested(1);
+  const renumbering: OfflineDirectSigner = {
+    getAccounts: () => wallet.getAccounts(),
+    signDirect(address, document) {
+      const info = AuthInfo.decode(document.authInfoBytes);
+      for (const signer of info.signerInfos) signer.sequence++;
+      return wallet.signDirect(address, { ...document, authInfoBytes: AuthInfo.encode(info).finish() });
+    },
+  };
+  const failed = vi.fn();
+  await sender.send(payment, {
+    onOutbid(raise) {
+      sender.signer = renumbering;
+      return raise.accept().catch(failed);
+    },
+  });
+  expect(String(failed.mock.calls[0])).toContain("changed more than the fee");
+  expect(sent.map(feeOf)).toEqual([4_900, 4_900]);
+});
+
+test("the first signature keeps to the gas price that was shown", async () => {
+  let price = "0.04";
+  const { mars, sender, sent } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.startsWith("/feemarket") ? quote(price) : undefined,
+  );
+  const shown = await plan(mars, sender.address, payment);
+  for (price of ["0.4", "0.032"]) await sender.send(payment, { maxGasPrices: shown.gasPrices });
+  expect([Number(shown.fee.amount), ...sent.map(feeOf)]).toEqual([4_900, 4_900, 3_920]);
 });

@@ -28,3 +28,7 @@ const registry = new Registry([MsgSend, MsgTransfer, MsgExecuteContract].map((ty
 /** Messages as they are encoded in a transaction. */
 export const pack = (sender: string, messages: Message[]): Any[] =>
   messages.map((message) => registry.encodeAsAny(encode(sender, message)));
+
+/** The messages of a transaction, in the form that CosmJS signs. */
+export const unpack = (messages: Any[]): EncodeObject[] =>
+  messages.map((message) => ({ typeUrl: message.typeUrl, value: registry.decode(message) }));

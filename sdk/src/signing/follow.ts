@@ -1,12 +1,13 @@
 // Tracks a signed transaction to its outcome. A node error never counts as a failed transaction.
 
+import { sha256 } from "@cosmjs/crypto";
 import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
 import { runQuery } from "../node.js";
 import type { Rpc } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import type { Event, Transaction, TxResult } from "../transaction.js";
-import { fromBase64, fromHex, toBase64 } from "../wire.js";
+import { fromBase64, fromHex, toBase64, toHex } from "../wire.js";
 import { NotSent, OutcomeUnknown, TransactionFailed } from "./errors.js";
 import { accountOf } from "./simulate.js";
 
@@ -21,26 +22,33 @@ export type Pending = {
   after: number;
   /** It is broadcast again only until this time of the local clock, in milliseconds. */
   until: number;
+  /** The hashes of its versions with lower fees, oldest first. Any of them can still be included instead. */
+  replaces?: string[];
 };
 
 export type Included = { hash: string; height: number; events: Event[] };
-type Found = Pick<Transaction, "height" | "tx_result">;
 type Checked = { code?: number; codespace?: string; log?: string };
 
 /** In milliseconds: the max polling interval, the interval after the deadline, and the rebroadcast interval. */
 const POLL = 1_000;
 const LATE_POLL = 15_000;
 const RESEND = 5_000;
+const WRONG_SEQUENCE = 32;
 /**
  * No funds for the fee, already in the mempool, a full mempool, expiry, a wrong sequence. A second copy can meet
  * these after the first has succeeded, if a proxy sends the transaction twice.
  */
-const INCONCLUSIVE = [5, 19, 20, 30, 32];
+const INCONCLUSIVE = [5, 19, 20, 30, WRONG_SEQUENCE];
 
-const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
+export const hashOf = (tx: string): string => toHex(sha256(fromBase64(tx))).toUpperCase();
+
+const bodyOf = (tx: string): string => toBase64(TxRaw.decode(fromBase64(tx)).bodyBytes);
+export const haveSameBody = (one: string, other: string): boolean => bodyOf(one) === bodyOf(other);
+
+export const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
   rpc.call<Checked>("broadcast_tx_sync", { tx }).catch(() => undefined);
 
-const isSequenceUsed = async (rpc: Rpc, { sender, sequence }: Pending): Promise<boolean> =>
+export const isSequenceUsed = async (rpc: Rpc, { sender, sequence }: Pending): Promise<boolean> =>
   (await runQuery(rpc, accountOf(sender))).value.sequence > sequence;
 
 /** The first broadcast, the only one whose rejection is final. False if it is unclear whether the node accepted it. */
@@ -55,17 +63,29 @@ export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
 /**
  * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
  * `TransactionFailed`, with `NotSent` if another transaction replaced it, or with `OutcomeUnknown` on `signal`.
+ * A version that differs only in its fee counts as the same transaction, so the result can have another hash.
  */
-export async function follow(rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> {
-  const { hash } = pending;
-  const search = new Search(rpc, pending);
+export const follow = (rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> =>
+  track(rpc, () => pending, signal);
+
+/** Follows a transaction whose `latest` version can change. Runs `meanwhile` after each unsuccessful look. */
+export async function track(
+  rpc: Rpc,
+  latest: () => Pending,
+  signal?: AbortSignal,
+  meanwhile?: () => Promise<void>,
+): Promise<Included> {
+  const search = new Search(rpc, latest);
   let resendAt = Date.now() + RESEND;
   for (let wait = 50; ; wait *= 1.5) {
     const found = await search.look().catch(() => undefined);
     if (found === "replaced") throw new NotSent(found, "Another transaction of this account took its place.");
-    if (found?.tx_result.code) throw new TransactionFailed(hash, found.tx_result.log);
-    if (found) return { hash, height: Number(found.height), events: found.tx_result.events ?? [] };
-    if (signal?.aborted) throw new OutcomeUnknown(pending);
+    if (found?.tx_result.code) throw new TransactionFailed(found.hash, found.tx_result.log);
+    if (found)
+      return { hash: found.hash, height: Number(found.height), events: found.tx_result.events ?? [] };
+    if (signal?.aborted) throw new OutcomeUnknown(latest());
+    await meanwhile?.();
+    const pending = latest();
     const late = Date.now() > pending.until;
     if (!late && Date.now() >= resendAt) {
       await broadcast(rpc, pending);
@@ -96,30 +116,39 @@ function signersOf(tx: string): string[] {
  */
 class Search {
   private readonly rpc: Rpc;
-  private readonly pending: Pending;
+  private readonly latest: () => Pending;
   private sequenceUsed = false;
   /** The next block to read. */
   private height: number;
 
-  constructor(rpc: Rpc, pending: Pending) {
+  constructor(rpc: Rpc, latest: () => Pending) {
     this.rpc = rpc;
-    this.pending = pending;
-    this.height = pending.after;
+    this.latest = latest;
+    this.height = latest().after;
   }
 
-  async look(): Promise<Found | "replaced" | undefined> {
-    const { hash } = this.pending;
-    const params = { hash: toBase64(fromHex(hash)), prove: false };
-    // Some proxies block the method, so even without a response the blocks are worth a try.
-    const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
-    if (indexed?.tx_result) return indexed;
+  async look(): Promise<Transaction | "replaced" | undefined> {
+    const { hash: newest, replaces = [] } = this.latest();
+    for (const hash of [newest, ...(this.sequenceUsed ? replaces : [])]) {
+      const params = { hash: toBase64(fromHex(hash)), prove: false };
+      // Some proxies block the method, so even without a response the blocks are worth a try.
+      const indexed = await this.rpc.call<Transaction>("tx", params).catch(() => undefined);
+      if (indexed?.tx_result && this.isOutcome(hash, indexed.tx_result)) return { ...indexed, hash };
+    }
     if (this.sequenceUsed) return this.readBlocks();
-    this.sequenceUsed = await isSequenceUsed(this.rpc, this.pending);
+    this.sequenceUsed = await isSequenceUsed(this.rpc, this.latest());
     return undefined;
   }
 
-  private async readBlocks(): Promise<Found | "replaced" | undefined> {
-    const { tx } = this.pending;
+  /** Blocks can hold several versions. All but one fail before they pay their fee, and so have no events. */
+  private isOutcome(version: string, { code, codespace, events }: TxResult): boolean {
+    if (!code || events?.length) return true;
+    const { hash, replaces } = this.latest();
+    return version === hash && replaces === undefined && !(codespace === "sdk" && code === WRONG_SEQUENCE);
+  }
+
+  private async readBlocks(): Promise<Transaction | "replaced" | undefined> {
+    const { tx } = this.latest();
     const [signer = ""] = signersOf(tx);
     for (let read = 0; read < BLOCKS; read++, this.height++) {
       const height = String(this.height);
@@ -130,9 +159,12 @@ class Search {
       const contenders = [...txs.entries()].filter(([, each]) => signersOf(each).includes(signer));
       if (contenders.length === 0) continue;
       const { txs_results } = await this.rpc.call<{ txs_results: TxResult[] }>("block_results", { height });
-      const tx_result = txs_results[txs.indexOf(tx)];
-      if (txs.includes(tx)) return tx_result && { height, tx_result };
-      if (contenders.some(([at]) => txs_results[at] && !txs_results[at].code)) return "replaced";
+      for (const [at, each] of contenders) {
+        const [hash, tx_result] = [hashOf(each), txs_results[at]];
+        if (tx_result === undefined) return undefined;
+        if (haveSameBody(each, tx) && this.isOutcome(hash, tx_result)) return { hash, height, tx_result };
+        if (!tx_result.code) return "replaced";
+      }
     }
     return undefined;
   }

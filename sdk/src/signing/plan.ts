@@ -5,7 +5,7 @@ import type { Account } from "@cosmjs/stargate";
 import { type AssetAmount, showAmount } from "../amount.js";
 import { tokenBalance } from "../balance.js";
 import { coinsNeeded, funded, type Holding, inCoins, prefersCoins } from "../convert.js";
-import { feeFor, gasPrices } from "../fees.js";
+import { feeFor, type GasPrice, gasPrices } from "../fees.js";
 import type { Calls, Message } from "../message.js";
 import type { Network } from "../network.js";
 import { nextTime, type Querier, runQuery } from "../node.js";
@@ -21,11 +21,17 @@ import { accountOf, simulate } from "./simulate.js";
 /** A network and an RPC connection to it, such as a `Mars`. */
 export type Chain = { network: Network; rpc: Rpc };
 
+export type Fee = AssetAmount & { denom: string };
+
+type PlanOptions = { memo?: string | undefined; since?: number; maxGasPrices?: GasPrice[] | undefined };
+
 export type Plan = {
   messages: Message[];
   account: Account;
   gas: number;
-  fee: AssetAmount & { denom: string };
+  fee: Fee;
+  /** The gas price in each fee coin. Pass them as `maxGasPrices` to pay no higher price than you have shown. */
+  gasPrices?: GasPrice[];
   /** In Unix seconds. The transaction is not broadcast after it. */
   deadline: number;
   /** A block that is older than the transaction. */
@@ -47,7 +53,7 @@ export async function plan(
   { network, rpc }: Chain,
   sender: string,
   calls: Calls,
-  { memo = "", since = 0 }: { memo?: string | undefined; since?: number } = {},
+  { memo = "", since = 0, maxGasPrices = [] }: PlanOptions = {},
 ): Promise<Plan> {
   const [newest, now] = await Promise.all([
     runQuery(rpc, accountOf(sender)).catch((error) => {
@@ -59,14 +65,15 @@ export async function plan(
   const { value: account, height } =
     newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
   const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
-  const [coins, tokens, prices] = await Promise.all([
+  const [coins, tokens, current] = await Promise.all([
     state.query(bankBalances(sender)),
     holdingsOf(state, network, sender),
     gasPrices(state, network),
   ]);
-  if (prices.length === 0) {
-    throw new NotSent("rejected", "No fee coin has a gas price within 100 times that of the network file.");
-  }
+  if (current.length === 0) throw new NotSent("rejected", "The network file lists no fee coin.");
+  const prices = current.map(
+    (each) => maxGasPrices.find((max) => max.denom === each.denom && max.price < each.price) ?? each,
+  );
   const holdings = tokens.map((each) => ({ ...each, coins: coins.get(each.denom) ?? 0n }));
   const deadline = now + VALID_FOR;
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
@@ -95,7 +102,7 @@ export async function plan(
   if (fee === undefined) {
     throw new NotSent("no fee", `Too little is left for the fee of ${fees.map(showAmount).join(" or ")}.`);
   }
-  return { messages, account, gas, fee, deadline, height };
+  return { messages, account, gas, fee, gasPrices: prices, deadline, height };
 }
 
 /** A simulation that fails with `Refused` if a contract rejects the call, and with `WouldFail` if the chain does. */

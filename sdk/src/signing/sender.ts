@@ -1,30 +1,33 @@
-import { SigningCosmWasmClient } from "@cosmjs/cosmwasm";
-import { sha256 } from "@cosmjs/crypto";
 import type { OfflineSigner } from "@cosmjs/proto-signing";
-import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
+import type { GasPrice } from "../fees.js";
 import type { Calls } from "../message.js";
 import { latestBlock, nextTime } from "../node.js";
 import { Refused } from "../refusal.js";
 import { NodeError } from "../rpc.js";
 import { sleep } from "../sleep.js";
-import { toBase64, toHex } from "../wire.js";
+import { followBidding, type Raise } from "./bidding.js";
 import { encode } from "./encode.js";
 import { NotSent, WouldFail } from "./errors.js";
-import { follow, type Included, type Pending, submit } from "./follow.js";
+import { type Included, type Pending, submit } from "./follow.js";
 import { type Chain, type Plan, plan, rehearse, VALID_FOR } from "./plan.js";
+import { sign } from "./sign.js";
 
 export type SendOptions = {
   /** A public note in the transaction. */
   memo?: string;
-  /** Stops polling for a signed transaction with `OutcomeUnknown`. Default: after ten minutes. */
-  signal?: AbortSignal;
+  /** The first signature offers at most these prices, even if the fee market asks for more. */
+  maxGasPrices?: GasPrice[] | undefined;
   /** Called while an earlier transaction of the account is still pending. */
   onQueued?(): void;
   /** Called before requesting the signature. Throw to send nothing, for example if the fee is too high. */
   onPlanned?(plan: Plan): void | Promise<void>;
-  /** Called before the broadcast. Store `pending` here to survive a crash. */
+  /** Stops polling for a signed transaction with `OutcomeUnknown`. Default: after ten minutes. */
+  signal?: AbortSignal;
+  /** Called before the broadcast, and before that of each replacement. Store `pending` here to survive a crash. */
   onSigned?(pending: Pending): void | Promise<void>;
+  /** Called when the gas price has risen above the fee, and whenever it changes after that. Its errors are ignored. */
+  onOutbid?(raise: Raise): void | Promise<void>;
   /** Called if the node did not confirm that it accepted the transaction. Polling continues. */
   onUnclear?(pending: Pending): void;
 };
@@ -60,7 +63,7 @@ export class Sender {
   }
 
   /**
-   * Simulates, signs once, broadcasts, and waits for the block. After `OutcomeUnknown` the transaction may have gone
+   * Simulates, signs, broadcasts, and waits for the block. After `OutcomeUnknown` the transaction may have gone
    * through. After any other error it certainly has not.
    */
   send(what: Calls | { calls: Calls }, options: SendOptions = {}): Promise<Included> {
@@ -81,17 +84,21 @@ export class Sender {
     const pending = await this.sign(planned, options.memo ?? "");
     await options.onSigned?.(pending);
     if (!(await submit(rpc, pending))) options.onUnclear?.(pending);
-    const included = await follow(rpc, pending, options.signal ?? AbortSignal.timeout(VALID_FOR * 1000));
+    const signal = options.signal ?? AbortSignal.timeout(VALID_FOR * 1000);
+    const included = await followBidding(this.chain, pending, async () => this.signer, {
+      ...options,
+      signal,
+    });
     this.last = { height: included.height, seen: Date.now() };
     return included;
   }
 
-  private async planInTurn(calls: Calls, { memo, onQueued }: SendOptions): Promise<Plan> {
+  private async planInTurn(calls: Calls, { memo, maxGasPrices, onQueued }: SendOptions): Promise<Plan> {
     for (let tries = 0; tries < PATIENCE; tries++) {
       // Only for a while, because a test chain can be reset to an earlier block.
       const since = Date.now() - this.last.seen < 30_000 ? this.last.height : 0;
       try {
-        return await plan(this.chain, this.address, calls, { memo, since });
+        return await plan(this.chain, this.address, calls, { memo, since, maxGasPrices });
       } catch (error) {
         if (!(error instanceof NodeError && /sequence mismatch|height in the future/.test(error.message)))
           throw error;
@@ -108,15 +115,8 @@ export class Sender {
   ): Promise<Pending> {
     const { rpc, network } = this.chain;
     const began = Date.now();
-    const client = await SigningCosmWasmClient.offline(this.signer);
-    const amount = fee.amount === 0n ? [] : [{ denom: fee.denom, amount: fee.amount.toString() }];
-    const signed = await client.sign(
-      this.address,
-      messages.map((message) => encode(this.address, message)),
-      { gas: gas.toString(), amount },
-      memo,
-      { ...account, chainId: network.file.chain_id },
-    );
+    const encoded = messages.map((message) => encode(this.address, message));
+    const signed = await sign(network, this.signer, { account, messages: encoded, memo, gas, fee });
     if (Date.now() - began > FRESH_FOR) {
       // The price may have moved or an invoice expired, and failing in a block would cost the fee.
       await rehearse(rpc, account, messages, memo).catch((error) => {
@@ -126,15 +126,6 @@ export class Sender {
     const left = deadline - INCLUSION - (await nextTime(rpc, network));
     if (left < 0)
       throw new NotSent("expired", `The signature took more than ${VALID_FOR - INCLUSION} seconds.`);
-    // From here on only the signed bytes count, because a wallet may change what it was given.
-    const bytes = TxRaw.encode(signed).finish();
-    return {
-      hash: toHex(sha256(bytes)).toUpperCase(),
-      tx: toBase64(bytes),
-      sender: this.address,
-      sequence: Number(AuthInfo.decode(signed.authInfoBytes).signerInfos[0]?.sequence),
-      after: height,
-      until: Date.now() + left * 1000,
-    };
+    return { ...signed, sender: this.address, after: height, until: Date.now() + left * 1000 };
   }
 }

@@ -1,6 +1,6 @@
 // The chain simulates transactions of any account, without its key.
 
-import { type Account, accountFromAny } from "@cosmjs/stargate";
+import type { Account, Coin } from "@cosmjs/stargate";
 import { QueryAccountResponse } from "cosmjs-types/cosmos/auth/v1beta1/query";
 import { SignMode } from "cosmjs-types/cosmos/tx/signing/v1beta1/signing";
 import { SimulateRequest, SimulateResponse } from "cosmjs-types/cosmos/tx/v1beta1/service";
@@ -12,6 +12,7 @@ import type { Query } from "../query.js";
 import { NodeError, type Rpc } from "../rpc.js";
 import type { Event } from "../transaction.js";
 import { encodeFields, toHex } from "../wire.js";
+import { readAccount } from "./ethereum.js";
 
 /** The number and sequence of an account. */
 export const accountOf = (address: string): Query<Account> => ({
@@ -21,22 +22,23 @@ export const accountOf = (address: string): Query<Account> => ({
   read(bytes) {
     const { account } = QueryAccountResponse.decode(bytes);
     if (account === undefined) throw new NodeError(`account ${address} not found`);
-    return accountFromAny(account);
+    return readAccount(account);
   },
   shownAs: { message: { auth: { account: { address } } } },
 });
 
-/** Runs messages on the newest state, without a fee. Fails with the chain's error as a `NodeError`. */
+/** Runs messages on the newest state, by default without a fee. Fails with the chain's error as a `NodeError`. */
 export async function simulate(
   rpc: Rpc,
   messages: Any[],
   sequence: number,
   memo = "",
+  fee: Coin[] = [],
 ): Promise<{ gas: number; events: Event[] }> {
   const signer = { modeInfo: { single: { mode: SignMode.SIGN_MODE_DIRECT } }, sequence: BigInt(sequence) };
   const tx = Tx.fromPartial({
     body: { messages, memo },
-    authInfo: { signerInfos: [signer], fee: {} },
+    authInfo: { signerInfos: [signer], fee: { amount: fee } },
     signatures: [new Uint8Array()],
   });
   const data = toHex(SimulateRequest.encode({ txBytes: Tx.encode(tx).finish() }).finish());
