@@ -2,13 +2,14 @@
 // this chain; network/mars-chain sends them from another.
 
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 
 import {
   type AssetAmount, type GatewayAction, formatUnits, gatewayCall, lossOf, parseLink, quoteGateway, quoteGatewayPayment, showAmount,
 } from "mars-sdk";
 
-import { enterStageTwo, feed, mars, marsd, minter, result } from "./mainnet.ts";
+import { asDao, enterStageTwo, feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
+import { epoch } from "./rules.ts";
 
 const { network } = mars;
 const [usdc, usdm] = [network.asset("USDC"), network.asset("USDM")];
@@ -71,7 +72,29 @@ test("an invoice costs exactly its amount in USDC or USDM, and is quoted only wh
   }
 });
 
-test("with a second asset in the treasury", async (t) => {
+/** Places each kind of order first in a new epoch, with the 1,000,000 gas of a callback. No code is pinned. */
+async function everyOrderFits(t: TestContext, prices?: string): Promise<void> {
+  const { link } = await invoice(`${await mars.now()}`);
+  for (const [paid, quote] of [
+    ["20USDC", "mint-memo 20USDC"],
+    ["20USDC", `pay-memo ${link} USDC`],
+    ["20USDM", "sell-memo 20USDM USDC --way swap"],
+    ["20USDM", "sell-memo 20USDM USDC --way exit --max-loss 9"],
+  ] as const) {
+    await skip(epoch);
+    await feed(prices);
+    const order = { action: await actionOf(quote), deadline: (await mars.now()) + 60, owner: minter.address };
+    const { gas_used, events } = await result<{ gas_used: string; events: object[] }>(
+      `tx wasm execute gateway ${JSON.stringify({ order })} --amount ${paid} --gas 1000000 --from minter`,
+    );
+    t.diagnostic(`${Object.keys(order.action)}: ${gas_used} gas`);
+    assert.equal(/wasm-mars_epoch/.test(JSON.stringify(events)), paid === "20USDC", "only minting closes an epoch");
+  }
+}
+
+test("every order fits into a callback's gas", (t) => everyOrderFits(t));
+
+test("with several assets in the treasury", async (t) => {
   await enterStageTwo();
   await mars.rpc.call("dev_setBalance", [minter.address, "1200000000sats"]);
   await minter.send(await mars.mint("12BTC"));
@@ -79,10 +102,10 @@ test("with a second asset in the treasury", async (t) => {
   await t.test("an exit shows what it forfeits, and needs consent to lose much", async () => {
     const quote = await sale("5000000USDM", 0n);
     assert.deepEqual([quote.way, quote.direct?.way], ["exit", "exit"]);
-    assert.match(quote.forfeits.map(showAmount).join(), /^6\.\d+ BTC$/);
+    assert.match(quote.forfeits.map(showAmount).join(), /^5\.96\d+ BTC$/);
     assert(lossOf(quote) > 700n);
     await assert.rejects(marsd("query gateway sell-memo 5000000USDM USDC --owner minter"), {
-      stderr: /BTC if you exit on this chain.*forfeits 6\.\d+ BTC.*--max-loss/s,
+      stderr: /BTC if you exit on this chain.*forfeits 5\.96\d+ BTC.*--max-loss/s,
     });
   });
 
@@ -97,5 +120,19 @@ test("with a second asset in the treasury", async (t) => {
     await feed("USDC=0.999");
     const change = await place(quote, "USDM");
     assert(change > 0n && change < quote.change.amount, `${change}`);
+  });
+
+  await t.test("every order fits into a callback's gas with twenty of them", async (t) => {
+    const denoms = Array.from({ length: 18 }, (_, at) => `ibc/${String(at).padStart(64, "A")}`);
+    const prices = `USDC=1 XMS=0.25 BTC=60000 ${denoms.map((denom) => `native:${denom}=1`).join(" ")}`;
+    for (const native of denoms) {
+      await asDao(`oracle set-source native:${native} --feeders feeder1,feeder2,feeder3`);
+      const register_asset = { asset: { native }, level: "stable", decimals: 6, cap: "1000000" };
+      await asDao(`wasm execute treasury ${JSON.stringify({ register_asset })}`);
+    }
+    await mars.rpc.call("dev_setBalance", [minter.address, denoms.map((denom) => `1000000${denom}`).join()]);
+    await feed(prices);
+    for (const native of denoms) await minter.send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
+    await everyOrderFits(t, prices);
   });
 });

@@ -12,6 +12,6 @@ await import("./mars-chain/fees.test.ts");
 await import("./mars-chain/gateway.test.ts");
 await import("./mars-chain/governance.test.ts");
 await import("./mars-chain/validators.test.ts");
-await import("./mars-chain/worst-mint.test.ts");
+await import("./mars-chain/worst-orders.test.ts");
 
 after(disconnect);

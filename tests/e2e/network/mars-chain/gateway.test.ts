@@ -1,18 +1,20 @@
-// An account that exists only on orbit mints and sells USDM with single transfers, and loses nothing when they fail.
+// An account that exists only on orbit mints, spends and sells USDM with single transfers, and loses nothing when they fail.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { afterEach, before, describe, test } from "node:test";
 
 import { fromHex, fromUtf8 } from "@cosmjs/encoding";
 import type { Coin, IndexedTx } from "@cosmjs/stargate";
 
 import * as chain from "../../chain.ts";
-import { marsd, result } from "../../marsd.ts";
+import { home, marsd, result } from "../../marsd.ts";
 import * as protocol from "../../protocol.ts";
+import { settled } from "../books.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { attribute, hermes } from "../tools.ts";
 import { CHANNEL, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
-import { callbackError, newcomer, relayed, supplyAddsUp, visitor, type Visitor } from "./orders.ts";
+import { callbackError, newcomer, newInvoice, relayed, supplyAddsUp, visitor, type Visitor } from "./orders.ts";
 
 const packetIn = (tx: IndexedTx, event: string): { amount: string; memo: string } =>
   JSON.parse(fromUtf8(fromHex(attribute(tx, event, "packet_data_hex"))));
@@ -65,6 +67,44 @@ describe("the gateway", () => {
     assert.deepEqual(await user.holdings(), { usdc: 900n * ONE + paid, usdm: 0n });
     assert.equal(await chain.reader.getAccount(user.owner), null);
     t.diagnostic(`gas of the relay: ${mint.gasUsed} to mint, ${sale.gasUsed} to sell`);
+  });
+
+  test("it exits from abroad or from here, for the exit fee", async () => {
+    const [{ usdc }, trader] = [await user.holdings(), await visitor("trader")];
+    await relayed(await user.order(100n * ONE, "uusdc", user.memo()));
+    const { memo } = await quote("sell-memo", "100USDM", "USDC", "--way", "exit");
+    const exit = await relayed(await user.order(100n * ONE, usdmAbroad, memo));
+    assert.deepEqual(await user.holdings(), { usdc: usdc - 50_000n, usdm: 0n }, callbackError(exit));
+
+    const before = await trader.balance("uusdc");
+    await result("tx", "gateway", "order", "2USDM", "USDC", "--way", "exit", "--forward", trader.address, "--channel", CHANNEL, "--from", "trader");
+    await settled();
+    assert.equal(await trader.balance("uusdc"), before + 1_999_000n);
+  });
+
+  test("an invoice is paid with one transfer, and a second or late payment is refunded", async () => {
+    const { link } = await newInvoice((await chain.now()) + 600);
+    const { amount, memo } = await result<{ amount: string; memo: string }>("query", "gateway", "pay-memo", link, "USDC", "--owner", user.owner);
+    const paid = await relayed(await user.order(BigInt(amount), "uusdc", memo));
+    assert.deepEqual(["net", "refund_to"].map((key) => attribute(paid, "wasm-mars_paid", key)), [amount, user.owner]);
+    await isRefunded(user, /duplicate/, BigInt(amount), "uusdc", memo);
+    const { action } = await newInvoice((await chain.now()) - 1);
+    await isRefunded(user, /deadline/, BigInt(amount), "uusdc", user.memo({ action, forward: undefined }));
+  });
+
+  test("marsd refuses an address of the wrong chain", async () => {
+    for (const line of [
+      `query gateway mint-memo 1USDC --owner trader --forward ${user.owner}`,
+      `tx ibc transfer ${user.owner} 1USDM --channel ${CHANNEL} --from trader`,
+    ])
+      assert.match((await marsd(line.split(" "))).stderr, /not an address on orbit-local-1/);
+  });
+
+  test("the chain registry gets the file of its channel", async () => {
+    const { ibc: [file = ""] } = await result<{ ibc: string[] }>("chain", "registry", "--out", `${home}/registry`);
+    const { chain_2, channels } = JSON.parse(readFileSync(file, "utf8"));
+    assert.deepEqual(Object.values(chain_2).sort(), ["07-tendermint-0", "connection-0", "orbit-local-1", "orbitlocal"]);
+    assert.deepEqual(channels[0].chain_2, { channel_id: CHANNEL, port_id: "transfer" });
   });
 
   test("a forwarding memo arrives byte for byte, and the coins come back into the gateway", async () => {

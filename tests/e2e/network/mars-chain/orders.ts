@@ -4,12 +4,13 @@ import assert from "node:assert/strict";
 
 import { fromBech32, toBech32 } from "@cosmjs/encoding";
 import { assertIsDeliverTxSuccess, coin, type IndexedTx } from "@cosmjs/stargate";
+import { newKey, parseLink, publicKey, signedLink } from "mars-sdk";
 
 import * as chain from "../../chain.ts";
 import * as protocol from "../../protocol.ts";
 import { booksHold, settled } from "../books.ts";
 import { orbitAccount } from "../orbit-account.ts";
-import { backing, CHANNEL, gateway, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
+import { backing, CHANNEL, execute, gateway, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
 
 export type Visitor = Awaited<ReturnType<typeof visitor>>;
 
@@ -60,4 +61,14 @@ export async function supplyAddsUp(): Promise<void> {
   assert.equal(outside, locked);
   const kept = [chain.coins(gateway, usdcHere), chain.coins(gateway, "uusdm"), chain.tokens(gateway, protocol.usdm)];
   assert.deepEqual(await Promise.all(kept), [0n, 0n, 0n]);
+}
+
+/** Opens a shop, and signs its invoice for 10 USDM. */
+export async function newInvoice(expiry: number): Promise<{ link: string; action: object }> {
+  const [key, payments] = [newKey(), chain.mars.network.address("payments")];
+  const { events } = await execute("voter", payments, { open_merchant: { name: "Cafe", keys: [await publicKey(key)] } });
+  const merchant = Number(events.flatMap(({ attributes }) => attributes).find((each) => each.key === "merchant")?.value);
+  const invoice = { merchant, id: "A-1", usdm: String(10n * ONE), expiry };
+  const link = await signedLink("https://shop.example/", key, chain.network.chain_id, payments, invoice);
+  return { link, action: { pay: { invoice, signature: parseLink(link)?.signature } } };
 }

@@ -1,10 +1,10 @@
-// ibc-go gives a callback 1,000,000 gas. The most expensive mint must fit, even if no code is pinned.
+// ibc-go gives a callback 1,000,000 gas. The most expensive orders must fit.
 
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 
 import type { ExecuteInstruction } from "@cosmjs/cosmwasm";
-import { toBase64, toUtf8 } from "@cosmjs/encoding";
+import { toBase64, toBech32, toUtf8 } from "@cosmjs/encoding";
 import { MsgInstantiateContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
 
 import * as chain from "../../chain.ts";
@@ -13,9 +13,9 @@ import * as protocol from "../../protocol.ts";
 import * as rules from "../../rules.ts";
 import { network, until } from "../control.ts";
 import { attribute } from "../tools.ts";
-import { execute, ONE } from "./accounts.ts";
+import { execute, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
-import { callbackError, newcomer, relayed, supplyAddsUp } from "./orders.ts";
+import { callbackError, newcomer, newInvoice, relayed, supplyAddsUp, type Visitor } from "./orders.ts";
 import * as gov from "./proposals.ts";
 
 const MAX_ASSETS = 20;
@@ -84,25 +84,45 @@ async function reportPrices(assets: protocol.Asset[]): Promise<void> {
   for (const feeder of FEEDERS) await execute(feeder, protocol.oracle, { feed: { reports } });
 }
 
-test("the worst mint fits into a callback: 20 assets, unpinned, closing an epoch, with a new outbox", async (t) => {
+async function awaitNextEpoch(): Promise<void> {
+  const start = (Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch;
+  await until("the next epoch", 240, async () => (await chain.now()) >= start);
+}
+
+/** Sends an order for 20 coins, whose owner has no outbox yet. Returns whether it closed an epoch. */
+async function fits(t: TestContext, user: Visitor, denom: string, action: object): Promise<boolean> {
+  await reportPrices((await protocol.assets()).map(({ asset }) => asset));
+  const owner = toBech32(chain.network.bech32_prefix, toUtf8(String(await chain.reader.getHeight()).padStart(20)));
+  const memo = user.memo({ action, owner, ...("pay" in action && { forward: undefined }) });
+  const tx = await relayed(await user.order(20n * ONE, denom, memo));
+  t.diagnostic(`${Object.keys(action)}: the relay used ${tx.gasUsed} gas, with the client's update`);
+  assert.equal(callbackError(tx), "");
+  assert.equal(attribute(tx, "ibc_dest_callback", "callback_commit_gas_limit"), "1000000");
+  assert.ok(BigInt(attribute(tx, "wasm-mars_gateway_order", "amount")) > 9n * ONE);
+  return tx.events.some(({ type }) => type === "wasm-mars_epoch");
+}
+
+test("the worst orders fit into a callback: 20 assets, an epoch to close, and a new outbox", async (t) => {
   // The treasury takes only stablecoins as a gift.
   const mint = { min_out: "1", deadline: (await chain.now()) + 600 };
   await asMinter([{ contractAddress: protocol.treasury, msg: { mint }, funds: [{ denom: BTC.native, amount: "100000" }] }]);
   // It would close the epoch.
   await network("kill", "keeper");
   t.after(() => network("start", "keeper"));
-  const [assets, user] = await Promise.all([fillTreasury(), newcomer(), changePins("MsgUnpinCodes")]);
+  const user = await newcomer();
+  await relayed(await user.order(100n * ONE, "uusdc", user.memo()));
+  const assets = await fillTreasury();
   try {
-    const nextEpoch = (Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch;
+    const [asset, min_out] = [{ native: usdcHere }, "1"];
+    const route = [{ pool: 3, ask: { cw20: protocol.xms } }, { pool: 1, ask: asset }];
+    await awaitNextEpoch();
+    await fits(t, user, usdmAbroad, { sell: { route, min_out } });
+    await fits(t, user, usdmAbroad, { exit: { asset, min_out } });
+    assert.ok(await fits(t, user, "uusdc", (await newInvoice((await chain.now()) + 600)).action), "the payment closes an epoch");
+
+    await Promise.all([changePins("MsgUnpinCodes"), awaitNextEpoch()]);
     assert.match(await doctor("pinned codes"), /^problem: .* of treasury is not pinned/);
-    await until("the next epoch", 240, async () => (await chain.now()) >= nextEpoch);
-    await reportPrices(assets);
-    const tx = await relayed(await user.order(100n * ONE, "uusdc", user.memo()));
-    t.diagnostic(`gas of the relay, with the client's update: ${tx.gasUsed}`);
-    assert.equal(callbackError(tx), "");
-    assert.equal(attribute(tx, "ibc_dest_callback", "callback_commit_gas_limit"), "1000000");
-    assert.ok(tx.events.some(({ type }) => type === "wasm-mars_epoch"), "the mint closes an epoch");
-    assert.ok((await user.holdings()).usdm > 99n * ONE);
+    assert.ok(await fits(t, user, "uusdc", { mint: { min_out } }), "the mint closes an epoch, even without pinned code");
     await supplyAddsUp();
   } finally {
     // The keeper does not report prices for the new tokens.
