@@ -117,7 +117,8 @@ test("a rejection has its reason, and is a refund only once the sending chain kn
 test("one chain's index is enough, and none is an error", async () => {
   const broken = { rpc: { batched: () => Promise.reject(new Error("no index")) } } as unknown as Live;
   expect(await stageOf(broken, answering({ result: "AQ==" }))).toBe("arrived");
-  await expect(stageOf(broken, indexed({}))).rejects.toThrow("no index");
+  expect(await stageOf(broken, indexed({}))).toBe("sent");
+  await expect(stageOf(broken, broken)).rejects.toThrow("no index");
 });
 
 test("of a relayer's transaction, an account sees only what its own outbox sent", async () => {

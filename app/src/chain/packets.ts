@@ -113,14 +113,13 @@ async function reports(live: Live, type: string, side: "src" | "dst", packet: Pa
 export async function fateOf(packet: Packet, from: Live, to: Live | undefined): Promise<Fate> {
   // The sending chain learns last, so it is asked first.
   const known = await stageAtSource(packet, from).catch((error: Error) => error);
-  const events = to ? await reports(to, "write_acknowledgement", "dst", packet).catch(() => []) : [];
+  const received = to && (await reports(to, "write_acknowledgement", "dst", packet).catch(() => undefined));
+  if (known instanceof Error && received === undefined) throw known;
+  const events = received ?? [];
   const written = events
     .map(attributesOf)
     .find((each) => each.packet_ack_hex && each.packet_sequence === packet.sequence)?.packet_ack_hex;
-  if (written === undefined) {
-    if (known instanceof Error) throw known;
-    return { stage: known, events };
-  }
+  if (written === undefined) return { stage: known instanceof Error ? "sent" : known, events };
   if (toText(fromHex(written)).startsWith('{"result"')) return { stage: "arrived", events };
   return { stage: known === "refunded" ? known : "rejected", events };
 }
