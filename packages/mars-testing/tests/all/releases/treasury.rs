@@ -1,7 +1,7 @@
-//! What an upgrade from before 0.16.0 means for queued claims and positions.
+//! What an upgrade means for exits, queued claims and positions.
 
 use mars_testing::Actor::{Keeper, Minter, Owner};
-use mars_testing::{Contract, Mars, USDM_USDC, XMS_USDC};
+use mars_testing::{Contract, Mars, Token, USDM_USDC, XMS_USDC};
 use mars_types::treasury::{ClaimsResponse, ExecuteMsg, QueryMsg};
 use mars_types::{Bps, RefusalCode};
 
@@ -11,7 +11,7 @@ use crate::{ONE, THOUSAND};
 fn upgraded(release: &str) -> Mars {
     let mut mars = Mars::import_state(&state_of(release));
     for contract in Contract::ALL {
-        if contract != Contract::Lp && mars.has(contract) {
+        if ![Contract::Lp, Contract::Outbox].contains(&contract) && mars.has(contract) {
             mars.migrate(contract).unwrap();
         }
     }
@@ -48,5 +48,18 @@ fn backing_that_was_paired_with_xms_counts_until_the_owner_withdraws_it() {
         // Of 1,234 USDC.
         assert!(mars.solvency().external_low.abs_diff(before).u128() < 5 * ONE, "{release}");
         mars.assert_invariants();
+    }
+}
+
+#[test]
+fn exits_use_the_stored_anchor_from_the_first_block() {
+    for release in ["0.1.0", "0.15.0", "0.16.0", "0.17.0"] {
+        let mut mars = upgraded(release);
+        let quote =
+            |mars: &Mars| mars.simulate_basket(None, Some(THOUSAND), mars.any_basket()).result().unwrap();
+        mars.advance(1);
+        let honest = quote(&mars);
+        mars.set_price(Token::Usdc, "0.5");
+        assert_eq!(quote(&mars).paid, honest.paid, "{release}");
     }
 }
