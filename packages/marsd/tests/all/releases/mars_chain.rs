@@ -10,11 +10,14 @@ use super::{stored, unpack_contracts};
 use crate::bench::Home;
 
 /// Where a new genesis differs from that of the release on purpose.
-const CHANGED: [&str; 8] = [
-    // The node is no longer wasmd. It has a list of fee coins, and disables some messages.
+const CHANGED: [&str; 11] = [
+    // The node is no longer wasmd. It has a list of fee coins, and disables some messages and interchain accounts.
     "/app_name",
     "/app_state/bank/send_enabled",
     "/app_state/circuit/disabled_type_urls",
+    "/app_state/interchainaccounts/controller_genesis_state/params/controller_enabled",
+    "/app_state/interchainaccounts/host_genesis_state/params/allow_messages",
+    "/app_state/interchainaccounts/host_genesis_state/params/host_enabled",
     "/app_state/staking/params/historical_entries",
     "/app_state/transfer/total_escrowed",
     // The bridge is not stored, and the deployer has no rights to code.
