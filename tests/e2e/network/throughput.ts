@@ -1,92 +1,93 @@
-// Measures gas and transactions per second on one validator, and prints a table row for each kind of transaction. Used by
-// scripts/bench chain. All transactions are signed before the clock starts.
+// Measures how many transactions one validator can admit, execute and index in a second, and prints a line of JSON for each
+// kind. Used by scripts/bench chain. All transactions are signed before the clock starts.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-
-import { toUtf8 } from "@cosmjs/encoding";
-import type { EncodeObject } from "@cosmjs/proto-signing";
-import { assertIsDeliverTxSuccess, calculateFee, type Coin, coins } from "@cosmjs/stargate";
-import { Comet38Client } from "@cosmjs/tendermint-rpc";
-import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
-import { TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
-import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
+import { setTimeout as sleep } from "node:timers/promises";
 
 import * as chain from "../chain.ts";
+import { output } from "../marsd.ts";
 import * as protocol from "../protocol.ts";
-import { home } from "./control.ts";
+import { height, home, network } from "./control.ts";
+import { type Action, crowd, mint, payment, type Sender, swap } from "./crowd.ts";
+import { batch, type BlockResults, type Checked, rpc } from "./rpc.ts";
 
 const count = Number(process.env["LOAD_COUNT"] ?? assert.fail("LOAD_COUNT is not set"));
-const isMarsChain = chain.feeDenom === "uusdm";
-const [sender, recipient] = [chain.address("minter"), chain.address("trader")];
-const client = await chain.connect("minter");
-const comet = await Comet38Client.connect(chain.rpc);
+const ROUNDS = 3;
+/** Each has its own accounts, whose transactions must arrive in order. */
+const CONNECTIONS = 8;
+/** The most calls that a node takes in one request. */
+const BATCH = 10;
+/** Enough for a mint that closes an epoch. */
+const GAS = 600_000;
 
-const execute = (contract: string, msg: object, funds: Coin[] = []): EncodeObject => ({
-  typeUrl: MsgExecuteContract.typeUrl,
-  value: MsgExecuteContract.fromPartial({ sender, contract, msg: toUtf8(JSON.stringify(msg)), funds }),
-});
-const send = (denom: string): EncodeObject =>
-  ({ typeUrl: MsgSend.typeUrl, value: { fromAddress: sender, toAddress: recipient, amount: coins(10_000, denom) } });
-const terms = { min_out: "1", deadline: (await chain.now()) + 3_600 };
-const mint = (amount: number) => execute(protocol.treasury, { mint: terms }, coins(amount, "uusdc"));
-const swap = execute(protocol.swap, { swap: { route: [{ pool: 1, ask: { cw20: protocol.xms } }], ...terms } }, coins(100_000, "uusdc"));
-const toCoins = (token: string) => execute(token, { to_coins: {} });
-
-const kinds: Record<string, EncodeObject[]> = {
-  "bank send": [send("uusdc")],
-  "pay in USDM": [isMarsChain ? send("uusdm") : execute(protocol.usdm, { transfer: { recipient, amount: "10000" } })],
-  mint: [mint(1_000_000)],
-  swap: [swap],
-  ...(isMarsChain && {
-    "mint, paid out as coins": [mint(1_000_000), toCoins(protocol.usdm)],
-    "swap, paid out as coins": [swap, toCoins(protocol.xms)],
-  }),
-};
-
-/** Milliseconds of processor time that the node has used. Other programs on the machine hardly affect them. */
-function nodeTime(): number {
+/** Milliseconds of processor time that the node and this client have used, and of the clock. */
+function times(): Record<"node" | "client" | "clock", number> {
   const [id] = readFileSync(join(home, "run/mars-0"), "utf8").split(" ");
   const [user, system] = readFileSync(`/proc/${id}/stat`, "utf8").split(" ").slice(13, 15);
-  return 10 * (Number(user) + Number(system));
+  const own = process.cpuUsage();
+  return { node: 10 * (Number(user) + Number(system)), client: (own.user + own.system) / 1000, clock: performance.now() };
 }
 
-async function sign(messages: EncodeObject[]): Promise<Uint8Array[]> {
-  // The first one of its kind costs more.
-  assertIsDeliverTxSuccess(await client.signAndBroadcast(sender, messages, 3));
-  const fee = calculateFee(Math.round(1.2 * (await client.simulate(sender, messages, ""))) + 30_000, chain.gasPrice);
-  const { accountNumber, sequence } = await client.getSequence(sender);
-  return Promise.all(Array.from({ length: count }, async (_, index) => {
-    const signer = { accountNumber, sequence: sequence + index, chainId: chain.network.chain_id };
-    return TxRaw.encode(await client.sign(sender, messages, fee, "", signer)).finish();
-  }));
-}
-
-/** Returns the gas of a transaction, how many succeed in a second, and the node's milliseconds for each. */
-async function measure(messages: EncodeObject[]): Promise<string[]> {
-  const signed = await sign(messages);
-  const [first, start, timeBefore] = [await client.getHeight(), Date.now(), nodeTime()];
-  let hash = "";
-  for (const tx of signed) hash = await client.broadcastTxSync(tx);
-  const last = await chain.eventually("the last transaction", 300, async () => (await client.getTx(hash)) ?? false);
-  const [seconds, time] = [(Date.now() - start) / 1000, nodeTime() - timeBefore];
-
-  let failed = 0;
-  for (let height = first + 1; height <= last.height; height++) {
-    failed += (await comet.blockResults(height)).results.filter(({ code }) => code !== 0).length;
+/** Returns batches, each with one transaction of every sender. */
+async function sign(senders: Sender[], action: Action): Promise<string[][]> {
+  const batches = [];
+  while (batches.length * BATCH * CONNECTIONS < count) {
+    batches.push(await Promise.all(senders.map((sender) => sender.sign([action(sender.address)], GAS))));
+    // Lets idle connections close.
+    await sleep(0);
   }
-  if (failed > 0) throw new Error(`${failed} transactions failed`);
-  return [last.gasUsed.toLocaleString("en"), (count / seconds).toFixed(0), (time / count).toFixed(1)];
+  return batches;
 }
 
-const firstFee = calculateFee(1_500_000, isMarsChain ? "0.08uxms" : chain.gasPrice);
-const firstUsdm = [mint(10_000_000_000), ...(isMarsChain ? [toCoins(protocol.usdm)] : [])];
-assertIsDeliverTxSuccess(await client.signAndBroadcast(sender, firstUsdm, firstFee));
-for (const [kind, messages] of Object.entries(kinds)) {
-  // When an epoch ends in a run, mints lack the gas to close it.
-  const figures = await measure(messages).catch(() => measure(messages));
-  console.log(`| ${[kind, isMarsChain ? "Mars chain" : "plain wasmd", ...figures].join(" | ")} |`);
+/** Sends the batches, and waits until the node has indexed the last transaction. */
+async function send(batches: string[][]): Promise<void> {
+  let hash = "";
+  for (let txs of batches) {
+    while (txs.length > 0) {
+      const answers = await batch<Checked & { hash: string }>(0, "broadcast_tx_sync", txs.map((tx) => ({ tx })));
+      for (const { code, log } of answers) assert.ok(code === 0 || log.includes("the mempool is crowded"), log);
+      hash = Buffer.from(answers.at(-1)?.hash ?? "", "hex").toString("base64");
+      txs = txs.filter((_, index) => answers[index]?.code !== 0);
+      if (txs.length > 0) await sleep(50);
+    }
+  }
+  for (const end = Date.now() + 300_000; !(await rpc(0, "tx", { hash }).catch(() => false)); await sleep(50)) {
+    assert.ok(Date.now() < end, "the last transaction is in no block");
+  }
+}
+
+async function measure(groups: Sender[][], action: Action): Promise<Record<"gas" | "rate" | "node" | "client", number>> {
+  const signed = await Promise.all(groups.map((senders) => sign(senders, action)));
+  await output("keeper", "once", "feed", "--config", join(home, "client/keeper.toml"));
+  const [sent, first, before] = [signed.flat(2).length, await height(), times()];
+  await Promise.all(signed.map(send));
+  const [after, last] = [times(), await height()];
+
+  const gas = [];
+  for (let block = first + 1; block <= last; block++) {
+    const read = () => rpc<BlockResults>(0, "block_results", { height: String(block) }).catch(() => undefined);
+    for (const { code, log, gas_wanted, gas_used } of (await chain.eventually("a block's results", 60, read)).txs_results ?? []) {
+      if (Number(gas_wanted) !== GAS) continue;
+      assert.equal(code, 0, log);
+      gas.push(Number(gas_used));
+    }
+  }
+  assert.equal(gas.length, sent);
+  const each = (of: keyof typeof after) => (after[of] - before[of]) / sent;
+  return { gas: gas.at(-1) ?? 0, rate: 1000 / each("clock"), node: each("node"), client: each("client") };
+}
+
+// Encoding every block for its watcher would take a tenth of the node's time.
+await network("kill", "keeper");
+const senders = await crowd(CONNECTIONS * BATCH, 1);
+const groups = Array.from({ length: CONNECTIONS }, (_, index) => senders.slice(index * BATCH, (index + 1) * BATCH));
+for (const [kind, action] of Object.entries({ payment, mint, swap })) {
+  const rounds = [];
+  while (rounds.length < ROUNDS) rounds.push(await measure(groups, action));
+  const median = rounds.sort((one, other) => one.rate - other.rate)[Math.floor(ROUNDS / 2)];
+  console.log(JSON.stringify({ kind, ...median }));
 }
 assert.deepEqual(await protocol.brokenInvariants(), []);
 chain.disconnect();

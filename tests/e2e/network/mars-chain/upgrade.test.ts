@@ -1,4 +1,4 @@
-// A chain that was launched with 0.16.0 moves from stock wasmd to its own node, as docs/operate/upgrade.md says.
+// A chain that was launched on stock wasmd, or with the previous release, moves to today's node, as docs/operate/upgrade.md says.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
@@ -15,18 +15,18 @@ import { file, get, height, home, marsRest, network, until } from "../control.ts
 import { asOperator, wasmd } from "../tools.ts";
 import { bond, CHANNEL, execute, ONE, usdcHere } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
-import { newcomer, supplyAddsUp } from "./orders.ts";
+import { newcomer, relayed, supplyAddsUp } from "./orders.ts";
 import * as gov from "./proposals.ts";
 
-function messages(planned: number): object[] {
+function messages(template: string, planned: number): object[] {
   const values: Record<string, string> = {
     "FILL IN: address of the gov module": gov.authority,
     "FILL IN: denom of USDC": usdcHere,
     "FILL IN: address of the release multisig": chain.address("guardian"),
     "FILL IN: a height after the end of the vote": String(planned),
   };
-  const template = readFileSync(file("deploy/mars-chain/fee-coins.json"), "utf8");
-  return JSON.parse(template, (_, value) => (typeof value === "string" && values[value]) || value).messages;
+  const text = readFileSync(file(`deploy/mars-chain/${template}`), "utf8");
+  return JSON.parse(text, (_, value) => (typeof value === "string" && values[value]) || value).messages;
 }
 
 async function rewardCoins(): Promise<string[]> {
@@ -44,19 +44,12 @@ const atRest = () => Promise.all([
   protocol.config(),
 ]);
 
-const isStock = !existsSync(join(home, "has-own-node"));
-
-// A network that somebody started before the tests may have had its own node from the start.
-if (isStock) test("the upgrade from stock wasmd keeps balances, contracts, the bond and the channel", async () => {
-  assert.match(await doctor("chain fees"), /^problem: the node runs "WasmApp"/);
-  assert.match(await doctor("chain messages"), /^problem: .* is not disabled/);
-  assert.match(await doctor("chain permissions"), /^problem: the deployer/);
-  await asOperator(1, `0.01sats,${gov.XMS_GAS_PRICE}`, "bank", "send", "validator", gov.proposer, "1uxms");
-  await until("a foreign reward", 60, async () => (await rewardCoins()).includes("sats"));
-
+/** Passes the proposal in a template, switches the nodes, and checks what any upgrade must keep and bring. */
+async function upgrade(template: string): Promise<void> {
   // A block takes at least a second.
   const planned = (await height()) + gov.VOTING + 15;
-  const id = await gov.submit("regular", "Upgrade", ...messages(planned));
+  const id = await gov.submit("regular", "Upgrade", ...messages(template, planned));
+  assert.match(await doctor("chain upgrades"), /^ok/);
   await gov.validatorsVote(id, "no");
   await decide("Vote for the upgrade", { contractAddress: bond, msg: { decide: { proposal: id, option: "yes" } } });
   await execute("trader", bond, { vote: { proposal: id } });
@@ -73,10 +66,37 @@ if (isStock) test("the upgrade from stock wasmd keeps balances, contracts, the b
 
   assert.equal(await doctor("chain upgrades"), "ok: none is planned");
   assert.deepEqual(await atRest(), before);
-  assert.deepEqual(await rewardCoins(), [usdcHere, "uusdm", "uxms"]);
   await execute("trader", bond, { claim: {} });
   await settled();
   assert.equal(await chain.coins(user.owner, usdcHere), 7n * ONE, "what was sent during the halt has arrived");
   await until("new prices", 300, async () => (await protocol.simulateMint({ native: usdcHere }, ONE)).receipt !== null);
+
+  const held = await user.holdings();
+  const stray = await relayed(await user.order(ONE, "uusdc", ""));
+  assert.match(JSON.stringify(stray.events), /does not call its receiver, the contract mars:gateway/);
+  assert.deepEqual(await user.holdings(), held, "a transfer without an order is refunded");
+  await relayed(await user.order(ONE, "uusdc", user.memo()));
+  assert.ok((await user.holdings()).usdm > held.usdm, "an order still mints");
   await supplyAddsUp();
+}
+
+// A network that somebody started before the tests may have had today's node from the start.
+const [isStock, isPrevious] = [!existsSync(join(home, "has-own-node")), existsSync(join(home, "previous-node"))];
+
+if (isStock) test("the upgrade from stock wasmd keeps balances, contracts, the bond and the channel", async () => {
+  assert.match(await doctor("chain fees"), /^problem: the node runs "WasmApp"/);
+  assert.match(await doctor("chain messages"), /^problem: .* is not disabled/);
+  assert.match(await doctor("chain permissions"), /^problem: the deployer/);
+  await asOperator(1, `0.01sats,${gov.XMS_GAS_PRICE}`, "bank", "send", "validator", gov.proposer, "1uxms");
+  await until("a foreign reward", 60, async () => (await rewardCoins()).includes("sats"));
+
+  await upgrade("fee-coins.json");
+  assert.deepEqual(await rewardCoins(), [usdcHere, "uusdm", "uxms"]);
+});
+
+if (isPrevious) test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async () => {
+  const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
+  const before = await counter();
+  await upgrade("signing.json");
+  assert.deepEqual(await counter(), before, "the plan does not take the chain for one of stock wasmd");
 });

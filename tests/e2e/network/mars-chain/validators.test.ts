@@ -71,7 +71,7 @@ describe("a validator", () => {
 
   test("joins by state sync, with all codes and pins", async () => {
     // The node cannot start from a snapshot that is older than its upgrade.
-    const upgrade = Number((await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/fee-coins`)).height);
+    const upgrade = Number((await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/signing`)).height);
     const snapshot = (Math.floor(upgrade / SNAPSHOT_INTERVAL) + 1) * SNAPSHOT_INTERVAL;
     await until("a snapshot", 600, async () => (await height()) > snapshot + 20);
     await network("kill", "mars-3");
