@@ -76,6 +76,7 @@ fn thirty_percent_is_redeemed_within_an_hour_while_xms_halves() {
     assert!(spot.starts_with("0.12"), "{spot}");
     // The price stays there, and the queue waits for the daily average to follow.
     mars.advance_fresh(DAY / 2);
+    mars.next_epoch();
     assert_eq!(mars.settle(Keeper, 30).unwrap_err().code, RefusalCode::Stress);
     mars.advance_fresh(DAY / 2);
     // Claims are then settled, and nobody can mint while user-owned USDM exceeds the cap.
