@@ -4,7 +4,7 @@ import type { Network } from "./network.js";
 import type { Query } from "./query.js";
 import type { CampaignsResponse } from "./schema/airdrop.js";
 import type { OwedResponse } from "./schema/bridge.js";
-import type { DatesResponse } from "./schema/fixed-income.js";
+import type { DatesResponse, LoansResponse } from "./schema/fixed-income.js";
 import type { ProposalsResponse } from "./schema/governance.js";
 import type { TokensResponse } from "./schema/membership.js";
 import type { MerchantsResponse, PaymentsResponse } from "./schema/payments.js";
@@ -64,6 +64,14 @@ export const allProposals = (network: Network): Query<ProposalsResponse> =>
 export const allDates = (network: Network): Query<DatesResponse> =>
   paged<"dates", DatesResponse>("dates", 30, (limit, last) =>
     network.query("fixed-income", { dates: { limit, ...from(last?.date) } }),
+  );
+
+/** The loans of a maturity. */
+export const allLoans = (network: Network, date: number): Query<LoansResponse> =>
+  paged<"loans", LoansResponse>("loans", 30, (limit, last) =>
+    network.query("fixed-income", {
+      loans: { date, limit, ...from(last && { asset: last.asset, borrower: last.borrower }) },
+    }),
   );
 
 /** The membership tokens of an account. */

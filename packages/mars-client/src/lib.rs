@@ -7,6 +7,7 @@ pub mod airdrop;
 pub mod amount;
 pub mod atomic_file;
 pub mod authz;
+pub mod backing;
 pub mod chain;
 pub mod chain_gov;
 pub mod coins;
@@ -18,6 +19,7 @@ pub mod document;
 pub mod drop_list;
 mod error;
 mod gas;
+pub mod guardian;
 pub mod http;
 pub mod ibc;
 pub mod invariants;
@@ -43,6 +45,7 @@ pub mod tx;
 mod validators;
 #[cfg(test)]
 mod vectors;
+pub mod warnings;
 pub mod wasm;
 
 pub use cosmrs::proto;

@@ -8,7 +8,7 @@ use mars_client::amount::find_asset;
 use mars_client::list::PAGE;
 use mars_client::{Error, Result};
 use mars_types::AssetUnchecked;
-use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, SourcesResponse};
+use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, Source, SourcesResponse};
 use tokio::time::sleep;
 
 use crate::account::Account;
@@ -22,9 +22,18 @@ const CONFIRMATION_DELAY: Duration = Duration::from_secs(3);
 
 /// Whether the oracle accepts prices of an asset from a feeder.
 pub fn may_report(sources: &SourcesResponse, asset: &AssetUnchecked, feeder: &str) -> bool {
-    let entry = sources.sources.iter().find(|entry| AssetUnchecked::from(entry.asset.clone()) == *asset);
-    let feeders = entry.and_then(|entry| entry.source.feeders());
+    let feeders = source_of(sources, asset).and_then(Source::feeders);
     feeders.is_some_and(|(feeders, _)| feeders.iter().any(|known| known.as_str() == feeder))
+}
+
+/// Whether the asset needs no reports. A feeder lists it for its guard, or to be ready when the MarsDAO appoints feeders.
+pub fn is_fixed(sources: &SourcesResponse, asset: &AssetUnchecked) -> bool {
+    matches!(source_of(sources, asset), Some(Source::Fixed { .. }))
+}
+
+fn source_of<'a>(sources: &'a SourcesResponse, asset: &AssetUnchecked) -> Option<&'a Source> {
+    let entry = sources.sources.iter().find(|entry| AssetUnchecked::from(entry.asset.clone()) == *asset);
+    entry.map(|entry| &entry.source)
 }
 
 pub async fn sources(view: View<'_>) -> Result<SourcesResponse> {
@@ -70,6 +79,10 @@ impl Round {
         let mut assets = vec![];
         for name in shared.markets.names() {
             let id = AssetUnchecked::from(find_asset(name, &view.network.assets)?);
+            if is_fixed(&sources, &id) {
+                shared.health.forget_reports(name);
+                continue;
+            }
             let query = QueryMsg::Feeds { asset: id.clone() };
             let feeds = if fed.contains(&id) { Some(view.ask("oracle", &query).await?) } else { None };
             let quote = quotes.iter().find(|(of, _)| of == name).map(|(_, quote)| *quote);

@@ -2,7 +2,8 @@
 //!
 //! If the oracle overvalues an asset, minting with it is too cheap. If it undervalues the treasury's holdings,
 //! exits pay out too much: minting with any other asset and then exiting is profitable, and the reserve pays
-//! XMS for a shortfall that does not exist.
+//! XMS for a shortfall that does not exist. Redemption pays a dollar of XMS for each USDM, so it also overpays
+//! if a coin with a fixed price fails, or if XMS is held down.
 
 use std::collections::BTreeMap;
 
@@ -19,11 +20,15 @@ pub const ROUND: u64 = 10;
 /// for most of every minute. The oracle's anchor also rises five times as slowly as it falls.
 const FADE: u64 = 5;
 /// How far the keeper's price of a stablecoin may be outside of the oracle's band, bp.
-const STABLE_TOLERANCE: u128 = 30;
+pub(crate) const STABLE_TOLERANCE: u128 = 30;
 /// Age from which feeders count as silent, seconds.
 const MAX_SILENCE: u64 = 1_800;
 /// How far exits may undervalue the holdings before `redeem` is paused, as a share of user-owned USDM.
 const MAX_HIDDEN: Bps = Bps(200);
+/// A coin has lost its peg below this share of its fixed price.
+const MIN_PEG: Decimal = Decimal::percent(97);
+/// Redemption is paused when the half-hour average of XMS is below this share of its daily average.
+const MIN_XMS_RATIO: Decimal = Decimal::percent(80);
 
 /// What the guard knows about the treasury and the market.
 #[derive(Clone, Debug)]
@@ -79,6 +84,36 @@ pub fn dangers(observed: &Observation) -> Vec<Danger> {
         }
     }
     dangers
+}
+
+/// The dangers of an asset that the oracle values at `fixed`, and the keeper's own sources at `own`.
+pub fn depegged(name: &str, entry: &AssetEntry, fixed: Decimal, own: Decimal) -> Vec<Danger> {
+    if own >= fixed.saturating_mul(MIN_PEG) {
+        return vec![];
+    }
+    failed(
+        entry,
+        true,
+        &format!("{name}: its price is fixed at {fixed} USD, but the keeper's sources say {own}"),
+    )
+}
+
+/// The dangers of an asset that is worth less than the oracle says. At a fixed price, the reserve does not insure it,
+/// so the USDM that it already backs must not be redeemed for a dollar of XMS either.
+pub fn failed(entry: &AssetEntry, is_fixed: bool, why: &str) -> Vec<Danger> {
+    let redeem = (is_fixed && !entry.held.is_zero()).then_some(Switch::Redeem);
+    let mint = entry.listed.then(|| Switch::Asset(entry.asset.clone()));
+    redeem.into_iter().chain(mint).map(|switch| Danger { switch, why: why.into() }).collect()
+}
+
+/// The danger that somebody holds XMS down until the daily average follows, and then buys the reserve cheaply.
+pub fn xms_fall(twap_30m: Decimal, twap_24h: Decimal) -> Option<Danger> {
+    (twap_30m < twap_24h.saturating_mul(MIN_XMS_RATIO)).then(|| Danger {
+        switch: Switch::Redeem,
+        why: format!(
+            "XMS averages {twap_30m} USD over half an hour, far below its daily average of {twap_24h}"
+        ),
+    })
 }
 
 /// Remembers for how long each switch has been in danger.
@@ -212,6 +247,28 @@ mod tests {
         };
         assert!(is_wrong("0.98"), "three feeders are stuck at a dollar");
         assert!(!is_wrong("1"), "two feeders lie");
+    }
+
+    #[test]
+    fn a_failed_coin_stops_redemption_if_it_backs_usdm_at_a_fixed_price() {
+        let (asset, held) = (Asset::Native("uusdc".into()), Uint128::one());
+        let both = [Switch::Redeem, Switch::Asset(asset.clone())];
+        let coin = AssetEntry { asset, level: Level::Stable, decimals: 6, cap: held, listed: true, held };
+        let switches = |found: Vec<Danger>| found.into_iter().map(|it| it.switch).collect::<Vec<_>>();
+        assert_eq!(depegged("USDC", &coin, usd("1"), usd("0.97")), []);
+        assert_eq!(switches(depegged("USDC", &coin, usd("1"), usd("0.9699"))), both);
+        assert_eq!(switches(failed(&coin, false, "")), both[1..]);
+        assert_eq!(
+            switches(failed(&AssetEntry { held: Uint128::zero(), ..coin.clone() }, true, "")),
+            both[1..]
+        );
+        assert_eq!(switches(failed(&AssetEntry { listed: false, ..coin }, true, "")), both[..1]);
+    }
+
+    #[test]
+    fn xms_may_fall_by_a_fifth_of_its_daily_average() {
+        assert_eq!(xms_fall(usd("0.2"), usd("0.25")), None);
+        assert_eq!(xms_fall(usd("0.1999"), usd("0.25")).unwrap().switch, Switch::Redeem);
     }
 
     #[test]

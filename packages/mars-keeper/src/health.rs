@@ -77,6 +77,13 @@ impl Health {
         *known = time.unwrap_or(*known);
     }
 
+    /// For an asset that no longer needs reports.
+    pub fn forget_reports(&self, asset: &str) {
+        let prefix = format!("{asset} by ");
+        self.reports.borrow_mut().retain(|name, _| !name.starts_with(&prefix));
+        self.unlisted.borrow_mut().retain(|name| !name.starts_with(&prefix));
+    }
+
     pub fn role(&self, name: String, is_listed: bool) {
         if is_listed {
             self.unlisted.borrow_mut().remove(&name);

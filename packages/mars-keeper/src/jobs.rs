@@ -3,7 +3,7 @@
 mod allocate;
 mod burn;
 mod fees;
-mod guard;
+pub mod guard;
 mod launch;
 mod liquidate;
 mod overdue;

@@ -69,6 +69,11 @@ impl Priced {
         Ok(Self { entry, limited18: high18(found.limited_price()), reported18: high18(found.price) })
     }
 
+    /// Whether the speed limit keeps the contract's price above the market.
+    pub fn is_held_up(&self) -> bool {
+        self.limited18 > self.reported18
+    }
+
     /// The market value in µUSD; none without a price.
     pub fn value(&self, units: Uint128) -> Option<u128> {
         self.value_at(self.reported18, units)

@@ -92,13 +92,24 @@ fn shown(value: &Value) -> String {
     }
 }
 
+/// A time like `${in 730d}` counts from the first deployment, so it stands for the time that the contract has stored.
+fn with_stored_times(expected: &Value, now: &Value) -> Value {
+    let mut resolved = expected.clone();
+    for (name, value) in resolved.as_object_mut().into_iter().flatten() {
+        if let Some(stored) = now.get(name).filter(|_| placeholder::is_time(value)) {
+            value.clone_from(stored);
+        }
+    }
+    resolved
+}
+
 /// The owner's message that changes the field `name` to the expected value.
 fn call(name: &str, now: &Value, expected: &Value, config: Option<&Value>) -> Option<Value> {
     // Contracts without a `config` query do not support these messages.
     let config = config?;
     Some(match name {
         "params" if !expected.is_null() => json!({"update_params": {"params": expected}}),
-        "guardian" => json!({"set_guardian": {"guardian": expected}}),
+        "guardian" => json!({"set_guardian": {"guardian": with_stored_times(expected, now)}}),
         "fee_collector" | "lp_code_id" => json!({"update_config": {name: expected}}),
         "collector" => json!({"set_collector": {"collector": expected}}),
         "emission" if !config.get("planned")?.is_null() => json!({"plan_emission": {"emission": expected}}),

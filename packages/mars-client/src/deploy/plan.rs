@@ -371,9 +371,9 @@ impl Plan {
     fn with_code_ids(&self, value: &Value) -> Result<Value> {
         placeholder::replace_all(value, &|found| match found {
             Placeholder::Code(name) => self.named_code_id(name),
-            Placeholder::Time(moment) => {
-                Err(Error::Internal(format!("{moment:?} is in a message to an existing contract")))
-            }
+            Placeholder::Time(_) => Err(Error::Config(format!(
+                "${{in …}} works only for new contracts; write the time in Unix seconds in {value}"
+            ))),
         })
     }
 

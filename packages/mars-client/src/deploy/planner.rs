@@ -5,6 +5,7 @@ use std::path::Path;
 
 use cosmwasm_std::Uint128;
 use mars_types::Contract;
+use mars_types::governance::MAX_MESSAGES;
 
 use super::changes::{Changes, Owners};
 use super::coins::{self, TokenCoin};
@@ -18,9 +19,10 @@ use super::{
     usable_codes,
 };
 use crate::amount::Amount;
+use crate::backing::Backing;
 use crate::chain::Chain;
 use crate::network::{self, Asset, Network};
-use crate::{Error, Result};
+use crate::{Error, Result, guardian};
 
 const ATTEMPTS: usize = 3;
 
@@ -208,10 +210,9 @@ impl<'a> Planner<'a> {
         };
         let (Changes { setup, mut proposed, kept }, spending) =
             planner.plan(&self.file, &coins, &resolve).await?;
-        // The first steps always fit into one proposal.
-        proposed.sort_by_key(|SetupStep { step, call }| {
-            !(matches!(call, Call::Migrate(_)) && MIGRATED_TOGETHER.contains(&step.subject.as_str()))
-        });
+        sort_by_urgency(&mut proposed);
+        let risks = safety::unsafe_backing(deployment, self.backing().await?, &known.assets)?;
+        self.warnings.extend(risks);
         let Self { deployer, codes, former, omitted, warnings, .. } = self;
         Ok(Plan {
             sequence,
@@ -322,6 +323,16 @@ impl<'a> Planner<'a> {
         Ok(warnings)
     }
 
+    /// What backs USDM before this deployment.
+    async fn backing(&self) -> Result<Backing> {
+        let existing =
+            |name: &str| self.entries.iter().find(|entry| entry.planned.name == name)?.existing.as_ref();
+        match existing("treasury").zip(existing("oracle")) {
+            Some((treasury, oracle)) => Backing::query(self.chain, &treasury.address, &oracle.address).await,
+            None => Ok(Backing::default()),
+        }
+    }
+
     /// Adds a code to the uploads, unless it is among them or on the chain.
     fn store(&self, uploads: &mut Vec<Upload>, file: &Path, code: &CompiledCode) {
         let CompiledCode { checksum, wasm } = code;
@@ -329,6 +340,23 @@ impl<'a> Planner<'a> {
             uploads.push(Upload { file: file.into(), checksum: checksum.clone(), wasm: wasm.clone() });
         }
     }
+}
+
+/// Orders the changes, of which the first ten become a proposal. A new guardian gets that proposal to itself if it
+/// can fill it, because the old one could veto any other message. The contracts that migrate together never part.
+fn sort_by_urgency(proposed: &mut [SetupStep]) {
+    let guardian_rank = |SetupStep { step, call }: &SetupStep| match call {
+        Call::Execute(msg) if msg.get("set_guardian").is_some() => {
+            guardian::contracts().position(|name| name == step.subject)
+        }
+        _ => None,
+    };
+    let fills_proposal = proposed.iter().filter_map(guardian_rank).count() >= MAX_MESSAGES;
+    proposed.sort_by_key(|setup| {
+        let is_joint = matches!(setup.call, Call::Migrate(_))
+            && MIGRATED_TOGETHER.contains(&setup.step.subject.as_str());
+        (guardian_rank(setup).filter(|_| fills_proposal).unwrap_or(usize::MAX), !is_joint)
+    });
 }
 
 /// What `${NAME}` stands for if it does not depend on the deployment: a denom or an account.

@@ -1,10 +1,13 @@
 //! Keeps test settings off production networks.
 
+use mars_types::treasury::Level;
 use serde_json::Value;
 
 use super::file::{ContractSpec, Deployment, DeploymentFile};
 use super::placeholder;
-use crate::network::Network;
+use crate::amount::{Amount, find_asset};
+use crate::backing::Backing;
+use crate::network::{Asset, Network};
 use crate::{Error, Result};
 
 /// With the oracle's minimum of three reports, five feeders keep a price when two fail or lie.
@@ -34,9 +37,12 @@ pub(super) fn review(file: &DeploymentFile, new: &[&ContractSpec], network: &Net
         return Ok(if allows_test_keys(network) { vec![] } else { periods });
     }
     if periods.is_empty() {
-        return Ok(
-            [weak_prices(&file.deployment), kept_rights(&file.deployment), unsafe_pools(file)].concat()
-        );
+        return Ok([
+            weak_prices(&file.deployment, &network.assets),
+            kept_rights(&file.deployment),
+            unsafe_pools(file),
+        ]
+        .concat());
     }
     Err(Error::Config(format!(
         "the deployment file has settings for tests: {}. Start from deploy/mainnet.toml; or, if nothing on {} has \
@@ -57,7 +63,34 @@ fn test_period(spec: &ContractSpec) -> Option<String> {
     (notice < MIN_NOTICE).then(|| format!("{name} starts after {notice} s, the minimum is {MIN_NOTICE} s"))
 }
 
-fn weak_prices(file: &Deployment) -> Vec<String> {
+/// The risks of the current `backing` once the file has been applied to it.
+pub(super) fn unsafe_backing(
+    file: &Deployment,
+    mut backing: Backing,
+    assets: &[Asset],
+) -> Result<Vec<String>> {
+    for spec in &file.assets {
+        let cap = Amount::parse(&spec.cap, assets)?;
+        backing.set_cap((&cap.asset).into(), cap.value);
+    }
+    for source in &file.sources {
+        let mut parts = file.sources.iter().filter(|other| other.asset == source.asset);
+        backing.set_fixed(find_asset(&source.asset, assets)?.into(), parts.all(|part| part.fixed.is_some()));
+    }
+    let treasury = file.contracts.iter().find(|spec| spec.name == "treasury");
+    if let Some(params) = treasury.and_then(|spec| spec.init.get("params")) {
+        backing.set_params(params);
+    }
+    Ok(backing.risks(assets))
+}
+
+/// A stablecoin that backs USDM may have a fixed price, unless [`unsafe_backing`] objects.
+fn weak_prices(file: &Deployment, assets: &[Asset]) -> Vec<String> {
+    let is_backing_coin = |name: &str| {
+        let stable = file.assets.iter().filter(|spec| spec.level == Level::Stable);
+        let mut caps = stable.filter_map(|spec| Amount::parse(&spec.cap, assets).ok());
+        caps.any(|cap| !cap.value.is_zero() && find_asset(name, &[cap.asset]).is_ok())
+    };
     let mut found = vec![];
     for source in &file.sources {
         let asset = &source.asset;
@@ -65,7 +98,7 @@ fn weak_prices(file: &Deployment) -> Vec<String> {
             found.push(format!("{asset} has {} feeders, fewer than {MIN_FEEDERS}", feeders.len()));
         }
         let is_alone = file.sources.iter().filter(|other| other.asset == *asset).count() == 1;
-        if is_alone && (source.fixed.is_some() || asset == "XMS") {
+        if is_alone && (asset == "XMS" || (source.fixed.is_some() && !is_backing_coin(asset))) {
             found.push(format!("no second source guards the price of {asset}"));
         }
     }
@@ -105,7 +138,7 @@ mod tests {
 
     fn network(chain_id: &str, kind: Option<&str>, keyring: Option<&str>) -> Network {
         serde_json::from_value(json!({"chain_id": chain_id, "bech32_prefix": "mars", "network_type": kind,
-            "mars": {"keyring_backend": keyring}}))
+            "assets": [Asset::native("uusdc", "USDC", 6)], "mars": {"keyring_backend": keyring}}))
         .unwrap()
     }
 

@@ -1,19 +1,23 @@
 //! Pauses minting and redemption where they would take value from the holders of USDM or XMS.
 
+pub mod assets;
 mod clients;
 mod prices;
 
 use std::time::Duration;
 
+use cosmwasm_std::{Addr, Decimal};
 use mars_client::{Error, Result};
 use mars_types::Asset;
 use mars_types::pause::PausesResponse;
-use mars_types::treasury::{Level, QueryMsg, Switch};
+use mars_types::treasury::{QueryMsg, Switch};
 use serde_json::json;
 
+use self::assets::Guarded;
 use super::{Call, View, combine};
 use crate::alerts::Alert;
-use crate::guard::{self, CONFIRMATION, Danger, Observation};
+use crate::guard::{self, CONFIRMATION, Danger};
+use crate::pool;
 use crate::shared::Shared;
 
 pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
@@ -40,32 +44,43 @@ pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
 /// The current dangers, and why some assets could not be checked.
 async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error>)> {
     let own = shared.markets.prices(shared).await?;
-    let (observed, mut errors) = prices::observe(view, &own).await?;
-    shared.health.unguarded.replace(unguarded(&observed, &own));
+    let assets = assets::query(view).await?;
+    let (observed, mut errors) = prices::observe(view, &assets, &own).await?;
+    shared.health.unguarded.replace(unguarded(view, &assets, &own));
     let mut dangers = vec![];
-    for part in clients::dangers(view).await? {
-        match part {
+    for asset in &assets {
+        match clients::dangers(view, asset).await {
             Ok(found) => dangers.extend(found),
             Err(error) => errors.push(error),
         }
+        if let Some((fixed, own)) = asset.fixed_price().zip(asset.price_among(&own)) {
+            let name = view.symbol(&asset.entry.asset);
+            dangers.extend(guard::depegged(&name, &asset.entry, fixed, Decimal::raw(own)));
+        }
     }
     dangers.extend(guard::dangers(&observed));
+    let xms = Asset::Cw20(Addr::unchecked(view.address("xms")?));
+    match pool::averages(view.chain, view.network, &xms).await {
+        Ok(averages) => dangers.extend(averages.and_then(|it| guard::xms_fall(it.half_hour, it.day))),
+        Err(error) => errors.push(error),
+    }
     errors.extend(own.iter().filter(|(_, price)| price.is_none()).map(|(asset, _)| {
         Error::NotFound(format!("{} was not checked: its sources give no price", view.symbol(asset)))
     }));
     Ok((dangers, errors))
 }
 
-/// An alert for each backing asset that the keeper file omits, such as one that the DAO has just listed.
-fn unguarded(observed: &Observation, own: &[(Asset, Option<u128>)]) -> Vec<Alert> {
-    let backing = observed
-        .assets
-        .iter()
-        .filter(|fed| fed.entry.level != Level::Xms && (fed.entry.listed || !fed.entry.held.is_zero()));
-    backing
-        .filter(|fed| own.iter().all(|(asset, _)| *asset != fed.entry.asset))
-        .map(|fed| {
-            Alert::new("price", &fed.name, "the guard cannot check it: the file has no such [[asset]]")
+/// An alert for each asset that the keeper file omits, such as one that the DAO has just listed.
+fn unguarded(view: View<'_>, assets: &[Guarded], own: &[(Asset, Option<u128>)]) -> Vec<Alert> {
+    let needed = assets.iter().filter(|asset| asset.needs_own_price()).map(|asset| &asset.entry.asset);
+    needed
+        .filter(|asset| own.iter().all(|(priced, _)| priced != *asset))
+        .map(|asset| {
+            Alert::new(
+                "price",
+                view.symbol(asset),
+                "the guard cannot check it: the file has no such [[asset]]",
+            )
         })
         .collect()
 }

@@ -35,6 +35,7 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &s
             "{account} has {left} uusdm to liquidate with, and needs at least {min}"
         )));
     }
+    let total = troubled.iter().fold(Uint128::zero(), |sum, it| sum.saturating_add(it.loan.due));
     let (mut calls, mut served) = (vec![], vec![]);
     for troubled in &troubled {
         let (asset, max) = (&troubled.loan.asset, left.min(max_usdm));
@@ -59,7 +60,11 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &s
         let mut messages = vec![Message::new(CONTRACT, &hook)?.paying(&usdm, amount.u128())];
         let sale =
             best_sale(view, asset, min_taken, &usdm).await?.filter(|sale| sale.min_out >= receipt.paid);
-        if sale.is_none() && (is_bonus_growing(troubled, &receipt) || !is_trusted(view, asset).await?) {
+        // Behind the speed limit a sale soon pays, and many small loans would empty the key just like a large one.
+        let needed = if troubled.collateral.is_held_up() { total } else { troubled.loan.due };
+        if sale.is_none()
+            && (is_bonus_growing(troubled, &receipt) || !may_hold(view, asset, left >= needed).await?)
+        {
             continue;
         }
         let worth = sale.as_ref().map_or(value.into(), |sale| sale.min_out);
@@ -83,14 +88,16 @@ fn is_bonus_growing(troubled: &Troubled, receipt: &LiquidateReceipt) -> bool {
     full.is_some_and(|full| value.saturating_sub(paid) < full)
 }
 
-/// Whether the asset can be kept at the oracle's price. One that the treasury has paused or unlisted, such as a
-/// stranded IBC coin, may be worth far less.
-async fn is_trusted(view: View<'_>, asset: &Asset) -> Result<bool> {
+/// Whether to keep collateral that cannot be sold now. A balance that does not cover the debt is saved for payments
+/// with a sale, unless the treasury never buys the asset. An asset that the treasury has paused or delisted, such as a
+/// stranded IBC coin, may be worth far less than its price.
+async fn may_hold(view: View<'_>, asset: &Asset, covers_debt: bool) -> Result<bool> {
     let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
     let pauses: PausesResponse<Switch> = view.ask("treasury", &treasury::QueryMsg::Pauses {}).await?;
     let is_paused =
         pauses.pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Asset(asset.clone()));
-    Ok(!is_paused && known.assets.iter().any(|entry| entry.listed && entry.asset == *asset))
+    let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset);
+    Ok(!is_paused && entry.is_some_and(|entry| covers_debt || entry.cap.is_zero()))
 }
 
 /// The largest payment up to `max` that the contract accepts.

@@ -1,4 +1,4 @@
-//! Price sources: a known service, any server, a file or a program.
+//! Price sources: a known service, any server, a file, a program or a pool.
 
 mod fields;
 mod origin;
@@ -13,7 +13,7 @@ use cosmwasm_std::Decimal;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 
-pub use self::origin::Http;
+pub use self::origin::Clients;
 use self::origin::Origin;
 pub use self::preset::Endpoints;
 pub use self::settings::Source;
@@ -49,13 +49,13 @@ impl Reader {
         self.origin.identity() == other.origin.identity()
     }
 
-    pub async fn read(&self, http: &Http, now: u64) -> Result<Reading, String> {
+    pub async fn read(&self, clients: &Clients, now: u64) -> Result<Reading, String> {
         let mut last = self.last.lock().await;
         let reading = match &*last {
             Some((fetched, reading)) if fetched.elapsed() < self.interval => reading.clone(),
             _ => {
                 let fetched = Instant::now();
-                let found = self.origin.fetch(http).await;
+                let found = self.origin.fetch(clients).await;
                 let reading =
                     found.map(|(price, time)| Reading { price, fetched, time: time.unwrap_or(now) });
                 last.insert((fetched, reading)).1.clone()

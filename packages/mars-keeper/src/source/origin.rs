@@ -7,6 +7,9 @@ use std::process::Stdio;
 use std::time::{Duration, UNIX_EPOCH};
 
 use cosmwasm_std::Decimal;
+use mars_client::amount::find_asset;
+use mars_client::chain::Chain;
+use mars_client::network::Network;
 use mars_client::rpc::is_local;
 use mars_client::{http, text};
 use reqwest::{Client, StatusCode, Url};
@@ -14,7 +17,8 @@ use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::time::{Instant, timeout};
 
 use super::fields::{Fields, number};
-use crate::{environment, price_list};
+use crate::jobs::asset_of;
+use crate::{environment, pool, price_list};
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_BYTES: usize = 65_536;
@@ -31,6 +35,8 @@ pub enum Origin {
     List(PathBuf, String),
     /// A program with its arguments, run without a shell. It prints a price and nothing else.
     Command(String, Vec<String>),
+    /// The half-hour average of the pool that the oracle uses for the asset with this name.
+    Pool(String),
 }
 
 /// A GET request. Its address and headers can name variables of the environment.
@@ -54,28 +60,33 @@ impl Origin {
             Self::File(file, fields) => (real(file), vec![fields.price.clone()]),
             Self::List(list, name) => (real(list), vec![name.clone()]),
             Self::Command(program, arguments) => (program.clone(), arguments.clone()),
+            Self::Pool(name) => (String::new(), vec![name.clone()]),
         }
     }
 
     /// Returns the price, and its time if that is known.
-    pub async fn fetch(&self, http: &Http) -> Result<(Decimal, Option<u64>), String> {
+    pub async fn fetch(&self, clients: &Clients) -> Result<(Decimal, Option<u64>), String> {
         let fetch = async {
             match self {
-                Self::Url(request, fields) => fields.read(&http.get(request).await?),
+                Self::Url(request, fields) => fields.read(&clients.get(request).await?),
                 Self::File(file, fields) => read_file(file, fields).await,
                 Self::List(list, name) => {
                     let prices = price_list::read(list).map_err(|error| error.to_string())?;
                     Ok((*prices.get(name).ok_or_else(|| format!("it has no price of {name}"))?, None))
                 }
                 Self::Command(program, arguments) => Ok((run(program, arguments).await?, None)),
+                Self::Pool(name) => Ok((clients.pool_average(name).await?, None)),
             }
         };
         timeout(TIMEOUT, fetch).await.map_err(|_| format!("no response within {} s", TIMEOUT.as_secs()))?
     }
 }
 
-/// The clients for servers. They follow no redirects, so a source cannot send them and their keys to another host.
-pub struct Http {
+/// The clients for the chain and for servers. The latter follow no redirects, so a source cannot send them and their
+/// keys to another host.
+pub struct Clients {
+    chain: Chain,
+    network: Network,
     remote: Client,
     /// Without the system's proxy, which cannot reach servers on this machine.
     local: Client,
@@ -83,15 +94,24 @@ pub struct Http {
     resting: RefCell<BTreeMap<String, (Instant, StatusCode)>>,
 }
 
-impl Http {
-    pub fn new() -> reqwest::Result<Self> {
+impl Clients {
+    pub fn new(chain: Chain, network: Network) -> reqwest::Result<Self> {
         let builder =
             || Client::builder().user_agent(http::USER_AGENT).redirect(reqwest::redirect::Policy::none());
         Ok(Self {
+            chain,
+            network,
             remote: builder().build()?,
             local: builder().no_proxy().build()?,
             resting: RefCell::default(),
         })
+    }
+
+    async fn pool_average(&self, name: &str) -> Result<Decimal, String> {
+        let asset = asset_of(find_asset(name, &self.network.assets).map_err(|error| error.to_string())?);
+        let averages =
+            pool::averages(&self.chain, &self.network, &asset).await.map_err(|error| error.to_string())?;
+        Ok(averages.ok_or_else(|| format!("the oracle has no pool that prices {name}"))?.half_hour)
     }
 
     async fn get(&self, Request { url, headers, service }: &Request) -> Result<Vec<u8>, String> {

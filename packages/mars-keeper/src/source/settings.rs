@@ -16,19 +16,22 @@ use super::fields::{Exponent, Fields};
 use super::origin::{Origin, Request, secure_url};
 use super::preset::{Endpoints, Preset};
 
+const POOL: &str = "pool";
 const DEFAULT_INTERVAL: Duration = Duration::from_secs(10);
 const MAX_INTERVAL: Duration = Duration::from_secs(300);
 /// By default a price may be this old when it is fetched, and then lasts for an interval.
 const DEFAULT_DELAY: Duration = Duration::from_secs(50);
 
-/// The name of a preset, or a table.
+/// `"pool"`, the name of a preset, or a table.
 #[derive(Debug, Clone)]
 pub struct Source(Table);
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Table {
-    // Exactly one of these five.
+    // Exactly one of these six.
+    #[serde(skip)]
+    is_pool: bool,
     preset: Option<Preset>,
     url: Option<String>,
     file: Option<PathBuf>,
@@ -57,10 +60,13 @@ impl<'de> Deserialize<'de> for Source {
             type Value = Table;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a preset like \"kraken\", or a table")
+                f.write_str("a preset like \"kraken\", \"pool\", or a table")
             }
 
             fn visit_str<E: Error>(self, name: &str) -> Result<Table, E> {
+                if name == POOL {
+                    return Ok(Table { is_pool: true, ..Table::default() });
+                }
                 if name.contains('/') {
                     return Err(E::custom("write an address as { url = \"…\", path = \"…\" }"));
                 }
@@ -83,6 +89,7 @@ impl<'de> Deserialize<'de> for Source {
 impl fmt::Display for Source {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.0 {
+            Table { is_pool: true, .. } => f.write_str(POOL),
             Table { list: Some(list), .. } => write!(f, "{}", list.display()),
             Table { name: Some(name), .. } => f.write_str(name),
             Table { preset: Some(preset), .. } => write!(f, "{preset}"),
@@ -163,6 +170,7 @@ impl Table {
                 let (program, arguments) = command.split_first().ok_or("there is no program to run")?;
                 Ok(Origin::Command(program.clone(), arguments.into()))
             }
+            _ if self.is_pool => Ok(Origin::Pool(symbol.into())),
             _ => Err("expected exactly one of preset, url, file, list and command".into()),
         }
     }

@@ -1,3 +1,4 @@
+use mars_client::chain::Chain;
 use serde_json::{Value, json};
 
 use super::fields::number;
@@ -15,7 +16,9 @@ fn command(script: &str) -> Value {
 }
 
 async fn read(source: &Value, now: u64) -> Result<String, String> {
-    Ok(reader(source)?.read(&Http::new().unwrap(), now).await?.price.to_string())
+    let network = serde_json::from_value(json!({"chain_id": "c", "bech32_prefix": "mars"})).unwrap();
+    let clients = Clients::new(Chain::new("http://127.0.0.1:1").unwrap(), network).unwrap();
+    Ok(reader(source)?.read(&clients, now).await?.price.to_string())
 }
 
 #[tokio::test]

@@ -39,6 +39,25 @@ impl Protocol {
         mars
     }
 
+    /// Fills in the blanks of `deploy/mainnet.toml`, and saves it as `deploy/launch.toml`.
+    pub fn write_launch_file(&self) {
+        let mut file = String::new();
+        for line in fs::read_to_string(self.path("deploy/mainnet.toml")).unwrap().lines() {
+            match line.split_once(" = \"FILL IN") {
+                Some((name, _)) => {
+                    let key = name.replace("feeder4", "faucet").replace("feeder5", "staker");
+                    file += &format!("{name} = {}\n", self.run(&format!("keys show {key}"))["address"]);
+                }
+                // The embedded chain has no validators to bond with.
+                None if ["[bond]", "amount =", "validators ="]
+                    .iter()
+                    .any(|start| line.starts_with(start)) => {}
+                None => file += &format!("{line}\n"),
+            }
+        }
+        fs::write(self.path("deploy/launch.toml"), file).unwrap();
+    }
+
     pub fn path(&self, name: &str) -> PathBuf {
         self.home.folder.path().join(name)
     }

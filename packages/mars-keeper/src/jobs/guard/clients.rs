@@ -5,26 +5,24 @@ use mars_client::Result;
 use mars_client::ibc::Client;
 use mars_client::moment::utc;
 use mars_types::Asset;
-use mars_types::treasury::Switch;
 
+use super::assets::Guarded;
 use crate::foreign;
-use crate::guard::Danger;
+use crate::guard::{self, Danger};
 use crate::jobs::View;
 
 /// A client that expires sooner counts as expired, seconds.
 const MIN_LIFE: u64 = 86_400;
 
-/// Reasons to pause minting, for each IBC coin.
-pub async fn dangers(view: View<'_>) -> Result<Vec<Result<Vec<Danger>>>> {
-    let mut parts = vec![];
-    for denom in foreign::denoms(view).await? {
-        parts.push(of_coin(view, denom).await);
-    }
-    Ok(parts)
-}
-
-async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Danger>> {
-    let (base, client) = foreign::origin(view, &denom).await?;
+/// Reasons to pause, if the asset is such a coin.
+pub async fn dangers(view: View<'_>, asset: &Guarded) -> Result<Vec<Danger>> {
+    let is_fixed = asset.fixed_price().is_some();
+    let (base, client) = match &asset.entry.asset {
+        Asset::Native(denom) if denom.starts_with("ibc/") && (asset.entry.listed || is_fixed) => {
+            foreign::origin(view, denom).await?
+        }
+        _ => return Ok(vec![]),
+    };
     if is_alive(&client, view.now) {
         return Ok(vec![]);
     }
@@ -33,7 +31,7 @@ async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Danger>> {
         false => format!("is {}", client.status.to_lowercase()),
     };
     let why = format!("{base} cannot be sent back: its client {} {state}", client.id);
-    Ok(vec![Danger { switch: Switch::Asset(Asset::Native(denom)), why }])
+    Ok(guard::failed(&asset.entry, is_fixed, &why))
 }
 
 fn is_alive(client: &Client, now: u64) -> bool {

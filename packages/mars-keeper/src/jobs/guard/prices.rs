@@ -6,24 +6,24 @@ use mars_client::{Error, Result};
 use mars_types::oracle::{
     FeedEntry, FeederRules, FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry,
 };
-use mars_types::treasury::{
-    AssetEntry, AssetsResponse, EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse,
-};
+use mars_types::treasury::{AssetEntry, EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};
 use mars_types::{Asset, Bps};
 
-use crate::feed;
+use super::assets::Guarded;
 use crate::guard::{FedAsset, Observation};
 use crate::jobs::View;
 use crate::prices::is_beyond;
 
 /// `own` are the keeper's own prices, in units of 10^-18 US dollars. Also returns why assets are left out.
-pub async fn observe(view: View<'_>, own: &[(Asset, Option<u128>)]) -> Result<(Observation, Vec<Error>)> {
-    let sources = feed::sources(view).await?.sources;
+pub async fn observe(
+    view: View<'_>,
+    guarded: &[Guarded],
+    own: &[(Asset, Option<u128>)],
+) -> Result<(Observation, Vec<Error>)> {
     let (mut assets, mut errors) = (vec![], vec![]);
-    for entry in view.ask::<AssetsResponse>("treasury", &QueryMsg::Assets {}).await?.assets {
-        let Some(source) = sources.iter().find(|source| source.asset == entry.asset) else { continue };
-        let own = own.iter().find(|(asset, _)| *asset == entry.asset).and_then(|(_, price)| *price);
-        match fed_asset(view, entry, source, own).await {
+    for asset in guarded {
+        let Some(source) = &asset.oracle else { continue };
+        match fed_asset(view, asset.entry.clone(), source, asset.price_among(own)).await {
             Ok(found) => assets.extend(found),
             // A node's failure ends the round instead, so that it does not interrupt a confirmation.
             Err(error @ Error::Rejected(_)) => errors.push(error),

@@ -1,5 +1,8 @@
 //! Simulates a proposal's messages as the DAO, and submits it.
 
+use cosmwasm_std::CosmosMsg;
+use mars_client::backing::Backing;
+use mars_client::chain::Chain;
 use mars_client::proposal::{self, Action, Proposal, Simulated};
 use mars_client::{Error, message};
 use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, QueryMsg, TimelockResponse, WeightResponse};
@@ -34,6 +37,7 @@ impl Propose {
             }
         }
         warn_of_partial_upgrade(context, &file).await?;
+        warn_of_unsafe_backing(context, &chain, &messages).await;
         let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;
         self.refuse_unknown_fields(&descriptions)?;
         conflicts::warn(context, None, &mut descriptions).await;
@@ -91,6 +95,23 @@ async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(
         );
     }
     Ok(())
+}
+
+/// Never fails, because the proposal may be the one that repairs the treasury or the oracle.
+async fn warn_of_unsafe_backing(context: &Context, chain: &Chain, messages: &[CosmosMsg]) {
+    let Ok(network) = context.network() else { return };
+    let before = match Backing::of(chain, network).await {
+        Ok(backing) => backing,
+        Err(error) => {
+            return context.say(format!("warning: the effect on USDM's backing cannot be checked: {error}"));
+        }
+    };
+    let after = before.clone().after(network, messages);
+    if after != before {
+        for risk in after.risks(context.assets()) {
+            context.say_before_asking(format!("warning: after this proposal, {risk}"));
+        }
+    }
 }
 
 /// The messages in plain text, the required quorum, the timelock and the result of the simulation.

@@ -1,7 +1,8 @@
 //! Liquidates a loan, or bids in its auction.
 
+use mars_client::trade::Prices;
 use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
-use mars_types::{Asset, AssetUnchecked, Simulation, events};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
 
 use super::args::{Call, Loan};
 use super::show::liquidate_receipt;
@@ -11,6 +12,8 @@ use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::failure::{Failure, Outcome};
 use crate::output::event::show_income;
+use crate::output::figures::usd;
+use crate::output::units::token;
 use crate::output::{Output, json_of};
 
 pub async fn run(
@@ -47,11 +50,26 @@ pub async fn run(
         }
         None => receipt.taken.saturating_sub(tolerated(receipt.taken)),
     };
+    warn_of_loss(context, &collateral, &receipt).await?;
     let deadline = call.deadline(context).await?;
     let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient: None };
     let expected = Output::new(json_of(&receipt)?, liquidate_receipt(context, &collateral, &receipt)?);
     send_usdm(context, &call.tx, usdm, &hook, Some(expected), Box::new(show_income::<events::Liquidated>))
         .await
+}
+
+/// In a crash, the speed limit keeps the contract's price above the one that the feeders report.
+async fn warn_of_loss(context: &Context, asset: &Asset, receipt: &LiquidateReceipt) -> Result<(), Failure> {
+    let prices = Prices::query(&context.chain()?, context.network()?, std::slice::from_ref(asset)).await?;
+    let value = prices.value(&AssetAmount { asset: asset.clone(), amount: receipt.taken });
+    if let Some(value) = value.filter(|value| *value < receipt.paid) {
+        context.say_before_asking(format!(
+            "warning: you would pay {} for collateral that is worth {} at the last reported price",
+            token(context, "usdm", receipt.paid)?,
+            usd(value)
+        ));
+    }
+    Ok(())
 }
 
 /// A contract from before 0.16.0 does not know the query, and has no such auctions.

@@ -1,6 +1,7 @@
 //! Fixed-rate loans and notes.
 
 pub mod args;
+mod bad_debt;
 mod claim;
 pub mod date;
 mod limits;

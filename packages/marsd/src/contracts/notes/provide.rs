@@ -6,6 +6,7 @@ use mars_types::events;
 use mars_types::fixed_income::{AccountResponse, Cw20HookMsg, ExecuteMsg, ProvideReceipt, QueryMsg};
 
 use super::args::{Call, PoolLimits};
+use super::bad_debt;
 use super::date::NoteDate;
 use super::limits::{Side, Trade};
 use super::show::provide_receipt;
@@ -32,6 +33,7 @@ pub async fn run(
     limits
         .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
         .await?;
+    bad_debt::warn(context, date).await?;
 
     let margin = |value: Uint128| match limits.slippage {
         Some(slippage) => value.saturating_sub(slippage.below(value)),

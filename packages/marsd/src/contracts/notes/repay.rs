@@ -89,7 +89,7 @@ pub async fn run(
 }
 
 /// Only warns: trading stops in a crash, which is when a borrower must be able to repay.
-fn warn_of_lost_interest(
+pub fn warn_of_lost_interest(
     context: &Context,
     pool: &DateResponse,
     receipt: &RepayReceipt,

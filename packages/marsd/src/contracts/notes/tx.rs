@@ -14,7 +14,7 @@ use super::args::{Call, Cap, Loan, Notes, PoolLimits, Stop};
 use super::date::NoteDate;
 use super::limits::{Side, Trade};
 use super::show::{borrow_receipt, day, lend_receipt, roll_receipt, sell_receipt};
-use super::{claim, liquidate, provide, repay};
+use super::{bad_debt, claim, liquidate, provide, repay};
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
@@ -211,6 +211,7 @@ async fn lend(
     limits
         .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
         .await?;
+    bad_debt::warn(context, date).await?;
     let notes = receipt.notes.saturating_sub(limits.margin(receipt.notes, receipt.cost));
     let hook = Cw20HookMsg::Lend { date, notes, deadline: call.deadline(context).await?, recipient: None };
     let expected = Output::new(json_of(&receipt)?, lend_receipt(context, date, &receipt)?);
@@ -307,6 +308,8 @@ async fn roll(
         Trade { date: to, side: Side::Sell, notes: receipt.notes, usdm: receipt.usdm },
     ];
     limits.check(context, &trades).await?;
+    let pool = ask(context, &context.chain()?, FIXED_INCOME, &QueryMsg::Date { date: from }).await?;
+    repay::warn_of_lost_interest(context, &pool, &old, context.now().await?)?;
     let notes = receipt.notes.saturating_add(limits.margin(receipt.notes, receipt.usdm));
     let deadline = call.deadline(context).await?;
     let msg = ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline };

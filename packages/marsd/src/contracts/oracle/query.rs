@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_types::AssetUnchecked;
 use mars_types::oracle::{InspectResponse, MarketResponse, PriceResponse, PricesResponse, QueryMsg, Source};
+use mars_types::{AssetUnchecked, Price};
 
 use super::reports::{Ignored, reports, sources};
 use super::show::price_table;
@@ -76,6 +76,16 @@ impl Oracle {
                         [context.symbol(&step.asset), source, band]
                     })
                     .collect();
+                // The legs show the reports, even while a pause has frozen the price.
+                if let Some(price) = response.limited_price() {
+                    let row = |what: &str, price: Price| {
+                        let band =
+                            format!("{} to {}, median {}", price.band.low, price.band.high, price.median);
+                        [context.symbol(&response.asset), what.into(), band]
+                    };
+                    rows.push(row("resulting price", price));
+                    rows.extend(response.anchor.map(|_| row("in exits", price.at_least(response.anchor))));
+                }
                 rows.extend(response.verdicts.iter().map(|verdict| {
                     let verdict_text = verdict.refusal.as_ref().map_or("open".into(), refusal_text);
                     ["for".into(), format!("{:?}", verdict.action).to_lowercase(), verdict_text]

@@ -2,6 +2,7 @@
 
 pub mod args;
 pub mod call;
+mod coverage;
 pub mod exit;
 pub mod exit_quote;
 pub mod positions;
@@ -10,3 +11,4 @@ pub mod queue;
 pub mod show;
 pub mod trade;
 pub mod tx;
+pub mod warn;

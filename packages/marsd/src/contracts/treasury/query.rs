@@ -6,6 +6,7 @@ use mars_types::treasury::{
 };
 use mars_types::{AssetUnchecked, Simulation};
 
+use super::coverage;
 use super::exit_quote::exit_window;
 use super::positions::positions;
 use super::queue;
@@ -76,7 +77,8 @@ impl Treasury {
         match self {
             Self::Solvency => {
                 let answer: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
-                Ok(Output::new(json_of(&answer)?, solvency(context, &answer)?))
+                let median = coverage::at_median(context, chain, &answer).await?;
+                Ok(Output::new(json_of(&answer)?, solvency(context, &answer, median)?))
             }
             Self::Assets => {
                 let answer: AssetsResponse = ask(context, chain, TREASURY, &QueryMsg::Assets {}).await?;

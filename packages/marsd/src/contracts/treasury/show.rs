@@ -40,7 +40,11 @@ pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Tabl
     Ok(fields(rows))
 }
 
-pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table, Failure> {
+pub fn solvency(
+    context: &Context,
+    response: &SolvencyResponse,
+    median_coverage: Option<Uint128>,
+) -> Result<Table, Failure> {
     let unpriced: Vec<String> = response.unpriced.iter().map(|asset| context.symbol(asset)).collect();
     // Assets without a price count as zero in the contract's sums, which are then only minimums.
     let known = |sum: Uint128, text: String| match (unpriced.is_empty(), sum.is_zero()) {
@@ -62,6 +66,9 @@ pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table,
         ("treasury-owned, for the cap", token(context, "usdm", response.treasury_owned_cap)?),
         ("treasury-owned, now", token(context, "usdm", response.treasury_owned_now)?),
         ("coverage", known(external, percent(response.coverage))),
+    ]);
+    rows.extend(median_coverage.map(|bps| ("  at median prices", percent(Some(bps)))));
+    rows.extend([
         ("surplus", known(response.surplus, usd(response.surplus))),
         ("can be spent today", usd(response.spend_left)),
         ("redemption reserve", token(context, "xms", response.reserve)?),

@@ -9,6 +9,7 @@ use serde::de::DeserializeOwned;
 
 use super::args::Trade;
 use super::show::{mint_receipt, minted, redeem_receipt, redeemed};
+use super::warn;
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
@@ -41,6 +42,9 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         trade.show_message(context, &mint);
         return Err(Failure::would_refuse(refusal));
     }
+    if simulation.receipt.is_some() {
+        warn::of_mint(context, &context.chain()?).await;
+    }
     let expected = match &simulation.receipt {
         Some(receipt) => Some(Output::new(json_of(receipt)?, mint_receipt(context, receipt)?)),
         None => None,
@@ -70,6 +74,9 @@ async fn draft_redemption(
         deadline: Some(order.deadline),
     };
     let simulation: Simulation<RedeemReceipt> = trade.simulate(context, &query).await?;
+    if simulation.receipt.is_some() || simulation.refusal.is_some() {
+        warn::of_redemption(context, &context.chain()?).await;
+    }
     // The minimum is for the whole amount, even if only a part is paid immediately.
     let whole = |receipt: &RedeemReceipt| match receipt.usdm.is_zero() {
         true => Uint128::zero(),

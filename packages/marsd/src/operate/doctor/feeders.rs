@@ -1,5 +1,6 @@
 //! Checks that prices depend on enough feeders, and that the price of XMS is guarded.
 
+use cosmwasm_std::Decimal;
 use mars_client::chain::Chain;
 use mars_client::deploy::MIN_FEEDERS;
 use mars_client::network::Network;
@@ -12,7 +13,13 @@ use crate::context::{Context, ask};
 use crate::local::test_accounts;
 
 impl Checkup {
-    pub(super) async fn feeders(&mut self, context: &Context, chain: &Chain, network: &Network) {
+    pub(super) async fn feeders(
+        &mut self,
+        context: &Context,
+        chain: &Chain,
+        network: &Network,
+        sole_coin: Option<&AssetUnchecked>,
+    ) {
         let Ok(xms) = network.contract("xms") else {
             return;
         };
@@ -23,8 +30,14 @@ impl Checkup {
             Ok(response) => {
                 for SourceEntry { asset, source, .. } in response.sources {
                     let name = format!("feeders of {}", context.symbol(&asset));
-                    let is_xms = AssetUnchecked::from(asset) == AssetUnchecked::cw20(&xms.address);
-                    self.record_unless_for_tests(network, &name, judge(network, &source, is_xms));
+                    let asset = AssetUnchecked::from(asset);
+                    let found = match source {
+                        Source::Fixed { price } if price == Decimal::one() && sole_coin == Some(&asset) => {
+                            Ok("none: it alone backs USDM, one for one".into())
+                        }
+                        _ => judge(network, &source, asset == AssetUnchecked::cw20(&xms.address)),
+                    };
+                    self.record_unless_for_tests(network, &name, found);
                 }
             }
         }
@@ -59,7 +72,7 @@ fn judge(network: &Network, source: &Source, is_xms: bool) -> Result<String, Str
 
 #[cfg(test)]
 mod tests {
-    use cosmwasm_std::{Addr, Decimal};
+    use cosmwasm_std::Addr;
     use mars_types::Bps;
     use mars_types::oracle::{FeederRules, PoolRules};
     use serde_json::json;

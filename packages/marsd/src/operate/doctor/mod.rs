@@ -1,9 +1,11 @@
 //! `marsd doctor`: checks the node, the network file and the protocol.
 
+mod backing;
 mod code;
 mod control;
 mod doors;
 mod feeders;
+mod genesis;
 mod positions;
 pub mod probe;
 
@@ -65,6 +67,8 @@ struct Check {
 #[derive(Default)]
 struct Checkup {
     checks: Vec<Check>,
+    /// Whether the MarsDAO has the pace of tests.
+    has_test_pace: bool,
 }
 
 pub async fn run(context: &Context) -> Outcome {
@@ -94,7 +98,9 @@ pub async fn run(context: &Context) -> Outcome {
             let deployed = checkup.contracts(&chain, network).await;
             checkup.checksums(&chain, &deployed).await;
             checkup.control(&chain, network, &deployed, status.block_time).await;
-            checkup.feeders(context, &chain, network).await;
+            let sole_coin = checkup.backing(context, &chain, network).await;
+            checkup.feeders(context, &chain, network, sole_coin.as_ref()).await;
+            checkup.genesis(context, &chain, network).await;
             checkup.positions(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
@@ -124,6 +130,14 @@ impl Checkup {
                 self.record(name, Ok(format!("for tests only: {weakness}")))
             }
             found => self.record(name, found),
+        }
+    }
+
+    /// Records a check that a practice chain need not pass, but the rehearsal of a production deployment must.
+    fn record_unless_for_practice(&mut self, network: &Network, name: &str, found: Result<String, String>) {
+        match self.has_test_pace {
+            true => self.record_unless_for_tests(network, name, found),
+            false => self.record(name, found),
         }
     }
 

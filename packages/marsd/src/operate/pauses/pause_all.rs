@@ -1,8 +1,10 @@
 //! Pauses or unpauses everything at once.
 
+use std::collections::BTreeSet;
+
 use clap::Args;
 use mars_client::chain::{Chain, Included};
-use mars_client::{Any, message};
+use mars_client::{Any, guardian, message};
 use mars_types::events::Paused;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use serde_json::json;
@@ -101,11 +103,12 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
         return Ok(Output::new(json!({"paused": []}), format!("nothing to {action}")));
     }
     let sender = tx.sender(context)?;
+    let switches = within_reach(context, sender.as_ref(), switches).await?;
     let call = |switch: &Switch| -> Result<Any, Failure> {
         let contract = &context.network()?.contract(switch.contract)?.address;
         Ok(message::execute(sender.as_ref(), contract, &switch.message(action), vec![])?)
     };
-    let messages = switches.iter().map(call).collect::<Result<_, _>>()?;
+    let messages = switches.iter().copied().map(call).collect::<Result<_, _>>()?;
     let affected: Vec<String> = switches.iter().map(|switch| switch.stops(context)).collect();
     // The events are in the order of the messages.
     let receipt = Box::new(move |_: &Context, tx: &Included| {
@@ -116,6 +119,31 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
         Some(Output::new(pauses.into_iter().map(event::EventReceipt::into_json).collect(), table))
     });
     submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await
+}
+
+/// Replacing the guardian takes two proposals. In between, the other guardian's contracts would fail the whole
+/// transaction. A sender that guards none of them may be their owner, so the chain decides.
+async fn within_reach<'a>(
+    context: &Context,
+    sender: &str,
+    switches: &'a [Switch],
+) -> Result<Vec<&'a Switch>, Failure> {
+    let (chain, mut foreign) = (context.chain()?, vec![]);
+    let contracts: BTreeSet<&str> = switches.iter().map(|switch| switch.contract).collect();
+    for name in &contracts {
+        let found = guardian::query(&chain, &context.network()?.contract(name)?.address).await;
+        if found.is_ok_and(|guardian| guardian.is_none_or(|guardian| guardian.address != sender)) {
+            foreign.push(*name);
+        }
+    }
+    if foreign.len() == contracts.len() {
+        foreign.clear();
+    }
+    for name in &foreign {
+        context
+            .say_before_asking(format!("warning: {name} is left out, because {sender} is not its guardian"));
+    }
+    Ok(switches.iter().filter(|switch| !foreign.contains(&switch.contract)).collect())
 }
 
 /// Keys of the assets that secure any debt.

@@ -1,0 +1,93 @@
+//! Every price report, read from the events of each block.
+
+use std::collections::BTreeMap;
+
+use mars_client::Result;
+use mars_client::chain::BlockResults;
+use mars_types::Asset;
+use mars_types::events::{Feed, TypedEvent};
+use mars_types::oracle::{self, AcceptedMedian, FeedsResponse};
+use mars_types::treasury::{self, AssetsResponse, Level};
+
+use super::or_unanswered;
+use crate::alerts::Alert;
+use crate::feed;
+use crate::jobs::View;
+use crate::spikes::{Spike, Spikes};
+
+/// The most blocks to read in one round, so that catching up cannot hold up the other checks for long.
+const MAX_BLOCKS: u64 = 600;
+
+#[derive(Debug, Default)]
+pub struct Reports {
+    /// The last block that was read; none before the first round.
+    height: Option<u64>,
+    medians: BTreeMap<Asset, Spikes>,
+}
+
+impl Reports {
+    /// Reads the blocks since the last round. A block that fails is read again in the next one.
+    pub async fn alerts(&mut self, view: View<'_>) -> Vec<Alert> {
+        let mut alerts = vec![];
+        let read = self.read(view, &mut alerts).await;
+        alerts.extend(or_unanswered("price reports", read.map(|()| vec![])));
+        alerts
+    }
+
+    async fn read(&mut self, view: View<'_>, alerts: &mut Vec<Alert>) -> Result<()> {
+        let Some(last) = self.height else { return self.start(view).await };
+        let latest = view.chain.status().await?.height;
+        let AssetsResponse { assets } = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
+        let skipped = last.max(latest.saturating_sub(MAX_BLOCKS));
+        if skipped > last {
+            let text = format!("the watcher fell behind, and skipped blocks {} to {skipped}", last + 1);
+            alerts.push(Alert::new("unanswered", "old price reports", text));
+        }
+        for height in skipped.saturating_add(1)..=latest {
+            for (asset, median) in medians(&view.chain.block_results(height).await?, view.address("oracle")?)
+            {
+                let is_stable =
+                    assets.iter().any(|entry| entry.asset == asset && entry.level == Level::Stable);
+                let name = view.symbol(&asset);
+                let spike = self.medians.entry(asset).or_default().see(median.price, median.time, is_stable);
+                alerts.extend(spike.map(|Spike { before, peak, after }| {
+                    let text = format!(
+                        "its feeders moved the price from {before} to {peak} USD, and back to {after} in block {height}"
+                    );
+                    Alert::new("spike", name, text)
+                }));
+            }
+            self.height = Some(height);
+        }
+        Ok(())
+    }
+
+    /// Begins with the current medians, because the very next report can be false.
+    async fn start(&mut self, view: View<'_>) -> Result<()> {
+        for entry in feed::sources(view).await?.sources {
+            let query = oracle::QueryMsg::Feeds { asset: entry.asset.clone().into() };
+            if let Some(median) = view.ask::<FeedsResponse>("oracle", &query).await?.last_median {
+                self.medians.entry(entry.asset).or_default().see(median.price, median.time, false);
+            }
+        }
+        self.height = Some(view.chain.status().await?.height);
+        Ok(())
+    }
+}
+
+/// The median after each of a block's reports. Any contract can emit such an event, but not with the oracle's address.
+fn medians(block: &BlockResults, oracle: &str) -> Vec<(Asset, AcceptedMedian)> {
+    let events = block.txs_results.iter().flatten().flat_map(|result| &result.events);
+    events
+        .filter(|event| event.kind.strip_prefix("wasm-") == Some(Feed::TYPE))
+        .filter_map(|event| {
+            let field = |key: &str| {
+                event.attributes.iter().find(|it| it.key_bytes() == key.as_bytes())?.value_str().ok()
+            };
+            field("_contract_address").filter(|address| *address == oracle)?;
+            let median =
+                AcceptedMedian { price: field("median")?.parse().ok()?, time: field("time")?.parse().ok()? };
+            Some((Asset::from_key(field("asset")?).ok()?, median))
+        })
+        .collect()
+}

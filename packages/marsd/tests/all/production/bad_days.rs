@@ -1,0 +1,244 @@
+//! The real keeper and the clients' warnings in stage 1, after a launch of 10 million USDM.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::approve;
+use crate::bench::Home;
+use crate::keeper::service::Service;
+use crate::protocol::{Protocol, units};
+use crate::start::Running;
+
+const KEEPER: &str = r#"
+chain = { key = "keeper", max_gas_price = "0.1umars", max_daily_spend = "50MARS", max_block_age = "36500d" }
+watch = { metrics = "127.0.0.1:0" }
+feed = { keys = ["feeder1", "feeder2", "feeder3"] }
+guard = { key = "guardian" }
+liquidate = { max_usdm = "250000USDM" }
+asset = [
+    { name = "USDC", min_sources = 1, sources = [{ list = "prices" }] },
+    { name = "BTC", min_sources = 1, sources = [{ list = "prices" }] },
+    { name = "XMS", min_sources = 1, sources = ["pool"] },
+]
+"#;
+
+/// One test, because the deployment takes long. Each scenario starts from the same state.
+#[test]
+fn stage_one_survives_bad_days() {
+    let home = Home::empty();
+    let chain = Running::with(&home, &["--memory", "--step", "1s"]);
+    let mars = Protocol::new(home);
+    mars.write_launch_file();
+    assert!(!mars.text("deploy deploy/launch.toml").contains("warning"));
+    mars.run("dev set-balance governance 1000MARS");
+    fs::write(mars.path("keeper.toml"), KEEPER).unwrap();
+    pass(&mars, "14d", 60_000);
+    and_undo(&mars, doctor_finds_a_genesis_event_without_room);
+    mars.run("tx genesis deposit 10000000USDC --from minter");
+    pass(&mars, "3d", 60_000);
+    mars.run("tx genesis launch --from keeper");
+    mars.run("tx genesis claim --from minter");
+    mars.run("tx staking stake 110000000XMS --from deployer");
+    mars.run("keeper check");
+
+    and_undo(&mars, lenders_lose_nothing_when_btc_halves);
+    and_undo(&mars, a_small_keeper_saves_its_balance_for_sales);
+    and_undo(&mars, clients_warn_of_losses_in_a_crash);
+    and_undo(&mars, xms_sales_leave_minting_open);
+    and_undo(&mars, a_second_asset_needs_other_settings);
+    and_undo(&mars, the_guardian_is_replaced);
+    and_undo(&mars, a_depeg_and_a_short_lie_raise_alerts);
+    chain.stop();
+}
+
+fn and_undo(mars: &Protocol, scenario: fn(&Protocol)) {
+    let snapshot = mars.run("dev snapshot")["id"].to_string();
+    scenario(mars);
+    mars.run(&format!("dev revert {}", snapshot.trim_matches('"')));
+}
+
+/// Time passes, and the keeper reports the new prices.
+fn pass(mars: &Protocol, time: &str, btc: u32) {
+    fs::write(mars.path("prices"), format!("USDC=1\nBTC={btc}")).unwrap();
+    mars.run(&format!("dev mine 2 --step {time}"));
+    mars.run("keeper once feed");
+}
+
+fn as_dao(mars: &Protocol, contract: &str, msg: &Value) {
+    mars.run(&format!("tx wasm execute {contract} {msg} --from governance --impersonate"));
+}
+
+fn btc_cap() -> Value {
+    json!({"update_asset": {"asset": {"native": "sats"}, "cap": "2000000000"}})
+}
+
+#[track_caller]
+fn assert_says(mars: &Protocol, line: &str, expected: &str) {
+    let said = mars.text(line);
+    assert!(said.contains(expected), "{line}: {said}");
+}
+
+/// What `doctor` finds wrong in one check; empty if it passes.
+fn problem(mars: &Protocol, check: &str) -> String {
+    let output = mars.home.run(&["doctor", "--output", "json"]).output().unwrap();
+    let found: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let found = found["checks"].as_array().unwrap().iter().find(|it| it["check"] == check).unwrap();
+    if found["ok"] == true { String::new() } else { found["found"].to_string() }
+}
+
+/// Nearly fills the debt cap with one loan, at nearly the highest ratio. Returns its maturity.
+fn borrow(mars: &Protocol) -> String {
+    let maturity = mars.run("query notes maturities")["can_open"][1].to_string();
+    mars.run(&format!("tx notes provide {maturity} 1000000USDM --from minter"));
+    mars.run(&format!("tx notes borrow {maturity} 245000USDM --collateral 6BTC --from trader"));
+    maturity
+}
+
+fn doctor_finds_a_genesis_event_without_room(mars: &Protocol) {
+    assert_eq!(problem(mars, "genesis event"), "");
+    mars.run("tx token send governance 345000000XMS --from deployer --gift");
+    for _ in 0..9 {
+        mars.run("tx treasury poke --from keeper");
+    }
+    pass(mars, "4m", 60_000);
+    assert!(problem(mars, "genesis event").contains("but a launch needs 2,000,000 USDM"));
+}
+
+/// BTC falls by 20% at once, and then by 1,000 USD every 110 seconds.
+fn lenders_lose_nothing_when_btc_halves(mars: &Protocol) {
+    let maturity = borrow(mars);
+    mars.run("tx token send keeper 250000USDM --from minter");
+    let reserve = || units(&mars.run("query notes reserve")["reserve"]);
+    let before = reserve();
+    for thousands in (30..=48).rev().chain([30; 16]) {
+        pass(mars, "110s", thousands * 1_000);
+        mars.run("keeper once guard liquidate");
+    }
+    assert_eq!(mars.run("query oracle price BTC")["price"]["median"], "30000");
+    let loan = &mars.run(&format!("query notes loans {maturity}"))["loans"][0]["loan"];
+    assert!(units(&loan["debt"]) <= units(&loan["collateral"]) * 300 * 80 / 100, "{loan}");
+    assert_eq!(mars.run(&format!("query notes date {maturity}"))["lost"], "0");
+    assert_eq!(reserve(), before);
+}
+
+fn a_small_keeper_saves_its_balance_for_sales(mars: &Protocol) {
+    borrow(mars);
+    as_dao(mars, "treasury", &btc_cap());
+    mars.run("tx token send keeper 20000USDM --from minter");
+    let mut payments = String::new();
+    for _ in 0..14 {
+        pass(mars, "50s", 48_000);
+        payments += &mars.run("keeper once liquidate").to_string();
+    }
+    assert!(payments.matches("is sold").count() > 1 && !payments.contains("is kept"), "{payments}");
+}
+
+fn clients_warn_of_losses_in_a_crash(mars: &Protocol) {
+    let maturity = borrow(mars);
+    let commands =
+        ["lend", "provide"].map(|it| format!("tx notes {it} {maturity} 1000USDM --from minter --dry-run"));
+    assert!(commands.iter().all(|line| !mars.text(line).contains("warning")));
+    let liquidate =
+        format!("tx notes liquidate {maturity} BTC 1000USDM --borrower trader --from minter --dry-run");
+    (0..5).for_each(|_| pass(mars, "115s", 40_000));
+    assert_says(mars, &liquidate, "warning: you would pay 1,000 USDM for collateral that is worth 8");
+    (0..13).for_each(|_| pass(mars, "115s", 40_000));
+    assert!(!mars.text(&liquidate).contains("warning"));
+    commands.iter().for_each(|line| assert_says(mars, line, "warning: insolvent loans"));
+}
+
+fn xms_sales_leave_minting_open(mars: &Protocol) {
+    let redeem = "tx treasury redeem 1000USDM --queue --from minter --dry-run";
+    assert!(!mars.text(redeem).contains("warning"));
+    // Worth 100,000 USD.
+    mars.run("tx swap sell 400000XMS USDC --max-impact 10 --from deployer");
+    for time in ["1m", "4m", "10m", "10m", "10m", "1h"] {
+        pass(mars, time, 60_000);
+        mars.run("tx treasury mint 100000USDC --from trader");
+        assert_eq!(mars.run("keeper once guard"), json!([]));
+    }
+    assert_says(mars, redeem, "use marsd tx treasury exit");
+
+    mars.run("tx swap sell 800000XMS USDC --max-impact 20 --from deployer");
+    pass(mars, "30m", 60_000);
+    assert_says(mars, "keeper once guard", "far below its daily average");
+    assert_redemption_is_paused(mars);
+    mars.run("tx treasury mint 100000USDC --from trader");
+}
+
+fn assert_redemption_is_paused(mars: &Protocol) {
+    let refusal = mars.home.error(6, &["tx", "treasury", "redeem", "1000USDM", "--from", "minter"]);
+    assert!(refusal.to_string().contains("paused"), "{refusal}");
+}
+
+fn a_second_asset_needs_other_settings(mars: &Protocol) {
+    let risk = "USDC has a fixed price although several assets back USDM";
+    mars.run("dev set-balance treasury 1BTC");
+    assert_eq!(problem(mars, "backing"), "", "a gift backs nothing");
+    let file = fs::read_to_string(mars.path("deploy/launch.toml")).unwrap();
+    fs::write(mars.path("deploy/btc.toml"), file.replace("\"0BTC\"", "\"20BTC\"")).unwrap();
+    assert_says(mars, "deploy deploy/btc.toml --proposal btc.toml", risk);
+    assert_says(mars, "tx gov propose btc.toml --from deployer --dry-run", risk);
+
+    as_dao(mars, "treasury", &btc_cap());
+    mars.run("tx treasury mint 10BTC --from trader");
+    assert_says(mars, "deploy deploy/launch.toml --dry-run", risk);
+    assert!(problem(mars, "backing").contains(risk));
+
+    mars.run("tx oracle feed BTC=58900 --from feeder1");
+    assert_says(mars, "query treasury solvency", "at median prices");
+    mars.feed("BTC=30000");
+    assert_says(mars, "tx treasury mint 1000USDC --from trader", "assets cover only 97.");
+    mars.run("tx oracle pause BTC --from guardian");
+    assert_says(mars, "query oracle inspect BTC", "median 599");
+}
+
+fn the_guardian_is_replaced(mars: &Protocol) {
+    let [old, new] =
+        ["guardian", "voter"].map(|key| mars.run(&format!("keys show {key}"))["address"].to_string());
+    let file = fs::read_to_string(mars.path("deploy/launch.toml")).unwrap();
+    fs::write(mars.path("deploy/successor.toml"), file.replace(&old, &new)).unwrap();
+    mars.run("deploy deploy/successor.toml --proposal guardian.toml");
+    let messages = |text: String| toml::from_str::<Value>(&text).unwrap()["messages"].clone();
+    let template = || messages(mars.text("tx gov template guardian voter"));
+    let proposed = template();
+    assert_eq!(messages(fs::read_to_string(mars.path("guardian.toml")).unwrap()), proposed);
+
+    as_dao(mars, "oracle", &proposed[0]["execute"]["msg"]);
+    assert!(problem(mars, "one guardian").contains("oracle: a different guardian"));
+    assert_says(mars, "tx pause-all --from guardian --dry-run", "warning: oracle is left out");
+    assert_says(mars, "tx gov propose guardian.toml --from deployer", "timelock: 30 days");
+    approve(mars, 1);
+    pass(mars, "24d", 60_000);
+    mars.run("tx gov execute 1 --from deployer");
+    assert_eq!(problem(mars, "one guardian"), "");
+    assert_eq!(template().as_array().unwrap().len(), 3, "airdrop, genesis and sale are left");
+    for (contract, switch) in
+        [("treasury", "mint"), ("oracle", "XMS"), ("swap", "swap:1"), ("notes", "trade")]
+    {
+        let refusal = mars.home.error(6, &["tx", contract, "pause", switch, "--from", "guardian"]);
+        assert!(refusal.to_string().contains("unauthorized"), "{refusal}");
+    }
+    mars.run("tx pause-all --from voter");
+}
+
+/// Together, because each waits for rounds of a running keeper.
+fn a_depeg_and_a_short_lie_raise_alerts(mars: &Protocol) {
+    fs::write(mars.path("blind.toml"), KEEPER.replace("{ name = \"USDC\"", "#")).unwrap();
+    let checked =
+        mars.home.exits(10, &["keeper", "check", "--config", mars.path("blind.toml").to_str().unwrap()]);
+    assert!(crate::bench::text(&checked.get_output().stdout).contains("a depeg would go unnoticed"));
+
+    fs::write(mars.path("prices"), "USDC=0.8\nBTC=60000").unwrap();
+    let keeper = Service::start(&mars.home, &["keeper", "run", "guard"]);
+    keeper.until("the guard's first round", || keeper.metrics().contains("job_failing").then_some(()));
+    mars.feed("BTC=54000");
+    mars.feed("BTC=60000");
+    mars.run("dev mine 2 --step 1m");
+    assert!(keeper.logs("alert: guard redeem").contains("fixed at 1 USD, but the keeper's sources say 0.8"));
+    keeper.logs("guard: USDC");
+    assert_redemption_is_paused(mars);
+    assert_says(mars, "tx treasury exit 1000USDM --from minter", "999.5 USDC");
+    assert!(keeper.logs("alert: spike BTC").contains("from 60000 to 54000 USD"));
+}
