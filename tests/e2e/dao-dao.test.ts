@@ -1,30 +1,19 @@
-// The treasury stakes surplus in a DAO made of the real DAO DAO contracts, turns a vote there, and gets its tokens back.
+// A DAO made of the real DAO DAO contracts holds USDM, and our treasury votes in such a DAO.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 
 import { encodeMessage } from "mars-sdk/wire";
 
 import * as chain from "./chain.ts";
 import { decide, decideMessages } from "./dao.ts";
+import { code, execute, founder, give, instantiate, query, store } from "./peers.ts";
 import * as protocol from "./protocol.ts";
 
-const peers = process.env["MARS_PEERS"] ?? assert.fail("MARS_PEERS is not set: use tests/e2e/run dao-dao");
-/** Founds the other DAO, and has no role in ours. */
-const founder = chain.address("minter");
-const client = await chain.connect("minter");
-after(() => client.disconnect());
-
-const query = (contract: string, msg: object) => chain.reader.queryContractSmart(contract, msg);
-const execute = (contract: string, msg: object) => client.execute(founder, contract, msg, chain.gasFactor);
-const store = async (file: string | URL) => (await client.upload(founder, readFileSync(file), chain.gasFactor)).codeId;
-const instantiate = async (code: number, msg: object) =>
-  (await client.instantiate(founder, code, msg, "other DAO", chain.gasFactor)).contractAddress;
-
-async function createDao(token: string): Promise<{ staking: string; proposals: string }> {
-  const code = (name: string) => store(join(peers, `${name}.wasm`));
+/** Its founder has staked 400 of 1,000 tokens. */
+async function createDao(): Promise<Record<"token" | "core" | "staking" | "proposals", string>> {
+  const token = await instantiate(chain.contracts.usdm.code_id, { name: "Vote", symbol: "VOTE", minter: founder });
+  await execute(token, { mint: { recipient: founder, amount: "1000" } });
   const module = async (label: string, msg: object) =>
     ({ code_id: await code(label), msg: encodeMessage(msg), funds: [], label });
   const staking_contract = { new: { staking_code_id: await code("cw20_stake"), unstaking_duration: { height: 1 } } };
@@ -48,16 +37,34 @@ async function createDao(token: string): Promise<{ staking: string; proposals: s
     ],
   });
   const [{ address: proposals }] = await query(core, { proposal_modules: {} });
-  return { staking: await query(await query(core, { voting_module: {} }), { staking_contract: {} }), proposals };
+  const staking = await query(await query(core, { voting_module: {} }), { staking_contract: {} });
+  await execute(token, { send: { contract: staking, amount: "400", msg: encodeMessage({ stake: {} }) } });
+  return { token, core, staking, proposals };
 }
 
-test("a delegator's vote decides a proposal in DAO DAO", async () => {
-  const token = await instantiate(chain.contracts.usdm.code_id, { name: "Vote", symbol: "VOTE", minter: founder });
-  const asset = { cw20: token };
-  await execute(token, { mint: { recipient: founder, amount: "1000" } });
-  const { staking, proposals } = await createDao(token);
-  await execute(token, { send: { contract: staking, amount: "400", msg: encodeMessage({ stake: {} }) } });
+test("a DAO DAO treasury mints and exits through the gateway", async () => {
+  const { core, proposals } = await createDao();
+  const amount = "1000000000";
+  await give(core, [{ denom: "uusdc", amount }]);
+  async function enact(proposal_id: number, denom: string, action: object): Promise<bigint[]> {
+    const msg = encodeMessage({ order: { action, deadline: (await chain.now()) + 600, owner: core } });
+    const call = { contract_addr: chain.mars.network.address("gateway"), msg, funds: [{ denom, amount }] };
+    await execute(proposals, { propose: { title: "Order", description: "", msgs: [{ wasm: { execute: call } }] } });
+    await execute(proposals, { vote: { proposal_id, vote: "yes" } });
+    await execute(proposals, { execute: { proposal_id } });
+    return Promise.all(["uusdc", "uusdm"].map((held) => chain.coins(core, held)));
+  }
+  const exit = (min_out: string) => ({ exit: { asset: { native: "uusdc" }, min_out } });
 
+  assert.deepEqual(await enact(1, "uusdc", { mint: { min_out: amount } }), [0n, 1_000_000_000n]);
+  // DAO DAO swallows the error of a proposal, so only the balances show that it lost nothing.
+  assert.deepEqual(await enact(2, "uusdm", exit(amount)), [0n, 1_000_000_000n]);
+  assert.deepEqual(await enact(3, "uusdm", exit("999000000")), [999_500_000n, 0n]);
+});
+
+test("a delegator's vote decides a proposal in DAO DAO", async () => {
+  const { token, staking, proposals } = await createDao();
+  const asset = { cw20: token };
   const { treasury, governance } = protocol;
   const code_id = await store(new URL("artifacts/mars_delegator.wasm", chain.repository));
   const settings = { owner: governance, treasury, home: treasury, asset, venue: { contract: { staking, proposals } } };
@@ -72,7 +79,7 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
     { contractAddress: treasury, msg: { register_asset: { asset, level: "de_fi", decimals: 6, cap: "1000" } } },
   );
   // With this gift, the treasury is large enough to accept the tokens, and can do without them.
-  await client.execute(founder, treasury, { fund_surplus: {} }, chain.gasFactor, "", [{ denom: "uusdc", amount: "110000000000" }]);
+  await execute(treasury, { fund_surplus: {} }, [{ denom: "uusdc", amount: "110000000000" }]);
   const mint = { mint: { min_out: "1", deadline: (await chain.now()) + 600 } };
   await execute(token, { send: { contract: treasury, amount: "600", msg: encodeMessage(mint) } });
 
