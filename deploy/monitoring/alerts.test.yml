@@ -19,6 +19,7 @@ tests:
       - { series: 'mars_keeper_alert{kind="proposal",about="1 of the chain"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="congestion"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="spike"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="redemptions"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="vote"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="job"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="grant"}', values: 1+0x15 }
@@ -52,6 +53,7 @@ tests:
           - { labels: '{alertname="MarsChainProposalOpen",kind="proposal"}', value: 1 }
           - { labels: '{alertname="MarsChainCongested",kind="congestion"}', value: 1 }
           - { labels: '{alertname="MarsPriceSpiked",kind="spike"}', value: 1 }
+          - { labels: '{alertname="MarsHeavyRedemptions",kind="redemptions"}', value: 1 }
           - { labels: '{alertname="MarsVoteMissing",kind="vote"}', value: 1 }
           - { labels: '{alertname="MarsJobFails",kind="job"}', value: 1 }
           - { labels: '{alertname="MarsGrantEnding",kind="grant"}', value: 1 }

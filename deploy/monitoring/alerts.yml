@@ -54,6 +54,13 @@ groups:
         annotations:
           summary: "The reported price of {{ $labels.about }} jumped and came back. Did the market?"
 
+      - alert: MarsHeavyRedemptions
+        expr: mars_keeper_alert{kind="redemptions"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "Over half of the daily redemption budget is used. Is somebody holding XMS down?"
+
       - alert: MarsGuardTriggered
         expr: mars_keeper_alert{kind="guard"} == 1
         keep_firing_for: 10m
@@ -151,7 +158,7 @@ groups:
       # Every kind that has no rule above.
       - alert: MarsKeeperNeedsAttention
         expr: >-
-          mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike",
+          mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike|redemptions",
           kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
         keep_firing_for: 10m

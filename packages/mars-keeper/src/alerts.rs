@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub use self::incidents::{Incidents, Notice};
 
 /// The kinds for which somebody should be woken.
-const CRITICAL: [&str; 15] = [
+const CRITICAL: [&str; 16] = [
     "grant",
     "guard",
     "invariant",
@@ -20,6 +20,7 @@ const CRITICAL: [&str; 15] = [
     "price",
     "recovery",
     "recovery_timer",
+    "redemptions",
     "report",
     "role",
     "speed_limit",

@@ -37,6 +37,7 @@ impl Watch {
         alerts.extend(or_unanswered("recovery", treasury::recovery(view, metrics).await));
         alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
         alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
+        alerts.extend(or_unanswered("redemptions", treasury::redemptions(view).await));
         alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
         alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
         if view.has("bridge") {

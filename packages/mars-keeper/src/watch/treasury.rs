@@ -1,4 +1,4 @@
-//! The treasury's coverage, recovery and mint limits.
+//! The treasury's coverage, recovery, redemption budget and mint limits.
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::Result;
@@ -63,6 +63,17 @@ pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
         )
     });
     Ok(timers.chain(running).collect())
+}
+
+/// A trader who lowers XMS slowly never trips the guard, but has to redeem a lot to gain from it.
+pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
+    let EpochResponse { day_budget, .. } = view.ask("treasury", &QueryMsg::Epoch {}).await?;
+    let used = day_budget.capacity.saturating_sub(day_budget.level);
+    let alert = (used > day_budget.level).then(|| {
+        let [used, size] = [used, day_budget.capacity].map(|usdm| decimal_text(usdm, 6));
+        Alert::new("redemptions", "daily budget", format!("{used} of {size} USDM are used"))
+    });
+    Ok(alert.into_iter().collect())
 }
 
 pub async fn mint_limits(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {

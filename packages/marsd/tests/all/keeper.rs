@@ -79,10 +79,12 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
     assert_eq!(kinds(&watch(&home).1.metrics()), [""; 0]);
 
     let exported = dangers_to_the_protocol(&home) + &a_guard_without_its_grant(&home);
-    // These need the chain's governance, IBC and a mempool, which the embedded chain lacks. Spikes have their own test.
+    // These need the chain's governance, IBC and a mempool, which the embedded chain lacks. Spikes and
+    // redemptions are tested in production::bad_days.
     let elsewhere = [
         "congestion",
         "spike",
+        "redemptions",
         "vote",
         "mars_keeper_uncast_votes",
         "mars_keeper_client_end_timestamp_seconds",

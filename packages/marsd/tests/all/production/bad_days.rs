@@ -1,6 +1,6 @@
 //! The real keeper and the clients' warnings in stage 1, after a launch of 10 million USDM.
 
-use std::fs;
+use std::{fs, panic};
 
 use serde_json::{Value, json};
 
@@ -34,28 +34,34 @@ fn stage_one_survives_bad_days() {
     mars.run("dev set-balance governance 1000MARS");
     fs::write(mars.path("keeper.toml"), KEEPER).unwrap();
     pass(&mars, "14d", 60_000);
-    and_undo(&mars, doctor_finds_a_genesis_event_without_room);
+    assert!(passes(&mars, doctor_finds_a_genesis_event_without_room));
     mars.run("tx genesis deposit 10000000USDC --from minter");
     pass(&mars, "3d", 60_000);
     mars.run("tx genesis launch --from keeper");
     mars.run("tx genesis claim --from minter");
     mars.run("tx staking stake 110000000XMS --from deployer");
+    mars.run("dev mine");
     mars.run("keeper check");
 
-    and_undo(&mars, lenders_lose_nothing_when_btc_halves);
-    and_undo(&mars, a_small_keeper_saves_its_balance_for_sales);
-    and_undo(&mars, clients_warn_of_losses_in_a_crash);
-    and_undo(&mars, xms_sales_leave_minting_open);
-    and_undo(&mars, a_second_asset_needs_other_settings);
-    and_undo(&mars, the_guardian_is_replaced);
-    and_undo(&mars, a_depeg_and_a_short_lie_raise_alerts);
+    let scenarios = [
+        lenders_lose_nothing_when_btc_halves,
+        a_small_keeper_saves_its_balance_for_sales,
+        clients_warn_of_losses_in_a_crash,
+        xms_sales_leave_minting_open,
+        a_second_asset_needs_other_settings,
+        the_guardian_is_replaced,
+        a_depeg_and_a_short_lie_raise_alerts,
+    ];
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 7]);
     chain.stop();
 }
 
-fn and_undo(mars: &Protocol, scenario: fn(&Protocol)) {
+/// Runs a scenario and undoes it, so that its failure does not hide the others.
+fn passes(mars: &Protocol, scenario: fn(&Protocol)) -> bool {
     let snapshot = mars.run("dev snapshot")["id"].to_string();
-    scenario(mars);
+    let outcome = panic::catch_unwind(|| scenario(mars));
     mars.run(&format!("dev revert {}", snapshot.trim_matches('"')));
+    outcome.is_ok()
 }
 
 /// Time passes, and the keeper reports the new prices.
@@ -105,14 +111,14 @@ fn doctor_finds_a_genesis_event_without_room(mars: &Protocol) {
     assert!(problem(mars, "genesis event").contains("but a launch needs 2,000,000 USDM"));
 }
 
-/// BTC falls by 20% at once, and then by 1,000 USD every 110 seconds.
+/// BTC falls by 20% at once, and then to half in about 90 minutes.
 fn lenders_lose_nothing_when_btc_halves(mars: &Protocol) {
     let maturity = borrow(mars);
     mars.run("tx token send keeper 250000USDM --from minter");
     let reserve = || units(&mars.run("query notes reserve")["reserve"]);
     let before = reserve();
-    for thousands in (30..=48).rev().chain([30; 16]) {
-        pass(mars, "110s", thousands * 1_000);
+    for btc in (30_000..=48_000).rev().step_by(400) {
+        pass(mars, "110s", btc);
         mars.run("keeper once guard liquidate");
     }
     assert_eq!(mars.run("query oracle price BTC")["price"]["median"], "30000");
@@ -230,9 +236,14 @@ fn a_depeg_and_a_short_lie_raise_alerts(mars: &Protocol) {
         mars.home.exits(10, &["keeper", "check", "--config", mars.path("blind.toml").to_str().unwrap()]);
     assert!(crate::bench::text(&checked.get_output().stdout).contains("a depeg would go unnoticed"));
 
+    for _ in 0..3 {
+        pass(mars, "3m", 60_000);
+        mars.run("tx treasury redeem 45000USDM --from minter");
+    }
     fs::write(mars.path("prices"), "USDC=0.8\nBTC=60000").unwrap();
     let keeper = Service::start(&mars.home, &["keeper", "run", "guard"]);
     keeper.until("the guard's first round", || keeper.metrics().contains("job_failing").then_some(()));
+    assert!(keeper.logs("alert: redemptions daily budget").contains("USDM are used"));
     mars.feed("BTC=54000");
     mars.feed("BTC=60000");
     mars.run("dev mine 2 --step 1m");
