@@ -100,7 +100,7 @@ pub enum Noun {
     Bridge(bridge::query::Bridge),
     /// Mint and sell USDM from other chains
     #[command(subcommand)]
-    Gateway(gateway::query::Gateway),
+    Gateway(Box<gateway::query::Gateway>),
     /// The MarsDAO's stakes and votes, on this chain and in other DAOs
     #[command(subcommand)]
     Delegator(delegator::query::Delegator),
