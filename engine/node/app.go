@@ -88,7 +88,7 @@ func (n *node) Commit() (*abci.ResponseCommit, error) {
 		return nil, err
 	}
 	ctx := n.GetContextForCheckTx(nil)
-	n.quote.endBlock(blockGas(ctx))
+	n.quote.endBlock(blockGas(ctx), n.queue.hasBacklog())
 	n.queue.refresh(ctx)
 	return response, nil
 }

@@ -97,6 +97,12 @@ func (q *queue) remove(txs [][]byte) {
 	q.waiting = slices.DeleteFunc(q.waiting, func(b *bid) bool { return q.byKey[b.key] == nil })
 }
 
+// hasBacklog reports, between remove and refresh, whether the block left out a bid. A newcomer does not count, because
+// it may have arrived after the proposal.
+func (q *queue) hasBacklog() bool {
+	return slices.ContainsFunc(q.waiting, func(b *bid) bool { return b.age > 0 })
+}
+
 // refresh rebuilds the queue, and the mempool's state, after a block. It does not leave that to CometBFT's recheck,
 // which has a replacement behind its signer's later transactions.
 func (q *queue) refresh(ctx sdk.Context) {

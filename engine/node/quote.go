@@ -22,8 +22,9 @@ const (
 	gasPricesQuery = "/feemarket.feemarket.v1.Query/GasPrices"
 )
 
-// quote is the gas price that the node recommends: the fees of the dearest recent block, spread over a full block's
-// gas. Keeping out a higher bid costs more than that block did. Waiting bids do not count, because they cost nothing.
+// quote is the gas price that the node recommends: the fees of the dearest recent block that left somebody out,
+// spread over a full block's gas. Keeping out a higher bid costs more than that block did. The fees of waiting bids do
+// not count, because they cost nothing.
 type quote struct {
 	minPrices sdk.DecCoins
 	fees      []sdk.Coins // of the current block
@@ -44,7 +45,11 @@ func (q *quote) watch(next sdk.AnteHandler) sdk.AnteHandler {
 	}
 }
 
-func (q *quote) endBlock(blockGas uint64) {
+// endBlock ignores a block that had room for everybody. Otherwise, the margin that clients add would compound.
+func (q *quote) endBlock(blockGas uint64, crowded bool) {
+	if !crowded {
+		q.fees = nil
+	}
 	var gas float64
 	for _, fee := range q.fees {
 		gas += gasFor(fee, q.minPrices)

@@ -38,6 +38,22 @@ func TestTheQuoteIsWhatTheDearestOfFiveBlocksPaid(t *testing.T) {
 	require.Equal(t, 0.02, m.usdmPrice())
 }
 
+func TestTheQuoteStaysWhileNobodyIsLeftOut(t *testing.T) {
+	m := newMarket(t)
+	m.proposes(m.send(offer{from: alice, times: 1000}))
+	require.Equal(t, 0.02, m.usdmPrice(), "one high fee on an idle chain")
+
+	nearlyFull := offer{from: bob, gas: fullBlock * 95 / 100, times: 1.25}
+	next := m.send(nearlyFull)
+	for range 3 {
+		proposed := next
+		nearlyFull.sequence++
+		next = m.send(nearlyFull)
+		m.commit(proposed)
+		require.Equal(t, 0.02, m.usdmPrice(), "the next bid arrived after the proposal")
+	}
+}
+
 func TestPricesHaveTheFormatsOfFeemarket(t *testing.T) {
 	m := newMarket(t)
 	require.Equal(t, "\x0a\x1a\x0a\x05uusdm\x12\x1120000000000000000\x0a\x19\x0a\x04uxms\x12\x1180000000000000000",
