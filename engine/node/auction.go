@@ -24,7 +24,14 @@ func (q *queue) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (
 	if _, err := q.app.BeginBlocker(stage); err != nil {
 		return nil, err
 	}
-	txs = fill(bestFirst(q.waiting), blockGas(ctx), request.MaxTxBytes, func(b *bid) bool { return q.rehearse(stage, b) })
+	txs = fill(bestFirst(q.waiting), blockGas(ctx), request.MaxTxBytes, func(b *bid) bool {
+		next, paid := q.charge(stage, b)
+		// Messages can empty the account of a later payer. But a late proposal is worse than one with unpaid room.
+		if paid && time.Since(start) < q.rehearsalTime {
+			q.rehearse(next, b)
+		}
+		return paid
+	})
 	ctx.Logger().Warn("auctioned a crowded block", "height", request.Height, "waiting", len(q.waiting),
 		"included", len(txs), "rehearsal_ms", time.Since(start).Milliseconds())
 	return &abci.ResponsePrepareProposal{Txs: txs}, nil
@@ -41,19 +48,14 @@ func fill(bids []*bid, gas uint64, bytes int64, accept func(*bid) bool) (txs [][
 	return txs
 }
 
-// rehearse runs a transaction as the block will, and reports whether it pays its fee. Its messages run too, because
-// they can empty the account of a later payer.
-func (q *queue) rehearse(ctx sdk.Context, b *bid) bool {
-	ctx, paid := q.charge(ctx, b)
-	if paid {
-		atomically(ctx, func(branch sdk.Context) error {
-			for _, message := range b.tx.GetMsgs() {
-				if _, err := q.app.MsgServiceRouter().Handler(message)(branch, message); err != nil {
-					return err
-				}
+// rehearse runs a bid's messages as the block will.
+func (q *queue) rehearse(ctx sdk.Context, b *bid) {
+	atomically(ctx, func(branch sdk.Context) error {
+		for _, message := range b.tx.GetMsgs() {
+			if _, err := q.app.MsgServiceRouter().Handler(message)(branch, message); err != nil {
+				return err
 			}
-			return nil
-		})
-	}
-	return paid
+		}
+		return nil
+	})
 }

@@ -62,3 +62,12 @@ func TestABidThatWillNotBePaidTakesNoRoom(t *testing.T) {
 	require.Zero(t, results[2].Code)
 	require.Empty(t, m.mempool)
 }
+
+func TestAProposerThatRunsOutOfTimeStillRanksAndFillsItsBlock(t *testing.T) {
+	m := newMarket(t)
+	m.abci.(*node).queue.rehearsalTime = 0
+	m.send(offer{from: bob})
+	emptying := m.send(offer{from: alice, times: 2, messages: []sdk.Msg{alice.pays(funds - 32_000)}})
+	unpaid := m.send(offer{from: alice, sequence: 1, gas: fullBlock * 0.8, times: 2})
+	m.proposes(m.send(offer{from: guardian}), emptying, unpaid)
+}

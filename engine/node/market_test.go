@@ -55,9 +55,10 @@ type market struct {
 
 func newMarket(t *testing.T) *market {
 	m := &market{peer: launch(t, stock), chain: launch(t, oursWith(sims.AppOptionsMap{
-		"minimum-gas-prices": minGasPrices,
-		"mempool.size":       100,
-		"mars.urgent-payers": []string{feeder.address().String(), guardian.address().String()},
+		"minimum-gas-prices":        minGasPrices,
+		"consensus.timeout_propose": "1h",
+		"mempool.size":              100,
+		"mars.urgent-payers":        []string{feeder.address().String(), guardian.address().String()},
 	}))}
 	for _, c := range []*chain{m.chain, m.peer} {
 		for u := range users {

@@ -95,15 +95,18 @@ type queueSettings struct {
 	urgentPayers []string // the bytes of their addresses
 	places       int      // in CometBFT's mempool
 	placeBytes   int      // a longer transaction takes several places
+
+	rehearsalTime time.Duration // half of what other validators wait for a proposal
 }
 
 func readQueueSettings(settings servertypes.AppOptions) (q queueSettings, err error) {
 	if recheck := settings.Get("mempool.recheck"); recheck != nil && !cast.ToBool(recheck) {
 		return q, errors.New("config.toml: mempool.recheck must be true, or outbid transactions would fill the mempool")
 	}
-	defaults := cometDefaults().Mempool
-	q.places = cmp.Or(cast.ToInt(settings.Get("mempool.size")), defaults.Size)
-	q.placeBytes = max(1, cmp.Or(cast.ToInt(settings.Get("mempool.max_txs_bytes")), int(defaults.MaxTxsBytes))/q.places)
+	defaults := cometDefaults()
+	q.rehearsalTime = cmp.Or(cast.ToDuration(settings.Get("consensus.timeout_propose")), defaults.Consensus.TimeoutPropose) / 2
+	q.places = cmp.Or(cast.ToInt(settings.Get("mempool.size")), defaults.Mempool.Size)
+	q.placeBytes = max(1, cmp.Or(cast.ToInt(settings.Get("mempool.max_txs_bytes")), int(defaults.Mempool.MaxTxsBytes))/q.places)
 
 	// `config set` and environment variables give a list as one text.
 	payers := strings.Join(cast.ToStringSlice(settings.Get("mars.urgent-payers")), " ")
