@@ -29,6 +29,8 @@ const MAX_HIDDEN: Bps = Bps(200);
 const MIN_PEG: Decimal = Decimal::percent(97);
 /// Redemption is paused when the half-hour average of XMS is below this share of its daily average.
 const MIN_XMS_RATIO: Decimal = Decimal::percent(80);
+/// The switches that stop redemption. Claims that are already queued obey only `settle`.
+const REDEMPTION: [Switch; 2] = [Switch::Redeem, Switch::Settle];
 
 /// What the guard knows about the treasury and the market.
 #[derive(Clone, Debug)]
@@ -62,6 +64,10 @@ pub struct Danger {
 pub fn dangers(observed: &Observation) -> Vec<Danger> {
     let (mut dangers, mut undervalued, mut hidden) = (vec![], vec![], 0u128);
     for FedAsset { name, entry, price, own } in &observed.assets {
+        // Nobody can mint with mere collateral, or borrow at a stale price. A pause would only stop liquidators.
+        if price.age >= MAX_SILENCE && entry.cap.is_zero() && entry.held.is_zero() {
+            continue;
+        }
         let own = own.map(|own| own.atomics().u128());
         let Some(fault) = fault(entry.level, price, own) else { continue };
         if entry.listed {
@@ -101,19 +107,19 @@ pub fn depegged(name: &str, entry: &AssetEntry, fixed: Decimal, own: Decimal) ->
 /// The dangers of an asset that is worth less than the oracle says. At a fixed price, the reserve does not insure it,
 /// so the USDM that it already backs must not be redeemed for a dollar of XMS either.
 pub fn failed(entry: &AssetEntry, is_fixed: bool, why: &str) -> Vec<Danger> {
-    let redeem = (is_fixed && !entry.held.is_zero()).then_some(Switch::Redeem);
+    let redeem = (is_fixed && !entry.held.is_zero()).then_some(REDEMPTION);
     let mint = entry.listed.then(|| Switch::Asset(entry.asset.clone()));
-    redeem.into_iter().chain(mint).map(|switch| Danger { switch, why: why.into() }).collect()
+    redeem.into_iter().flatten().chain(mint).map(|switch| Danger { switch, why: why.into() }).collect()
 }
 
 /// The danger that somebody holds XMS down until the daily average follows, and then buys the reserve cheaply.
-pub fn xms_fall(twap_30m: Decimal, twap_24h: Decimal) -> Option<Danger> {
-    (twap_30m < twap_24h.saturating_mul(MIN_XMS_RATIO)).then(|| Danger {
-        switch: Switch::Redeem,
-        why: format!(
-            "XMS averages {twap_30m} USD over half an hour, far below its daily average of {twap_24h}"
-        ),
-    })
+pub fn xms_fall(twap_30m: Decimal, twap_24h: Decimal) -> Vec<Danger> {
+    if twap_30m >= twap_24h.saturating_mul(MIN_XMS_RATIO) {
+        return vec![];
+    }
+    let why =
+        format!("XMS averages {twap_30m} USD over half an hour, far below its daily average of {twap_24h}");
+    REDEMPTION.into_iter().map(|switch| Danger { switch, why: why.clone() }).collect()
 }
 
 /// Remembers for how long each switch has been in danger.
@@ -226,6 +232,10 @@ mod tests {
         Price { band: PriceBand { low: usd(low), high: usd(high) }, median: usd(median), age }
     }
 
+    fn switches(found: Vec<Danger>) -> Vec<Switch> {
+        found.into_iter().map(|it| it.switch).collect()
+    }
+
     /// The switches in danger, if each of two stablecoins that are worth $1 backs half of the USDM.
     fn endangered(reported: [&str; 2], exit_fee: Option<Bps>) -> Vec<String> {
         let held = Uint128::new(500_000_000);
@@ -252,23 +262,22 @@ mod tests {
     #[test]
     fn a_failed_coin_stops_redemption_if_it_backs_usdm_at_a_fixed_price() {
         let (asset, held) = (Asset::Native("uusdc".into()), Uint128::one());
-        let both = [Switch::Redeem, Switch::Asset(asset.clone())];
+        let all = [Switch::Redeem, Switch::Settle, Switch::Asset(asset.clone())];
         let coin = AssetEntry { asset, level: Level::Stable, decimals: 6, cap: held, listed: true, held };
-        let switches = |found: Vec<Danger>| found.into_iter().map(|it| it.switch).collect::<Vec<_>>();
         assert_eq!(depegged("USDC", &coin, usd("1"), usd("0.97")), []);
-        assert_eq!(switches(depegged("USDC", &coin, usd("1"), usd("0.9699"))), both);
-        assert_eq!(switches(failed(&coin, false, "")), both[1..]);
+        assert_eq!(switches(depegged("USDC", &coin, usd("1"), usd("0.9699"))), all);
+        assert_eq!(switches(failed(&coin, false, "")), all[2..]);
         assert_eq!(
             switches(failed(&AssetEntry { held: Uint128::zero(), ..coin.clone() }, true, "")),
-            both[1..]
+            all[2..]
         );
-        assert_eq!(switches(failed(&AssetEntry { listed: false, ..coin }, true, "")), both[..1]);
+        assert_eq!(switches(failed(&AssetEntry { listed: false, ..coin }, true, "")), all[..2]);
     }
 
     #[test]
     fn xms_may_fall_by_a_fifth_of_its_daily_average() {
-        assert_eq!(xms_fall(usd("0.2"), usd("0.25")), None);
-        assert_eq!(xms_fall(usd("0.1999"), usd("0.25")).unwrap().switch, Switch::Redeem);
+        assert_eq!(xms_fall(usd("0.2"), usd("0.25")), []);
+        assert_eq!(switches(xms_fall(usd("0.1999"), usd("0.25"))), [Switch::Redeem, Switch::Settle]);
     }
 
     #[test]
@@ -327,6 +336,24 @@ mod tests {
         let fault = |age| fault(Level::Gold, &price(["1"; 3], age), None);
         assert_eq!(fault(1_799), None);
         assert_eq!(fault(1_800).unwrap(), "its feeders have been silent for 1800 s");
+    }
+
+    #[test]
+    fn silence_does_not_pause_an_asset_that_only_secures_loans() {
+        let is_paused = |cap: u128, held: u128, age| {
+            let (asset, cap, held) = (Asset::Native("sats".into()), Uint128::new(cap), Uint128::new(held));
+            let entry = AssetEntry { asset, level: Level::Gold, decimals: 8, cap, listed: true, held };
+            let btc = FedAsset {
+                name: "BTC".into(),
+                entry,
+                price: price(["60000"; 3], age),
+                own: Some(usd("48000")),
+            };
+            !dangers(&Observation { assets: vec![btc], user_owned: held, exit_fee: None }).is_empty()
+        };
+        assert!(!is_paused(0, 0, 1_800));
+        assert!(is_paused(1, 0, 1_800) && is_paused(0, 1, 1_800));
+        assert!(is_paused(0, 0, 0), "a wrong price must still stop new loans");
     }
 
     #[test]

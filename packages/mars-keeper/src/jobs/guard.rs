@@ -61,7 +61,9 @@ async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error
     dangers.extend(guard::dangers(&observed));
     let xms = Asset::Cw20(Addr::unchecked(view.address("xms")?));
     match pool::averages(view.chain, view.network, &xms).await {
-        Ok(averages) => dangers.extend(averages.and_then(|it| guard::xms_fall(it.half_hour, it.day))),
+        Ok(averages) => {
+            dangers.extend(averages.into_iter().flat_map(|it| guard::xms_fall(it.half_hour, it.day)))
+        }
         Err(error) => errors.push(error),
     }
     errors.extend(own.iter().filter(|(_, price)| price.is_none()).map(|(asset, _)| {

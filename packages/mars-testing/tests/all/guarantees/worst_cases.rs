@@ -3,13 +3,15 @@
 
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::Attacker;
+use mars_testing::Redeem;
 use mars_testing::Token::{Btc, Usdc, Xms};
+use mars_types::treasury::ExecuteMsg;
 
 use super::loans::{self, BORROWER};
 use super::scenarios::launched;
 use super::thefts::{self, Timing};
 use super::world::World;
-use super::{exits, feeders, minting, stage};
+use super::{exits, feeders, minting, reserve, stage};
 use crate::simulation::DAY;
 use crate::simulation::action::Dice;
 use crate::{MILLION, ONE, THOUSAND};
@@ -65,12 +67,29 @@ fn assert_cost_of_closing_minting(world: &mut World) {
     assert!(cost.abs_diff(figure) < figure / 20, "closing minting cost {cost}");
 }
 
+/// A claim that was queued before USDC failed gets nothing once the guard has acted.
+fn assert_guard_stops_queue(world: &mut World) {
+    let queue = world.mars.redeem_message(&Redeem::of(250 * THOUSAND).or_queue());
+    assert!(reserve::pay(world, Attacker, queue).is_done());
+    let is_paid = |world: &mut World| {
+        (0..20).for_each(|_| feeders::wait(world, 10));
+        let before = world.mars.xms_of(Attacker);
+        let settle = world.mars.call(&world.mars.treasury, &ExecuteMsg::Settle { limit: 10 });
+        reserve::pay(world, Attacker, settle);
+        world.mars.xms_of(Attacker) > before
+    };
+    assert!(is_paid(world));
+    world.scene.feeders.market.insert(Usdc, Decimal::percent(80));
+    assert!(!is_paid(world));
+}
+
 #[test]
 fn stage_1_loses_what_the_table_says() {
     let world = &mut grown();
     assert_thefts_of_both_stages(world);
     assert_reaches(world, "Holders take XMS after USDC fails", thefts::spend_failed_usdc);
     assert_reaches(world, "Somebody starts stage 2", thefts::time_second_stage);
+    world.fork(assert_guard_stops_queue);
     assert_cost_of_closing_minting(world);
 }
 

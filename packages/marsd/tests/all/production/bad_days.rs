@@ -46,13 +46,15 @@ fn stage_one_survives_bad_days() {
     let scenarios = [
         lenders_lose_nothing_when_btc_halves,
         a_small_keeper_saves_its_balance_for_sales,
+        a_keeper_holds_what_a_small_cap_cannot_take,
+        the_guard_stops_queued_claims,
         clients_warn_of_losses_in_a_crash,
         xms_sales_leave_minting_open,
         a_second_asset_needs_other_settings,
         the_guardian_is_replaced,
         a_depeg_and_a_short_lie_raise_alerts,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 7]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 9]);
     chain.stop();
 }
 
@@ -138,6 +140,26 @@ fn a_small_keeper_saves_its_balance_for_sales(mars: &Protocol) {
         payments += &mars.run("keeper once liquidate").to_string();
     }
     assert!(payments.matches("is sold").count() > 1 && !payments.contains("is kept"), "{payments}");
+}
+
+fn a_keeper_holds_what_a_small_cap_cannot_take(mars: &Protocol) {
+    borrow(mars);
+    as_dao(mars, "treasury", &json!({"update_asset": {"asset": {"native": "sats"}, "cap": "15000000"}}));
+    mars.run("tx token send keeper 230000USDM --from minter");
+    (0..10).for_each(|_| pass(mars, "110s", 48_000));
+    assert_says(mars, "keeper once liquidate", "is kept");
+}
+
+fn the_guard_stops_queued_claims(mars: &Protocol) {
+    pass(mars, "3m", 60_000);
+    mars.run("tx treasury redeem 2000000USDM --queue --from minter");
+    fs::write(mars.path("prices"), "USDC=0.8\nBTC=60000").unwrap();
+    mars.run("keeper once guard");
+    pass(mars, "3m", 60_000);
+    let refusal = mars.home.error(6, &["tx", "treasury", "settle", "--from", "minter"]);
+    assert!(refusal.to_string().contains("paused"), "{refusal}");
+    mars.run("tx treasury cancel 0 --from minter");
+    assert_says(mars, "tx treasury exit 1000USDM --from minter", "999.5 USDC");
 }
 
 fn clients_warn_of_losses_in_a_crash(mars: &Protocol) {
