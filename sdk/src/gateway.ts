@@ -1,6 +1,7 @@
 // Writes orders for the gateway: as the memo of a transfer from another chain, or as a call on this one.
 
 import type { AssetAmount } from "./amount.js";
+import { ethereumKeyType } from "./keys.js";
 import type { Call } from "./message.js";
 import type { Network, NetworkFile } from "./network.js";
 import { lossAt } from "./recipient.js";
@@ -55,14 +56,22 @@ function checkAction(action: Action): void {
   }
 }
 
-const hasEthereumKeys = ({ key_algos }: NetworkFile): boolean => key_algos?.includes("ethsecp256k1") === true;
+const BECH32_DIGITS = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+
+/** The bech32 payload of a 20-byte address, as Ethereum writes it. */
+function asHex(payload: string): string {
+  const value = [...payload].reduce((sum, digit) => sum * 32n + BigInt(BECH32_DIGITS.indexOf(digit)), 0n);
+  return `0x${value.toString(16).padStart(40, "0")}`;
+}
 
 /** Whether `owner` is an Ethereum-style `receiver` with another prefix. No key has both addresses. */
 function isReencoded({ file }: Network, owner: string, receiver: string): boolean {
-  const payload = owner.slice(owner.lastIndexOf("1"), -6);
+  if (ethereumKeyType(file) !== undefined) return false;
+  const payload = owner.slice(owner.lastIndexOf("1") + 1, -6);
+  const abroad = receiver.trim().toLowerCase();
   const matches = (other: NetworkFile) =>
-    hasEthereumKeys(other) && receiver.toLowerCase().startsWith(other.bech32_prefix + payload);
-  return !hasEthereumKeys(file) && (file.mars.chains ?? []).some(matches);
+    ethereumKeyType(other) !== undefined && abroad.startsWith(`${other.bech32_prefix}1${payload}`);
+  return abroad === asHex(payload) || (file.mars.chains ?? []).some(matches);
 }
 
 /** Leaves out any other fields, which the gateway would reject. */

@@ -63,14 +63,24 @@ test("orders that the gateway would refund are rejected", () => {
 test("an owner that is an Ethereum-style address with another prefix is rejected", () => {
   const chains = [
     { ...file, bech32_prefix: "inj", key_algos: ["ethsecp256k1"] },
+    { ...file, bech32_prefix: "coin", slip44: 60, key_algos: [] },
+    { ...file, bech32_prefix: "evm", key_algos: ["eth_secp256k1"] },
     { ...file, bech32_prefix: "noble" },
   ];
   const connected = new Network({ ...file, mars: { ...file.mars, chains } });
   const to = (start: string) => () =>
     gatewayOrder(connected, { ...order, forward: { receiver: owner.replace("mars1q", start) } });
-  expect(to("inj1q")).toThrow("No key can sign for both");
+  for (const start of ["inj1q", "coin1q", "evm1q"]) expect(to(start)).toThrow("No key can sign for both");
   expect(to("inj1p")).not.toThrow();
   expect(to("noble1q")).not.toThrow();
+});
+
+test("an owner with the bytes of a hexadecimal receiver is rejected", () => {
+  // The example of BIP 173.
+  const owner = "mars1w508d6qejxtdg4y5r3zarvary0c5xw7kqqqqqq";
+  const to = (receiver: string) => () => gatewayOrder(network, { ...order, owner, forward: { receiver } });
+  expect(to("0x751E76e8199196d454941c45d1b3a323f1433bd6")).toThrow("No key can sign for both");
+  expect(to("0x751E76e8199196d454941c45d1b3a323f1433bd7")).not.toThrow();
 });
 
 test("only a gateway that lacks the query counts as too old to exit", async () => {

@@ -105,8 +105,9 @@ test("with several assets in the treasury", async (t) => {
     assert.match(quote.forfeits.map(showAmount).join(), /^5\.96\d+ BTC$/);
     assert(lossOf(quote) > 700n);
     await assert.rejects(marsd("query gateway sell-memo 5000000USDM USDC --owner minter"), {
-      stderr: /BTC if you exit on this chain.*forfeits 5\.96\d+ BTC.*--max-loss/s,
+      stderr: /BTC if you exit on this chain.*forfeits 5\.96\d+ BTC.*maximum of 0\.5 %.*--max-loss/s,
     });
+    await assert.rejects(actionOf("sell-memo 5000000USDM USDC --max-impact 0.1"), { stderr: /can lose .* maximum of 0\.1 %/ });
   });
 
   await t.test("the pool wins if the exit is better only with what it forfeits", async () => {
@@ -134,5 +135,13 @@ test("with several assets in the treasury", async (t) => {
     await feed(prices);
     for (const native of denoms) await minter.send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
     await everyOrderFits(t, prices);
+  });
+
+  await t.test("an exit that forfeits assets for one without a price counts as a total loss", async () => {
+    await asDao("oracle set-source BTC --feeders feeder1,feeder2,faucet,staker,keeper");
+    const { quotes } = await quoteGateway(mars, network, { pay: usdm, get: network.asset("BTC"), amount: 100_000_000_000n });
+    const exit = quotes.find(({ way }) => way === "exit") ?? assert.fail("no exit");
+    assert.deepEqual([exit.getsValue, lossOf(exit)], [undefined, 10_000n]);
+    await assert.rejects(actionOf("sell-memo 100000USDM BTC --way exit --max-loss 99"), { stderr: /--max-loss 100/ });
   });
 });

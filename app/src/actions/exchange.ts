@@ -32,8 +32,17 @@ export type Fact = {
   source?: Query<unknown>;
 };
 
-/** In basis points: the price impact, the loss at the oracle's prices, and the parts with no price or an old one. */
-export type Losses = { impact?: bigint; oracle?: bigint; unpriced?: bigint; stale?: bigint };
+/**
+ * In basis points: the price impact, the loss at the oracle's prices, the parts with no price or an old one, and the
+ * loss of an exit that forfeits assets.
+ */
+export type Losses = {
+  impact?: bigint;
+  oracle?: bigint;
+  unpriced?: bigint;
+  stale?: bigint;
+  forfeit?: bigint;
+};
 
 /** What somebody agrees to by signing. */
 export type Terms = {

@@ -36,7 +36,7 @@ const typed = (pay: Asset, get: Asset) =>
 function outcomeFor(pay: Asset, get: Asset, given: Partial<GatewayQuote>, direct?: object) {
   const gets = [{ asset: localOf(get), amount: 990n }];
   const pays = { asset: localOf(pay), amount: 1_000n };
-  const values = { paysValue: 1_000n, getsValue: 990n, unpriced: [], stale: [] };
+  const values = { paysValue: 1_000n, getsValue: 990n, unpriced: [], stale: [], atRisk: 0n };
   const quote = { pays, gets, minReceived: gets, route: [], forfeits: [], ...values, ...given };
   const quotes = { best: quote, quotes: [quote], unavailable: [], direct: direct && { ...quote, ...direct } };
   return acrossChains(network, { pay, get, addresses }).read(quotes, typed(pay, get))[0]?.outcome;
@@ -96,6 +96,14 @@ test("what an exit forfeits is named, and so is a better price on this chain", (
   expect(outcomeFor(farUsdm, farUsdc, { way: "swap" }, better)?.warning?.text).toContain(
     "An exit on Mars Test pays more: 0.000999 USDC",
   );
+});
+
+test("a forfeit must be confirmed if the exit loses more than 0.5%", () => {
+  const forfeits = [{ asset: network.asset("BTC"), amount: 7n }];
+  const warning = (distance: bigint) =>
+    outcomeFor(farUsdm, farUsdc, { ...exit, forfeits, distance })?.warning;
+  expect(warning(50n)?.severe).toBe(false);
+  expect(warning(51n)).toMatchObject({ severe: true, losses: { forfeit: 51n } });
 });
 
 test.each([

@@ -10,6 +10,7 @@ import {
   gatewayCall,
   gatewayFeatures,
   gatewayOrder,
+  lossOf,
   type Message,
   type Network,
   quoteGateway,
@@ -32,6 +33,9 @@ export type Crossing = { pay: Asset; get: Asset; addresses: Addresses | undefine
 
 /** A better price here is mentioned if it is better by one part in this many. */
 const NOTABLE = 1_000n;
+
+/** An exit that forfeits assets must be confirmed if it loses more basis points than this. */
+const MAX_FORFEIT = 50n;
 
 const denomOf = ({ id, coin }: Asset): string | undefined => ("native" in id ? id.native : coin);
 
@@ -158,10 +162,15 @@ function throughGateway(network: Network, { pay, get, addresses }: Crossing): Qu
   };
 }
 
-function forfeitWarning({ forfeits }: GatewayQuote): Outcome["warning"] {
-  if (forfeits.length === 0) return undefined;
-  const amount = listOf(forfeits.map(formatAmount));
-  return { text: t("This exit pays only one asset, so you forfeit {amount}.", { amount }), severe: false };
+function forfeitWarning(quote: GatewayQuote): Outcome["warning"] {
+  if (quote.forfeits.length === 0) return undefined;
+  const amount = listOf(quote.forfeits.map(formatAmount));
+  const forfeit = lossOf(quote);
+  return {
+    text: t("This exit pays only one asset, so you forfeit {amount}.", { amount }),
+    severe: forfeit > MAX_FORFEIT,
+    losses: { forfeit },
+  };
 }
 
 function betterHere(

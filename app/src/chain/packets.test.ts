@@ -3,7 +3,7 @@ import { toHex } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
 import type { Live } from "./live";
-import { fateOf, type Packet, refusalOf, sentPackets } from "./packets";
+import { fateOf, orderOf, type Packet, refusalOf, sentPackets } from "./packets";
 
 const channel = {
   here: { port: "wasm.mars1bridge", channel: "channel-0" },
@@ -121,7 +121,7 @@ test("one chain's index is enough, and none is an error", async () => {
   await expect(stageOf(broken, broken)).rejects.toThrow("no index");
 });
 
-test("of a relayer's transaction, an account sees only what its own outbox sent", async () => {
+test("an account sees only what its own outbox sent, for orders that it signed", async () => {
   const order = (name: string, contract = "mars1gateway", owner = name) => [
     event("wasm-mars_gateway_order", { _contract_address: contract, owner, recipient: `outbox of ${name}` }),
     event("send_packet", {
@@ -130,6 +130,25 @@ test("of a relayer's transaction, an account sees only what its own outbox sent"
     }),
   ];
   const events = [...order("other"), ...order("you"), ...order("forger", "mars1forger", "you")];
-  const live = indexed({ "wasm-mars_outbox_sent": transaction(...events) });
-  expect(await sentPackets({ live, network }, "you", [channel])).toMatchObject([{ sender: "outbox of you" }]);
+  const signedBy = (sender: string) => {
+    const signed = event("message", { action: "/cosmwasm.wasm.v1.MsgExecuteContract", sender });
+    const live = indexed({ "wasm-mars_outbox_sent": transaction(signed, ...events) });
+    return sentPackets({ live, network }, "you", [channel]);
+  };
+  expect(await signedBy("you")).toMatchObject([{ sender: "outbox of you" }]);
+  expect(await signedBy("stranger")).toEqual([]);
+});
+
+test("a packet's order is found among the others of the same message", () => {
+  const order = (channel: string, sequence: string) =>
+    event("wasm-mars_gateway_order", { _contract_address: "mars1gateway", channel, sequence });
+  const [paid, sent] = [event("wasm-mars_payment", {}), event("send_packet", {})];
+  const others = [order("channel-7", "4"), sent, paid, order("channel-0", "5")];
+  const events = [...others, paid, order("channel-7", "5"), sent, ...others];
+  expect(orderOf(packet, events, "mars1gateway")).toMatchObject({
+    order: { channel: "channel-7", sequence: "5" },
+    before: [paid],
+    after: [sent],
+  });
+  expect(orderOf(packet, others, "mars1gateway")).toBeUndefined();
 });

@@ -65,6 +65,31 @@ export const packetsIn = (events: Event[]): Packet[] =>
       }
     });
 
+/** The bank emits `message` events too, but only that of a signed message has an `action`. */
+const isSignedBy = (account: string, events: Event[]): boolean =>
+  events
+    .filter(({ type }) => type === "message")
+    .map(attributesOf)
+    .some(({ action, sender }) => action !== undefined && sender === account);
+
+/**
+ * The order that a packet placed, and the events between it and its neighbors. One message can deliver several
+ * packets. An invoice is paid `before` the order's event, and the proceeds are forwarded `after` it.
+ */
+export function orderOf({ farChannel, sequence }: Packet, events: Event[], gateway: string) {
+  const orders = events.flatMap((event, at) =>
+    findEvents([event], gateway, "mars_gateway_order").map((order) => ({ order, at })),
+  );
+  const index = orders.findIndex(({ order }) => order.channel === farChannel && order.sequence === sequence);
+  const own = orders[index];
+  if (own === undefined) return undefined;
+  return {
+    order: own.order,
+    before: events.slice((orders[index - 1]?.at ?? -1) + 1, own.at),
+    after: events.slice(own.at + 1, orders[index + 1]?.at),
+  };
+}
+
 /** The last transfers of an account and of its outbox over some channels, newest first. */
 export async function sentPackets(
   { live, network }: { live: Live; network: Network },
@@ -85,8 +110,9 @@ export async function sentPackets(
   return [...new Map(found.flat().map((each) => [each.hash, each])).values()]
     .sort((a, b) => Number(b.height) - Number(a.height))
     .flatMap(({ tx_result: { events } }) => {
-      // A relayer's transaction has the orders of other people too.
-      const orders = gateway ? findEvents(events, gateway, "mars_gateway_order") : [];
+      // Anybody can name the account as an order's owner.
+      const orders =
+        gateway && isSignedBy(account, events) ? findEvents(events, gateway, "mars_gateway_order") : [];
       const own = [
         account,
         ...orders.filter(({ owner }) => owner === account).map(({ recipient }) => recipient),

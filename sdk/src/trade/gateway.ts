@@ -80,7 +80,10 @@ export async function quoteGateway(
       gets: gets.filter(({ asset }) => asset.key === get.key),
       forfeits: gets.filter(({ asset }) => asset.key !== get.key),
     }));
-  const quotes = rank(prices, get, offers).map((quote) => withLimits(network, request, quote));
+  const quotes = rank(prices, get, offers)
+    // Without a price, the part of a basket that is delivered may be worth nothing.
+    .map((quote) => (quote.forfeits.length > 0 ? { ...quote, distance: quote.distance ?? 10_000n } : quote))
+    .map((quote) => withLimits(network, request, quote));
   const [best] = quotes;
   const isBeaten = !best || (here.best !== undefined && beats(here.best, best));
   const unavailable = here.unavailable.filter(({ way }) => ways.includes(way));

@@ -7,7 +7,7 @@ import { explain } from "../../actions/explain";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import { chainName } from "../../chain/name";
-import { type Fate, fateOf, type Packet, packetsIn, refusalOf } from "../../chain/packets";
+import { type Fate, fateOf, orderOf, type Packet, packetsIn, refusalOf } from "../../chain/packets";
 import { withNode } from "../../chain/reach";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
@@ -103,7 +103,11 @@ export function Journey({ packet }: { packet: Packet }) {
         </p>
       )}
       {stage === "arrived" &&
-        (isOrder ? <OrderResult events={fate?.events ?? []} /> : <Arrived amount={amount} to={to.name} />)}
+        (isOrder ? (
+          <OrderResult packet={packet} events={fate?.events ?? []} />
+        ) : (
+          <Arrived amount={amount} to={to.name} />
+        ))}
       {stage === "rejected" && (
         <p>
           <b>{t("Your refund is on its way")}</b> {reason}
@@ -133,12 +137,13 @@ const Recipient = ({ address }: { address: string }) => (
 );
 
 /** What the gateway did with a transfer. */
-function OrderResult({ events }: { events: Event[] }) {
+function OrderResult({ packet, events }: { packet: Packet; events: Event[] }) {
   const { network } = useHome();
   const to = chainName(network);
-  const [order] = findEvents(events, network.address("gateway"), "mars_gateway_order");
-  if (order === undefined) return <p>{t("It reached the gateway, but the node shows no order for it.")}</p>;
-  const onward = packetsIn(events).find(({ sender }) => sender === order.recipient);
+  const found = orderOf(packet, events, network.address("gateway"));
+  if (found === undefined) return <p>{t("It reached the gateway, but the node shows no order for it.")}</p>;
+  const { order, before, after } = found;
+  const onward = packetsIn(after).find(({ sender }) => sender === order.recipient);
   if (onward) {
     return (
       <OnChain file={network.file}>
@@ -148,7 +153,7 @@ function OrderResult({ events }: { events: Event[] }) {
   }
   const amount = formatAmount({ asset: network.assetOfCoin(order.denom), amount: BigInt(order.amount) });
   const [payment] = network.has("payments")
-    ? findEvents(events, network.address("payments"), "mars_payment")
+    ? findEvents(before, network.address("payments"), "mars_payment")
     : [];
   if (payment) {
     return (

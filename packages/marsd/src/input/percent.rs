@@ -6,7 +6,7 @@ use std::str::FromStr;
 use cosmwasm_std::{Decimal, Uint128};
 
 /// A share from 0 to 1, written as a percentage: `0.5` or `0.5%`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Percent(Decimal);
 
 /// Default slippage tolerance.
@@ -16,6 +16,8 @@ pub const SLIPPAGE: Percent = Percent(Decimal::permille(5));
 const MAX_SLIPPAGE: Percent = Percent(Decimal::percent(20));
 /// Default maximum price impact.
 pub const MAX_IMPACT: Percent = Percent(Decimal::percent(5));
+/// Default maximum loss of an exit that forfeits assets.
+pub const MAX_FORFEIT: Percent = Percent(Decimal::permille(5));
 /// Price impact above which a warning is shown.
 pub const NOTABLE_IMPACT: Percent = Percent(Decimal::percent(1));
 

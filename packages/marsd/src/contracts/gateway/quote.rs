@@ -16,8 +16,11 @@ use crate::context::{Context, ask};
 use crate::contracts::swap::pools::check_impact;
 use crate::contracts::trade::{amounts, poor_price, warn_of_distance};
 use crate::failure::Failure;
-use crate::input::percent::{MAX_IMPACT, Percent};
+use crate::input::percent::{MAX_FORFEIT, MAX_IMPACT, Percent};
 use crate::input::terms::ImpactArgs;
+
+/// In basis points.
+const TOTAL_LOSS: i64 = 10_000;
 
 /// What an order would pay now.
 pub struct Quoted {
@@ -39,9 +42,9 @@ pub struct SaleArgs {
     way: Option<WayArg>,
     #[command(flatten)]
     impact: ImpactArgs,
-    /// Maximum loss of an exit, including the assets that it forfeits, in percent
-    #[arg(long, value_name = "PERCENT", default_value_t = MAX_IMPACT)]
-    max_loss: Percent,
+    /// Maximum loss of an exit, in percent [default: 5; if it forfeits assets, 0.5 or a lower --max-impact]
+    #[arg(long, value_name = "PERCENT")]
+    max_loss: Option<Percent>,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -129,11 +132,17 @@ impl SaleArgs {
             let impact = quote.offer.impact.map(|points| Decimal::bps(points.max(0).unsigned_abs()));
             return check_impact(context, impact, self.impact.max_impact);
         }
-        if !forfeits.is_empty() {
+        let (loss, default) = if forfeits.is_empty() {
+            (quote.loss(), MAX_IMPACT)
+        } else {
             context.say_before_asking(format!("warning: this exit forfeits {}", amounts(context, forfeits)));
-        }
-        if quote.loss() > self.max_loss.points() {
-            return Err(poor_price(quote.loss(), self.max_loss));
+            // Without a price, the part that is delivered may be worth nothing.
+            let loss = if quote.gets_value.is_some() { quote.loss() } else { TOTAL_LOSS };
+            (loss, MAX_FORFEIT.min(self.impact.max_impact))
+        };
+        let max_loss = self.max_loss.unwrap_or(default);
+        if loss > max_loss.points() {
+            return Err(poor_price(loss, max_loss));
         }
         Ok(())
     }

@@ -6,6 +6,8 @@ use serde_json::Value;
 
 use crate::failure::Failure;
 
+const ETHEREUM_COIN_TYPE: u64 = 60;
+
 /// Rejects an address of another chain than `chain_id`. Text that is no address passes, because memos that forward a
 /// transfer use placeholders such as `pfm`.
 pub fn check_chain(network: &Network, chain_id: &str, receiver: &str) -> Result<(), Failure> {
@@ -44,7 +46,13 @@ pub fn check_owner(network: &Network, owner: &str, receiver: &str) -> Result<(),
 
 fn has_ethereum_keys(chain: &Network) -> bool {
     let kinds = chain.other.get("key_algos").and_then(Value::as_array);
-    kinds.is_some_and(|kinds| kinds.iter().any(|kind| kind == "ethsecp256k1"))
+    let lists = |name: &str| kinds.is_some_and(|kinds| kinds.iter().any(|kind| kind == name));
+    let is_listed = lists("ethsecp256k1") || lists("eth_secp256k1");
+    // If the file lists both kinds or neither, wallets go by the coin type.
+    if is_listed == lists("secp256k1") {
+        return chain.other.get("slip44").and_then(Value::as_u64) == Some(ETHEREUM_COIN_TYPE);
+    }
+    is_listed
 }
 
 fn bech32(text: &str) -> Option<AccountId> {
@@ -65,6 +73,9 @@ mod tests {
         let chains = json!([
             {"chain_id": "noble-1", "bech32_prefix": "noble"},
             {"chain_id": "injective-1", "bech32_prefix": "inj", "key_algos": ["ethsecp256k1"]},
+            {"chain_id": "coin-1", "bech32_prefix": "coin", "slip44": 60},
+            {"chain_id": "evm-1", "bech32_prefix": "evm", "key_algos": ["eth_secp256k1"]},
+            {"chain_id": "plain-1", "bech32_prefix": "plain", "slip44": 60, "key_algos": ["secp256k1"]},
         ]);
         serde_json::from_value(
             json!({"chain_id": "mars-1", "bech32_prefix": "mars", "mars": {"chains": chains}}),
@@ -94,10 +105,11 @@ mod tests {
     #[test]
     fn an_owner_made_from_an_ethereum_style_address_is_refused() {
         let check = |prefix, byte| check_owner(&network(), &address("mars", 1), &address(prefix, byte));
-        for prefix in ["inj", "0x"] {
+        for prefix in ["inj", "coin", "evm", "0x"] {
             assert!(check(prefix, 1).unwrap_err().message().contains("no key can sign for both"));
             check(prefix, 2).unwrap();
         }
         check("noble", 1).unwrap();
+        check("plain", 1).unwrap();
     }
 }

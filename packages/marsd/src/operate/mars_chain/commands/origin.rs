@@ -28,7 +28,11 @@ impl AddCoin {
         let Self { symbol, origin_id, decimals, .. } = self;
         let listed = chains.iter_mut().find(|chain| chain.chain_id == *origin_id);
         let mut origin = match (&self.origin_folder, listed.as_deref()) {
-            (Some(folder), listed) => self.read(folder, base, listed.map_or(&[], |chain| &chain.assets))?,
+            (Some(folder), None) => self.read(folder, base, &[])?,
+            // The operator may have removed nodes that they do not trust.
+            (Some(folder), Some(listed)) => {
+                Network { apis: listed.apis.clone(), ..self.read(folder, base, &listed.assets)? }
+            }
             (None, Some(listed)) => listed.clone(),
             (None, None) => {
                 return Ok(Some(format!(
@@ -100,6 +104,7 @@ mod tests {
         let chain = json!({
             "chain_name": "injective", "chain_id": "injective-1", "bech32_prefix": "inj", "slip44": 60,
             "key_algos": ["ethsecp256k1"], "extra_codecs": ["injective"], "peers": {},
+            "apis": {"rpc": [{"address": "https://a.example"}, {"address": "https://b.example"}]},
             "fees": {"fee_tokens": [{"denom": "inj", "average_gas_price": 700_000_000}]},
         });
         let assets = [("inj", "INJ", 18), ("peggy0x1", "USDT", 6), (USDC, "USDC", 6)]
@@ -137,6 +142,15 @@ mod tests {
         );
         let keys = json!({"slip44": 60, "key_algos": ["ethsecp256k1"], "extra_codecs": ["injective"]});
         assert_eq!(json!(chain.other), keys);
+    }
+
+    #[test]
+    fn a_second_run_does_not_restore_removed_nodes() {
+        let (folder, mut chains) = (registry(), Vec::<Network>::new());
+        command(&folder).list_origin(&mut chains, USDC).unwrap();
+        chains[0].apis.rpc.pop().unwrap();
+        command(&folder).list_origin(&mut chains, "peggy0x1").unwrap();
+        assert_eq!(chains[0].apis.rpc.len(), 1);
     }
 
     #[test]
