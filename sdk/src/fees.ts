@@ -63,6 +63,16 @@ export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]>
     }),
   );
 
+/** The network file's price of gas in each accepted coin. */
+export const listedGasPrices = (network: Network): GasPrice[] =>
+  network.feeCoins.map(({ denom, average }) => ({ denom, price: atomics(average) }));
+
+/** The most that is offered for gas with this listed price. */
+export const maxBid = ({ denom, price }: GasPrice): GasPrice => ({
+  denom,
+  price: (price * MAX_SURGE * MARKET_MARGIN) / 100n,
+});
+
 const atomics = (price: number): bigint =>
   parseUnits(price.toLocaleString("en-US", { useGrouping: false, maximumFractionDigits: 18 }), 18);
 

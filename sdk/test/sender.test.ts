@@ -190,17 +190,59 @@ async function congested(winner: number, override: (request: Request) => unknown
   );
 }
 
-test.each([0, 1])("after a raise, any stored version leads to version %i in its block", async (winner) => {
-  const { mars, sender, sent } = await congested(winner);
-  const stored: Pending[] = [];
-  const { hash } = await sender.send(payment, {
-    onOutbid: accept,
-    onSigned: (each) => void stored.push(each),
+test.each([0, 1])(
+  "after a raise, the last stored version leads to version %i in its block",
+  async (winner) => {
+    const { mars, sender, sent } = await congested(winner);
+    const stored: Pending[] = [];
+    const { hash } = await sender.send(payment, {
+      onOutbid: accept,
+      onSigned: (each) => void stored.push(each),
+    });
+    expect(sent.map(feeOf)).toEqual([4_900, 49_000]);
+    expect(stored.map(({ sequence }) => sequence)).toEqual([1, 1]);
+    expect(hash).toBe(stored[winner]?.hash);
+    for (const pending of stored.slice(winner))
+      expect(await follow(mars.rpc, pending)).toMatchObject({ hash });
+  },
+);
+
+test("an equal payment of another program with the same key is not reported as a success", async () => {
+  const { mars, sender } = await congested(1);
+  const other = await Sender.of(mars, wallet);
+  let hash: string | undefined;
+  const outcome = sender.send(payment, {
+    onOutbid: async () => {
+      await other.send(payment, {
+        onSigned: (pending) => {
+          hash = pending.hash;
+        },
+      });
+    },
   });
-  expect(sent.map(feeOf)).toEqual([4_900, 49_000]);
-  expect(stored.map(({ sequence }) => sequence)).toEqual([1, 1]);
-  expect(hash).toBe(stored[winner]?.hash);
-  for (const pending of stored) expect(await follow(mars.rpc, pending)).toMatchObject({ hash });
+  const error = await outcome.catch((thrown) => thrown);
+  expect(error).toMatchObject({ name: "OutcomeUnknown", lookalike: hash });
+});
+
+test("a balance that cannot pay the market's price offers the listed one", async () => {
+  const { sender, sent } = await chain(includes({ code: 0 }), ({ params }) => {
+    if (params.path?.endsWith("AllBalances"))
+      return abci(message([1, message([1, "umars"], [2, "9000"])]), 1);
+    return params.path?.startsWith("/feemarket") ? quote("0.4") : undefined;
+  });
+  await sender.send(payment);
+  expect(sent.map(feeOf)).toEqual([2_940]);
+});
+
+test("a fee that a crowded mempool refuses doubles up to the limit, but only with consent", async () => {
+  const crowded = { code: 13, codespace: "sdk", log: "the mempool is crowded: insufficient fee" };
+  const { sender, sent } = await chain(
+    (tx, blocks) => (feeOf(tx) < 300_000 ? crowded : blocks.push(tx) && { code: 0 }),
+    ({ params }) => (params.path?.startsWith("/feemarket") ? quote("1") : undefined),
+  );
+  await expect(sender.send(payment)).rejects.toMatchObject({ reason: "rejected" });
+  await sender.send(payment, { onOutbid: accept });
+  expect([...new Set(sent.map(feeOf))]).toEqual([122_500, 245_000, 367_500]);
 });
 
 test("a fee is raised only with consent, which has no effect once the transaction is included", async () => {

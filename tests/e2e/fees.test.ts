@@ -10,11 +10,11 @@ import { toBech32 } from "@cosmjs/encoding";
 import { coins, decodeTxRaw } from "@cosmjs/proto-signing";
 
 import * as chain from "./chain.ts";
-import { exit, failure, home, output, result } from "./marsd.ts";
+import { exit, failure, home, marsd, output, result } from "./marsd.ts";
 import { field, unreliableNode } from "./unreliable.ts";
 
 const FUNDS = 5_000_000;
-const PAYERS = 10;
+const PAYERS = 13;
 const payers: string[] = [];
 const nextPayer = (): string => payers.pop() ?? assert.fail("raise PAYERS");
 
@@ -26,7 +26,9 @@ interface Version {
 }
 
 interface Congestion {
-  /** The gas price from the first broadcast on, in thousandths of a umars. It is 40 until then. */
+  /** The gas price until the first broadcast, in thousandths of a umars. */
+  initial?: number;
+  /** The gas price from then on. */
   surge?: number;
   /** The version that gets into a block after the second broadcast. */
   includes?: "first" | "latest" | "none";
@@ -34,7 +36,7 @@ interface Congestion {
   noIndex?: boolean;
 }
 
-async function congested(t: TestContext, { surge = 400, includes = "latest", refusesFirst, noIndex = false }: Congestion = {}) {
+async function congested(t: TestContext, { initial = 40, surge = 400, includes = "latest", refusesFirst, noIndex = false }: Congestion = {}) {
   const versions: Version[] = [];
   const include = (version?: Version) => chain.reader.broadcastTx(version?.bytes ?? assert.fail("not sent"), 30_000, 100);
   let broadcasts = 0;
@@ -42,7 +44,7 @@ async function congested(t: TestContext, { surge = 400, includes = "latest", ref
     noIndex,
     intercept: async ({ params: { path, tx } = {} }) => {
       if (path === "/feemarket.feemarket.v1.Query/GasPrice") {
-        const price = `${broadcasts === 0 ? 40 : surge}${"0".repeat(15)}`;
+        const price = `${broadcasts === 0 ? initial : surge}${"0".repeat(15)}`;
         return { response: { code: 0, value: field(1, field(1, "umars"), field(2, price)).toString("base64") } };
       }
       if (tx === undefined) return undefined;
@@ -107,6 +109,19 @@ describe("marsd", { concurrency: 8 }, () => {
     assert.deepEqual([max_fee[0]?.amount, await totals()], ["750000", [7, 750_000]]);
   });
 
+  test("doubles a fee that a crowded mempool refuses while the price stays", async (t) => {
+    const node = await congested(t, { surge: 40, refusesFirst: true });
+    await output(...payment(node).send);
+    assert.deepEqual(node.fees(), [10_000, 20_000]);
+  });
+
+  test("offers the listed price if it cannot pay the market's, and says so", async (t) => {
+    const node = await congested(t, { initial: 400 });
+    const { status, stderr } = await marsd(payment(node, FUNDS - 50_000).send);
+    assert.match(stderr, /offers the listed 0.03umars/);
+    assert.deepEqual([status, node.fees()], [exit.success, [6_000]]);
+  });
+
   test("keeps a gas price that the user has set", async (t) => {
     const node = await congested(t);
     await output(...payment(node).send, "--gas-prices", "0.05umars");
@@ -132,13 +147,13 @@ describe("marsd", { concurrency: 8 }, () => {
 
 describe("the keeper", () => {
   /** Has a keeper burn lost coins. Returns the gas prices that it offered, and checks its record of fees. */
-  async function offers(t: TestContext, maxDailySpend: string): Promise<string[]> {
-    const [node, key, file] = [await congested(t), nextPayer(), join(home, "keeper.toml")];
+  async function offers(t: TestContext, maxDailySpend: string, maxPrice = "0.3umars", congestion: Congestion = {}): Promise<string[]> {
+    const [node, key, file] = [await congested(t, congestion), nextPayer(), join(home, "keeper.toml")];
     await output("tx", "treasury", "mint", "3USDC", "--from", "minter");
     const minter = await chain.connect("minter");
     await minter.sendTokens(chain.address("minter"), chain.mars.network.address("usdm"), coins(2_000_000, "uusdm"), chain.gasFactor);
     minter.disconnect();
-    writeFileSync(file, `[chain]\nnodes = ["${node.url}"]\nkey = "${key}"\nmax_gas_price = "0.3umars"\nmax_daily_spend = "${maxDailySpend}"\n`);
+    writeFileSync(file, `[chain]\nnodes = ["${node.url}"]\nkey = "${key}"\nmax_gas_price = "${maxPrice}"\nmax_daily_spend = "${maxDailySpend}"\n`);
     await output("keeper", "once", "burn", "--config", file);
     const record = readFileSync(join(home, "locks", `${chain.network.chain_id}-${key}.spent`), "utf8");
     assert.equal(Number(record.split(/\s+/)[1]), FUNDS - Number(await chain.coins(key, "umars")));
@@ -147,6 +162,10 @@ describe("the keeper", () => {
 
   test("raises its fee up to max_gas_price", async (t) => {
     assert.deepEqual(await offers(t, "1MARS"), ["0.05", "0.30"]);
+  });
+
+  test("offers the listed price if it cannot pay the market's", async (t) => {
+    assert.deepEqual(await offers(t, "1000MARS", "100umars", { initial: 80_000, surge: 80_000 }), ["0.03"]);
   });
 
   test("does not raise it beyond the day's budget", async (t) => {

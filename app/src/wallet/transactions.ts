@@ -161,9 +161,14 @@ export class Transactions {
       next = { stage: "done", ...(await outcome) };
     } catch (error) {
       if (error instanceof library.OutcomeUnknown) {
-        const { pending } = error;
+        const { pending, lookalike } = error;
         next = { ...waiting(pending), unclear: true, late: true };
-        void this.settle(library, place, library.follow(this.live.rpc, pending), idOf(pending));
+        if (lookalike === undefined) {
+          void this.settle(library, place, library.follow(this.live.rpc, pending), idOf(pending));
+        } else {
+          // Another tab may have raised the fee. Looking again would not tell.
+          next.hashes.push(lookalike);
+        }
       } else {
         const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
         next = { stage: "failed", why: library.failure(error), ...inBlock };

@@ -133,8 +133,33 @@ impl Account {
 
     /// Simulates messages, and returns their fee in base units of the fee coin.
     pub async fn cost(&self, chain: &Chain, messages: &[Any]) -> Result<Uint128> {
-        let price = self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?);
-        Ok(self.estimate(chain, messages, price).await?.1)
+        let market = chain.market_gas_price(&self.bid.listed.denom).await?;
+        let (_, _, fee) = self.first_offer(chain, messages, market).await?;
+        Ok(fee)
+    }
+
+    /// The gas price, the gas limit and the fee. An account that cannot pay the market's price offers the listed one,
+    /// which is enough for an urgent payer or a block with room.
+    async fn first_offer(
+        &self,
+        chain: &Chain,
+        messages: &[Any],
+        market: Option<Decimal>,
+    ) -> Result<(Decimal, u64, Uint128)> {
+        let (current, listed) = (self.bid.price(market), self.bid.price(None));
+        if listed < current {
+            let balance = chain.balance(self.address.as_ref(), &self.bid.listed.denom).await?;
+            let balance = balance.amount.parse().unwrap_or(Uint128::MAX);
+            match self.estimate(chain, messages, current).await {
+                Ok((gas, fee)) if fee <= balance => return Ok((current, gas, fee)),
+                Ok(_) => {}
+                Err(Error::Rejected(refused)) if refused.log.contains("insufficient funds") => {}
+                Err(error) => return Err(error),
+            }
+        }
+        let price = listed.min(current);
+        let (gas, fee) = self.estimate(chain, messages, price).await?;
+        Ok((price, gas, fee))
     }
 
     /// The gas limit and the fee.
@@ -171,8 +196,7 @@ impl Account {
         let mut may_retry = true;
         loop {
             let market = chain.market_gas_price(&denom).await?;
-            let price = self.bid.price(market);
-            let (gas, fee) = self.estimate(chain, messages, price).await?;
+            let (price, gas, fee) = self.first_offer(chain, messages, market).await?;
             // With a fixed limit, the signer pays only once, and only a fee that is reserved here.
             let (signer, options) = (self.signer(chain)?, self.options(Gas::Exactly(gas), price));
             reserve(fee)?;

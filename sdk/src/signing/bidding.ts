@@ -3,11 +3,19 @@
 
 import { decodeTxRaw, type OfflineSigner } from "@cosmjs/proto-signing";
 
-import { feeFor, gasPrices } from "../fees.js";
+import { feeFor, gasPrices, listedGasPrices, maxBid } from "../fees.js";
 import { runQuery } from "../node.js";
 import { fromBase64 } from "../wire.js";
 import { unpack } from "./encode.js";
-import { broadcast, haveSameBody, type Included, isSequenceUsed, type Pending, track } from "./follow.js";
+import {
+  broadcast,
+  haveSameBody,
+  type Included,
+  isCrowded,
+  isSequenceUsed,
+  type Pending,
+  track,
+} from "./follow.js";
 import type { Chain, Fee } from "./plan.js";
 import type { SendOptions } from "./sender.js";
 import { sign } from "./sign.js";
@@ -38,9 +46,14 @@ export async function followBidding(
 ): Promise<Included> {
   let latest = pending;
   let proposed: bigint | undefined;
+  let crowdedOut: Pending | undefined;
   let [signing, ended] = [false, false];
   let compareAt = Date.now() + BID_PERIOD;
   const isOpen = () => !ended && Date.now() < pending.until;
+
+  async function send(version: Pending): Promise<void> {
+    crowdedOut = isCrowded((await broadcast(chain.rpc, version))?.log) ? version : undefined;
+  }
 
   async function accept(fee: Fee): Promise<void> {
     if (signing || !isOpen() || !isRaise(termsOf(latest).offered, fee.amount)) return;
@@ -51,7 +64,7 @@ export async function followBidding(
       if (isOpen()) await onSigned?.(next);
       if (!isOpen()) return;
       latest = next;
-      await broadcast(chain.rpc, next);
+      await send(next);
     } finally {
       signing = false;
     }
@@ -59,7 +72,7 @@ export async function followBidding(
 
   async function compare(): Promise<void> {
     const compared = latest;
-    const fee = await higherFee(chain, compared);
+    const fee = await higherFee(chain, compared, compared === crowdedOut);
     if (fee === undefined || fee.amount === proposed || (await isSequenceUsed(chain.rpc, compared))) return;
     await rehearse(chain, compared, fee);
     if (signing || compared !== latest) return;
@@ -75,7 +88,7 @@ export async function followBidding(
   }
 
   try {
-    return await track(chain.rpc, () => latest, signal, meanwhile);
+    return await track(chain.rpc, () => latest, signal, meanwhile, send);
   } finally {
     ended = true;
   }
@@ -92,13 +105,25 @@ function termsOf({ tx }: Pending) {
   };
 }
 
-/** The fee at the current gas price, if that is high enough for a replacement. */
-async function higherFee({ network, rpc }: Chain, pending: Pending): Promise<Fee | undefined> {
+/**
+ * The fee at the current gas price, if that is high enough for a replacement. Unpaid bids can crowd a mempool without
+ * moving that price, so a fee that is crowded out at least doubles, up to the highest bid.
+ */
+async function higherFee(
+  { network, rpc }: Chain,
+  pending: Pending,
+  isCrowdedOut: boolean,
+): Promise<Fee | undefined> {
   const { gas, denom, offered } = termsOf(pending);
   const prices = await gasPrices({ query: async (query) => (await runQuery(rpc, query)).value }, network);
   const price = prices.find((each) => each.denom === denom);
-  if (price === undefined || !isRaise(offered, feeFor(gas, price))) return undefined;
-  return { denom: price.denom, asset: network.assetOfCoin(price.denom), amount: feeFor(gas, price) };
+  const listed = listedGasPrices(network).find((each) => each.denom === denom);
+  if (price === undefined || listed === undefined) return undefined;
+  const [current, max] = [feeFor(gas, price), feeFor(gas, maxBid(listed))];
+  const doubled = 2n * offered < max ? 2n * offered : max;
+  const amount = isCrowdedOut && doubled > current ? doubled : current;
+  if (!isRaise(offered, amount)) return undefined;
+  return { denom: price.denom, asset: network.assetOfCoin(price.denom), amount };
 }
 
 /** Fails if the messages need the coins of the higher fee, or can no longer succeed. */

@@ -36,9 +36,19 @@ export class TransactionFailed extends Error {
 export class OutcomeUnknown extends Error {
   override name = "OutcomeUnknown";
   readonly pending: Pending;
+  /**
+   * The hash of a transaction that succeeded with the same messages, memo and sequence. It is either a later version
+   * of this one or another program's, and `follow` cannot tell which.
+   */
+  readonly lookalike?: string | undefined;
 
-  constructor(pending: Pending) {
-    super(`Transaction ${pending.hash} was not found, but it may have gone through.`);
+  constructor(pending: Pending, lookalike?: string) {
+    super(
+      lookalike === undefined
+        ? `Transaction ${pending.hash} was not found, but it may have gone through.`
+        : `Transaction ${lookalike} took the place of ${pending.hash}, and did the same. Check who sent it.`,
+    );
+    this.lookalike = lookalike;
     this.pending = pending;
   }
 }

@@ -51,9 +51,15 @@ export const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefine
 export const isSequenceUsed = async (rpc: Rpc, { sender, sequence }: Pending): Promise<boolean> =>
   (await runQuery(rpc, accountOf(sender))).value.sequence > sequence;
 
-/** The first broadcast, the only one whose rejection is final. False if it is unclear whether the node accepted it. */
-export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
+export const isCrowded = (log = ""): boolean => log.includes("the mempool is crowded");
+
+/**
+ * The first broadcast, the only one whose rejection is final. False if the node did not confirm that it has the
+ * transaction. A caller that `mayRaise` the fee goes on after a crowded mempool has refused it.
+ */
+export async function submit(rpc: Rpc, pending: Pending, mayRaise: boolean): Promise<boolean> {
   const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
+  if (mayRaise && isCrowded(log)) return false;
   if (!code || (codespace === "sdk" && INCONCLUSIVE.includes(code))) return code === 0;
   // The fee is checked before the sequence, so a second copy can also fail because the gas price has risen.
   if (await isSequenceUsed(rpc, pending).catch(() => true)) return false;
@@ -63,7 +69,7 @@ export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
 /**
  * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
  * `TransactionFailed`, with `NotSent` if another transaction replaced it, or with `OutcomeUnknown` on `signal`.
- * A version that differs only in its fee counts as the same transaction, so the result can have another hash.
+ * The result can have a hash from `replaces`. Any other version ends in `OutcomeUnknown`, with its `lookalike`.
  */
 export const follow = (rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> =>
   track(rpc, () => pending, signal);
@@ -74,6 +80,7 @@ export async function track(
   latest: () => Pending,
   signal?: AbortSignal,
   meanwhile?: () => Promise<void>,
+  resend = (pending: Pending): Promise<unknown> => broadcast(rpc, pending),
 ): Promise<Included> {
   const search = new Search(rpc, latest);
   let resendAt = Date.now() + RESEND;
@@ -81,14 +88,17 @@ export async function track(
     const found = await search.look().catch(() => undefined);
     if (found === "replaced") throw new NotSent(found, "Another transaction of this account took its place.");
     if (found?.tx_result.code) throw new TransactionFailed(found.hash, found.tx_result.log);
-    if (found)
+    if (found) {
+      const { hash, replaces = [] } = latest();
+      if (![hash, ...replaces].includes(found.hash)) throw new OutcomeUnknown(latest(), found.hash);
       return { hash: found.hash, height: Number(found.height), events: found.tx_result.events ?? [] };
+    }
     if (signal?.aborted) throw new OutcomeUnknown(latest());
     await meanwhile?.();
     const pending = latest();
     const late = Date.now() > pending.until;
     if (!late && Date.now() >= resendAt) {
-      await broadcast(rpc, pending);
+      await resend(pending);
       resendAt = Date.now() + RESEND;
     }
     await sleep(Math.min(wait, late ? LATE_POLL : POLL));

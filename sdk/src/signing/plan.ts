@@ -5,7 +5,7 @@ import type { Account } from "@cosmjs/stargate";
 import { type AssetAmount, showAmount } from "../amount.js";
 import { tokenBalance } from "../balance.js";
 import { coinsNeeded, funded, type Holding, inCoins, prefersCoins } from "../convert.js";
-import { feeFor, type GasPrice, gasPrices } from "../fees.js";
+import { feeFor, type GasPrice, gasPrices, listedGasPrices } from "../fees.js";
 import type { Calls, Message } from "../message.js";
 import type { Network } from "../network.js";
 import { nextTime, type Querier, runQuery } from "../node.js";
@@ -71,9 +71,7 @@ export async function plan(
     gasPrices(state, network),
   ]);
   if (current.length === 0) throw new NotSent("rejected", "The network file lists no fee coin.");
-  const prices = current.map(
-    (each) => maxGasPrices.find((max) => max.denom === each.denom && max.price < each.price) ?? each,
-  );
+  const prices = atMost(current, maxGasPrices);
   const holdings = tokens.map((each) => ({ ...each, coins: coins.get(each.denom) ?? 0n }));
   const deadline = now + VALID_FOR;
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
@@ -91,19 +89,25 @@ export async function plan(
     (await state.query(network.query("treasury", { assets: {} }))).assets.length;
   const gas = await gasLimit(used + FEE_GAS, events, countAssets);
 
-  const fees = prices.map((price) => ({
+  const feeAt = (price: GasPrice): Fee => ({
     denom: price.denom,
     asset: network.assetOfCoin(price.denom),
     amount: feeFor(gas, price),
-  }));
-  const fee = fees.find(
-    ({ denom, amount }) => amount + coinsNeeded(wanted, holdings, denom) <= (coins.get(denom) ?? 0n),
-  );
+  });
+  const isAffordable = ({ denom, amount }: Fee) =>
+    amount + coinsNeeded(wanted, holdings, denom) <= (coins.get(denom) ?? 0n);
+  // The listed price is enough for an urgent payer or a block with room.
+  const offered = prices.map(feeAt).some(isAffordable) ? prices : atMost(prices, listedGasPrices(network));
+  const fees = offered.map(feeAt);
+  const fee = fees.find(isAffordable);
   if (fee === undefined) {
     throw new NotSent("no fee", `Too little is left for the fee of ${fees.map(showAmount).join(" or ")}.`);
   }
-  return { messages, account, gas, fee, gasPrices: prices, deadline, height };
+  return { messages, account, gas, fee, gasPrices: offered, deadline, height };
 }
+
+const atMost = (prices: GasPrice[], limits: GasPrice[]): GasPrice[] =>
+  prices.map((each) => limits.find((max) => max.denom === each.denom && max.price < each.price) ?? each);
 
 /** A simulation that fails with `Refused` if a contract rejects the call, and with `WouldFail` if the chain does. */
 export const rehearse = (rpc: Rpc, { address, sequence }: Account, messages: Message[], memo: string) =>

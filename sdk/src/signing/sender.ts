@@ -26,7 +26,7 @@ export type SendOptions = {
   signal?: AbortSignal;
   /** Called before the broadcast, and before that of each replacement. Store `pending` here to survive a crash. */
   onSigned?(pending: Pending): void | Promise<void>;
-  /** Called when the gas price has risen above the fee, and whenever it changes after that. Its errors are ignored. */
+  /** Called with each new fee that a risen gas price or a crowded mempool calls for. Its errors are ignored. */
   onOutbid?(raise: Raise): void | Promise<void>;
   /** Called if the node did not confirm that it accepted the transaction. Polling continues. */
   onUnclear?(pending: Pending): void;
@@ -83,7 +83,7 @@ export class Sender {
     await options.onPlanned?.(planned);
     const pending = await this.sign(planned, options.memo ?? "");
     await options.onSigned?.(pending);
-    if (!(await submit(rpc, pending))) options.onUnclear?.(pending);
+    if (!(await submit(rpc, pending, options.onOutbid !== undefined))) options.onUnclear?.(pending);
     const signal = options.signal ?? AbortSignal.timeout(VALID_FOR * 1000);
     const included = await followBidding(this.chain, pending, async () => this.signer, {
       ...options,

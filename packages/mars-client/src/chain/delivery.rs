@@ -78,6 +78,8 @@ pub(super) struct Pending {
     searched: Option<u64>,
     /// What last went wrong with a node.
     trouble: Option<String>,
+    /// Whether the latest version was refused for lack of room at its fee.
+    is_crowded_out: bool,
 }
 
 impl Pending {
@@ -93,14 +95,21 @@ impl Pending {
     /// Returns whether there is a new version to send.
     async fn raise_fee(&mut self, bidder: Option<Bidder<'_>>) -> bool {
         let Some((bidder, waiting)) = bidder.zip(self.bytes.as_deref()) else { return false };
-        let Some(bytes) = Box::pin(bidder.replacement(waiting)).await else { return false };
+        let Some(bytes) = Box::pin(bidder.replacement(waiting, self.is_crowded_out)).await else {
+            return false;
+        };
         self.replaced.push(std::mem::replace(&mut self.txhash, tx::hash(&bytes)));
         self.bytes = Some(bytes);
+        self.is_crowded_out = false;
         true
     }
 
-    /// A crowded mempool can refuse a fee before the market's price shows the demand.
+    /// A node can refuse a fee before the market's price shows the demand.
     async fn raise_refused_fee(&mut self, error: &Error, bidder: Option<Bidder<'_>>) -> bool {
+        self.is_crowded_out = is_crowded(error);
+        if self.is_crowded_out {
+            return self.raise_fee(bidder).await;
+        }
         if bidder.is_some()
             && error.refused().is_some_and(|refused| refused.is_sdk(Refused::INSUFFICIENT_FEE))
         {
@@ -153,7 +162,7 @@ impl Chain {
         }
         // From here on a refusal proves nothing, because the first copy may be its cause.
         let clarify = async {
-            while !self.resend(&pending).await && self.look(&mut pending, true).await?.is_none() {
+            while !self.resend(&mut pending).await && self.look(&mut pending, true).await?.is_none() {
                 sleep(MAX_POLL_INTERVAL).await;
             }
             Ok(pending.txhash.clone())
@@ -225,7 +234,7 @@ impl Chain {
                     self.remember(pending.clone());
                 }
                 if recheck || is_raised {
-                    self.resend(&pending).await;
+                    self.resend(&mut pending).await;
                 }
                 if compare {
                     compared = Instant::now();
@@ -250,10 +259,14 @@ impl Chain {
     }
 
     /// Returns whether a node has the transaction now.
-    async fn resend(&self, pending: &Pending) -> bool {
+    async fn resend(&self, pending: &mut Pending) -> bool {
         let Some(bytes) = &pending.bytes else { return false };
         let responses = self.shared.transport.spread(&broadcast_call(bytes)).await;
-        responses.into_iter().any(|response| accepted(response).is_ok())
+        let verdicts: Vec<_> = responses.into_iter().map(accepted).collect();
+        let is_accepted = verdicts.iter().any(|verdict| verdict.is_ok());
+        pending.is_crowded_out =
+            !is_accepted && verdicts.iter().any(|verdict| verdict.as_ref().is_err_and(is_crowded));
+        is_accepted
     }
 
     /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only error is
@@ -371,6 +384,10 @@ fn may_be_a_copy(error: &Error, sequence: u64, next: u64) -> bool {
     let is_late =
         |refused: &Refused| refused.expected_sequence() > Some(sequence) || refused.is_sdk(Refused::EXPIRED);
     next > sequence || error.refused().is_some_and(is_late)
+}
+
+fn is_crowded(error: &Error) -> bool {
+    error.refused().is_some_and(|refused| refused.log.contains("the mempool is crowded"))
 }
 
 fn is_turned_away(error: &Error) -> bool {

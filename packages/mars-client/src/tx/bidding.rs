@@ -41,7 +41,9 @@ pub(crate) struct Bidder<'a> {
 
 impl Bidder<'_> {
     /// The signed replacement, if one is due and approved. After any error, the transaction just keeps waiting.
-    pub async fn replacement(self, waiting: &[u8]) -> Option<Vec<u8>> {
+    ///
+    /// Unpaid bids can crowd a mempool without moving the market's price, so a fee that is crowded out at least doubles.
+    pub async fn replacement(self, waiting: &[u8], is_crowded_out: bool) -> Option<Vec<u8>> {
         let Self { signer, bidding } = self;
         let TxRaw { body_bytes, auth_info_bytes, .. } = TxRaw::decode(waiting).ok()?;
         let auth = AuthInfo::decode(auth_info_bytes.as_slice()).ok()?;
@@ -49,9 +51,11 @@ impl Bidder<'_> {
         let [Coin { denom, amount: offered }] = old.amount.as_slice() else { return None };
 
         let market = signer.chain.market_gas_price(denom).await.ok()??;
-        let price = GasPrice { amount: market.min(bidding.max_price), denom: denom.clone() };
-        let amount = price.times(old.gas_limit).ok()?;
-        if !is_raise(offered.parse().ok()?, amount) {
+        let fee_at = |amount| GasPrice { amount, denom: denom.clone() }.times(old.gas_limit).ok();
+        let offered: Uint128 = offered.parse().ok()?;
+        let least = if is_crowded_out { offered.saturating_add(offered) } else { offered };
+        let amount = fee_at(market)?.max(least).min(fee_at(bidding.max_price)?);
+        if !is_raise(offered, amount) {
             return None;
         }
         let fee = Fee { amount: vec![Coin { denom: denom.clone(), amount: amount.to_string() }], ..old };
@@ -62,7 +66,7 @@ impl Bidder<'_> {
 
         let bytes = signer.sign(body_bytes, fee, AccountState { sequence, ..account }).ok()?;
         let replacement =
-            Replacement { txhash: hash(&bytes), replaces: hash(waiting), fee: amount, denom: price.denom };
+            Replacement { txhash: hash(&bytes), replaces: hash(waiting), fee: amount, denom: denom.clone() };
         (bidding.approve)(&replacement).then_some(bytes)
     }
 }

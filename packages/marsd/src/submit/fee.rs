@@ -94,7 +94,8 @@ pub struct Fees<'a> {
 }
 
 impl Fees<'_> {
-    /// Takes the first coin that pays. If none does, the chain says what is missing.
+    /// Takes the first coin that pays the market's price, or else the listed one, which is enough for an urgent payer
+    /// or a block with room. If none does, the chain says what is missing.
     pub async fn choose(&self) -> Result<Choice, Failure> {
         let (given, coins) = (self.flags.options(self.context)?, self.context.coins()?);
         let is_offline = self.flags.lookup() == Lookup::Nothing;
@@ -111,8 +112,12 @@ impl Fees<'_> {
             shortage,
         };
         let mut short = None;
-        for price in prices.iter().filter(|_| !is_offline) {
-            let price = &self.flags.current_price(self.context, self.chain, price).await?;
+        let mut lower = vec![];
+        for listed in prices.iter().filter(|_| !is_offline) {
+            let price = &self.flags.current_price(self.context, self.chain, listed).await?;
+            if listed.amount < price.amount {
+                lower.push(listed);
+            }
             match self.try_price(price, &given).await? {
                 (Affordable::Yes, _) => return Ok(at(price, None)),
                 (Affordable::NotBoth { spendable }, fee) => {
@@ -121,6 +126,20 @@ impl Fees<'_> {
                     });
                 }
                 (Affordable::No, _) => {}
+            }
+        }
+        for price in lower {
+            let (verdict, fee) = self.try_price(price, &given).await?;
+            if verdict == Affordable::Yes {
+                self.context.say(format!(
+                    "warning: too little is left for the current gas price, so this offers the listed {}{} \
+                     and may have to wait",
+                    price.amount, price.denom
+                ));
+                return Ok(at(price, None));
+            }
+            if let Affordable::NotBoth { spendable } = verdict {
+                short.get_or_insert_with(|| at(price, Some(Shortage { fee: coin(price, fee), spendable })));
             }
         }
         let first = prices.first().map(|price| at(price, None));

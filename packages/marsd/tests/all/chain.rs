@@ -130,7 +130,12 @@ fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
     let launch = Launch::with(json!({"guardian": guardian, "urgent_payers": [feeder], "accounts": [feeder],
         "fee_vouchers": ["transfer/channel-0/uusdc"], "gas_prices": {"ubusd": "0.03"},
         "test_coins": [{"denom": "ubusd", "symbol": "BUSD", "decimals": 6, "each": 1}]}));
-    assert_eq!(launch.collect(&GENTXS, Home::result)["warnings"], json!([]));
+    assert_eq!(
+        launch.collect(&GENTXS, Home::result)["warnings"],
+        json!([
+            "each feeder must be listed as an urgent payer: feeder.toml offers only the minimum gas price"
+        ])
+    );
     assert_eq!(launch.read("genesis.json")["app_state"]["bank"]["balances"][4]["address"], guardian);
     assert_eq!(launch.keeper("guard").guard_on_behalf_of.unwrap().as_ref(), guardian);
     let bids = ["feeder", "keeper"].map(|role| launch.keeper(role).config.chain.max_gas_price);
@@ -162,7 +167,7 @@ fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
 fn what_the_chain_file_omits_is_a_warning_and_no_guess() {
     let launch = Launch::with(json!({"fee_vouchers": ["transfer/channel-1/wei"]}));
     let warnings = launch.collect(&GENTXS, Home::result)["warnings"].to_string();
-    for part in ["wei is not in gas_prices", "no urgent_payers", "no guardian"] {
+    for part in ["wei is not in gas_prices", "each feeder must", "no urgent_payers", "no guardian"] {
         assert!(warnings.contains(part), "{warnings}");
     }
     assert!(!fs::read_to_string(launch.path("configure-node")).unwrap().contains("ibc/"));

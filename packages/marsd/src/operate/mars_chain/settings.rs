@@ -59,16 +59,19 @@ fn has_urgent_feeders(file: &ChainFile) -> bool {
     file.urgent_payers.iter().any(|payer| Some(payer) != file.guardian.as_ref())
 }
 
-/// What the settings lack because the chain file does.
+/// What the settings may lack because the chain file does.
 pub fn warnings(file: &ChainFile) -> Vec<String> {
     let unpriced = file.fee_vouchers.iter().filter(|path| file.gas_price(path).is_none());
     let mut found: Vec<String> = unpriced
         .map(|path| format!("{path} is not in gas_prices, so the nodes will refuse it as a fee"))
         .collect();
-    if !has_urgent_feeders(file) {
-        found
-            .push("the chain file has no urgent_payers, so price reports must bid for crowded blocks".into());
-    }
+    // The chain file does not say which addresses are feeders.
+    let reason = if has_urgent_feeders(file) {
+        "feeder.toml offers only the minimum gas price"
+    } else {
+        "the chain file has no urgent_payers, so price reports must bid for crowded blocks"
+    };
+    found.push(format!("each feeder must be listed as an urgent payer: {reason}"));
     if file.guardian.is_none() {
         found.push("the chain file has no guardian, so each guard must set on_behalf_of itself".into());
     }
