@@ -190,9 +190,13 @@ pub fn execute(world: &mut World, dice: &mut Dice) -> Outcome {
         feeders::wait_until(world, world.mars.proposal(id).eta.unwrap_or_default());
     }
     let (before, waited) = (exit_quote(&world.mars), world.mars.now() - at);
+    let paused: Vec<Switch> =
+        Switch::ALL.into_iter().filter(|switch| switch.is_paused(&world.mars)).collect();
     if let Err(refusal) = world.mars.execute(id) {
         return Outcome::Refused(refusal);
     }
+    // The guardian accepts it if the DAO lifts a pause.
+    world.scene.held.retain(|(switch, _)| !paused.contains(switch) || switch.is_paused(&world.mars));
     if waited < 7 * DAY && !matches!(effect, Effect::Pause { .. }) {
         let after = exit_quote(&world.mars);
         let holds = before
