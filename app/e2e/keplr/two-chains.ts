@@ -82,7 +82,8 @@ async function order(
   chainId: string,
   meanwhile: () => Promise<unknown>,
 ): Promise<bigint> {
-  await call("scripts/network", ["pause", "relayer", "--home", home]);
+  // A new Hermes looks for waiting packets. One that was only paused can miss them while it catches up.
+  await call("scripts/network", ["kill", "relayer", "--home", home]);
   try {
     await sign(page, button);
     const receipt = page.getByRole("status").filter({ hasText: "On its way" });
@@ -91,7 +92,7 @@ async function order(
     await meanwhile();
     return parseUnits(fee, 6);
   } finally {
-    await call("scripts/network", ["resume", "relayer", "--home", home]);
+    await call("scripts/network", ["start", "relayer", "--home", home]);
   }
 }
 

@@ -43,9 +43,10 @@ export default function Trade() {
   const held = useAnswer(network.query("treasury", { assets: {} }));
   const pools = useAnswer(allPools(network));
   const foreign = useForeignAssets();
+  const [path] = useLocation();
   const asked = new URLSearchParams(useSearch());
   // An exit needs neither pools nor other chains, so their trouble must not hide the form.
-  const staysHere = (asked.has("pay") || asked.has("way")) && !namesChain(asked);
+  const staysHere = path !== "/gateway" && (asked.has("pay") || asked.has("way")) && !namesChain(asked);
   return (
     <Answer
       of={together(
