@@ -88,6 +88,11 @@ impl Refused {
         rest.split(',').next()?.trim().parse().ok()
     }
 
+    /// Whether the Mars chain's node has no room for a transaction at this gas price.
+    pub fn is_crowded(&self) -> bool {
+        self.log.contains("the mempool is crowded")
+    }
+
     /// Whether the transaction ran out of gas.
     pub fn is_out_of_gas(&self) -> bool {
         (self.codespace == "sdk" && self.code == 11) || self.log.contains("out of gas")

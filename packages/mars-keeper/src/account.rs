@@ -219,8 +219,11 @@ impl Account {
                 recorded(spending.release(offers.highest().saturating_sub(fee)))?;
             }
             match outcome {
+                // A raised minimum lasts, so later calls start from it. A crowded mempool passes.
                 Err(Error::Rejected(refused))
-                    if refused.is_sdk(Refused::INSUFFICIENT_FEE) && self.bid.raise(price, now) => {}
+                    if refused.is_sdk(Refused::INSUFFICIENT_FEE)
+                        && !refused.is_crowded()
+                        && self.bid.raise(price, now) => {}
                 Err(Error::Failed { refused, .. }) if refused.is_out_of_gas() && may_retry => {
                     may_retry = false
                 }

@@ -64,10 +64,6 @@ pub struct Danger {
 pub fn dangers(observed: &Observation) -> Vec<Danger> {
     let (mut dangers, mut undervalued, mut hidden) = (vec![], vec![], 0u128);
     for FedAsset { name, entry, price, own } in &observed.assets {
-        // Nobody can mint with mere collateral, or borrow at a stale price. A pause would only stop liquidators.
-        if price.age >= MAX_SILENCE && entry.cap.is_zero() && entry.held.is_zero() {
-            continue;
-        }
         let own = own.map(|own| own.atomics().u128());
         let Some(fault) = fault(entry.level, price, own) else { continue };
         if entry.listed {
@@ -336,24 +332,6 @@ mod tests {
         let fault = |age| fault(Level::Gold, &price(["1"; 3], age), None);
         assert_eq!(fault(1_799), None);
         assert_eq!(fault(1_800).unwrap(), "its feeders have been silent for 1800 s");
-    }
-
-    #[test]
-    fn silence_does_not_pause_an_asset_that_only_secures_loans() {
-        let is_paused = |cap: u128, held: u128, age| {
-            let (asset, cap, held) = (Asset::Native("sats".into()), Uint128::new(cap), Uint128::new(held));
-            let entry = AssetEntry { asset, level: Level::Gold, decimals: 8, cap, listed: true, held };
-            let btc = FedAsset {
-                name: "BTC".into(),
-                entry,
-                price: price(["60000"; 3], age),
-                own: Some(usd("48000")),
-            };
-            !dangers(&Observation { assets: vec![btc], user_owned: held, exit_fee: None }).is_empty()
-        };
-        assert!(!is_paused(0, 0, 1_800));
-        assert!(is_paused(1, 0, 1_800) && is_paused(0, 1, 1_800));
-        assert!(is_paused(0, 0, 0), "a wrong price must still stop new loans");
     }
 
     #[test]

@@ -387,7 +387,7 @@ fn may_be_a_copy(error: &Error, sequence: u64, next: u64) -> bool {
 }
 
 fn is_crowded(error: &Error) -> bool {
-    error.refused().is_some_and(|refused| refused.log.contains("the mempool is crowded"))
+    error.refused().is_some_and(Refused::is_crowded)
 }
 
 fn is_turned_away(error: &Error) -> bool {

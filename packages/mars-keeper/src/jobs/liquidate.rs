@@ -63,7 +63,8 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &s
         // Behind the speed limit a sale soon pays, and many small loans would empty the key just like a large one.
         let needed = if troubled.collateral.is_held_up() { total } else { troubled.loan.due };
         if sale.is_none()
-            && (is_bonus_growing(troubled, &receipt) || !may_hold(view, troubled, left >= needed).await?)
+            && (is_bonus_growing(troubled, &receipt)
+                || !may_hold(view, asset, min_taken, left >= needed).await?)
         {
             continue;
         }
@@ -91,15 +92,13 @@ fn is_bonus_growing(troubled: &Troubled, receipt: &LiquidateReceipt) -> bool {
 /// Whether to keep collateral that cannot be sold now. A balance that does not cover the debt is saved for payments
 /// with a sale, unless the treasury has no room for this collateral. An asset that the treasury has paused or
 /// delisted, such as a stranded IBC coin, may be worth far less than its price.
-async fn may_hold(view: View<'_>, troubled: &Troubled, covers_debt: bool) -> Result<bool> {
-    let (asset, collateral) = (&troubled.loan.asset, troubled.loan.loan.collateral);
+async fn may_hold(view: View<'_>, asset: &Asset, taken: Uint128, covers_debt: bool) -> Result<bool> {
     let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
     let pauses: PausesResponse<Switch> = view.ask("treasury", &treasury::QueryMsg::Pauses {}).await?;
     let is_paused =
         pauses.pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Asset(asset.clone()));
     let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset);
-    Ok(!is_paused
-        && entry.is_some_and(|entry| covers_debt || entry.cap.saturating_sub(entry.held) < collateral))
+    Ok(!is_paused && entry.is_some_and(|entry| covers_debt || entry.cap.saturating_sub(entry.held) < taken))
 }
 
 /// The largest payment up to `max` that the contract accepts.

@@ -58,6 +58,11 @@ async fn fed_asset(
     let asset = || entry.asset.clone().into();
     let InspectResponse { price, verdicts, .. } =
         view.ask("oracle", &OracleQuery::Inspect { asset: asset() }).await?;
+    // Nobody can mint with mere collateral, or borrow at an expired price. A pause would only stop liquidators.
+    if entry.cap.is_zero() && entry.held.is_zero() && price.as_ref().is_some_and(|it| it.age > rules.max_age)
+    {
+        return Ok(None);
+    }
     if verdicts.iter().any(|verdict| verdict.refusal.is_some()) && !source.switch.paused(view.now) {
         let reports: FeedsResponse = view.ask("oracle", &OracleQuery::Feeds { asset: asset() }).await?;
         own = own.filter(|own| !is_pending(*own, &reports.feeds, rules, view.now));

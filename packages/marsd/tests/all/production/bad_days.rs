@@ -48,13 +48,14 @@ fn stage_one_survives_bad_days() {
         a_small_keeper_saves_its_balance_for_sales,
         a_keeper_holds_what_a_small_cap_cannot_take,
         the_guard_stops_queued_claims,
+        the_guard_pauses_collateral_only_while_its_wrong_price_is_usable,
         clients_warn_of_losses_in_a_crash,
         xms_sales_leave_minting_open,
         a_second_asset_needs_other_settings,
         the_guardian_is_replaced,
         a_depeg_and_a_short_lie_raise_alerts,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 9]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 10]);
     chain.stop();
 }
 
@@ -132,7 +133,8 @@ fn lenders_lose_nothing_when_btc_halves(mars: &Protocol) {
 
 fn a_small_keeper_saves_its_balance_for_sales(mars: &Protocol) {
     borrow(mars);
-    as_dao(mars, "treasury", &btc_cap());
+    // Less than the loan's collateral, but enough for this keeper's payments.
+    as_dao(mars, "treasury", &json!({"update_asset": {"asset": {"native": "sats"}, "cap": "500000000"}}));
     mars.run("tx token send keeper 20000USDM --from minter");
     let mut payments = String::new();
     for _ in 0..14 {
@@ -148,6 +150,17 @@ fn a_keeper_holds_what_a_small_cap_cannot_take(mars: &Protocol) {
     mars.run("tx token send keeper 230000USDM --from minter");
     (0..10).for_each(|_| pass(mars, "110s", 48_000));
     assert_says(mars, "keeper once liquidate", "is kept");
+}
+
+fn the_guard_pauses_collateral_only_while_its_wrong_price_is_usable(mars: &Protocol) {
+    for (silence, is_paused) in [("3m", false), ("31m", false), ("1s", true)] {
+        pass(mars, "3m", 60_000);
+        mars.run(&format!("dev mine 2 --step {silence}"));
+        fs::write(mars.path("prices"), "USDC=1\nBTC=48000").unwrap();
+        mars.run("keeper once guard");
+        let pauses = mars.run("query treasury pauses").to_string();
+        assert_eq!(pauses.contains(r#""paused":true"#), is_paused, "{silence}: {pauses}");
+    }
 }
 
 fn the_guard_stops_queued_claims(mars: &Protocol) {
