@@ -21,7 +21,7 @@ const SECONDS = Number(process.env["CONGESTION_SECONDS"] ?? 300);
 const NODES = [0, 1, 2, 3];
 const BLOCK_GAS = 50_000_000;
 /** Each account always has a transaction waiting, which makes a backlog of about five blocks. */
-const CROWD = 1_000;
+const CROWD = 800;
 /** The crowd's gas price, as a multiple of the minimum. The feeders may not pay that much. */
 const BID = 3;
 
@@ -54,7 +54,7 @@ test("prices, pauses and exits get through full blocks", async (t) => {
   });
 
   const crowding = senders.map(async (sender, index) => {
-    const [action, gas] = index % 2 === 0 ? [mint, 300_000] : [swap, 200_000];
+    const [action, gas] = index % 2 === 0 ? [mint, 400_000] : [swap, 300_000];
     // A node takes only so many connections at once.
     await sleep(2 * index);
     while (isCrowded) await sender.send(blocks, [action(sender.address)], gas, BID);
