@@ -23,7 +23,7 @@ const FADE: u64 = 5;
 pub(crate) const STABLE_TOLERANCE: u128 = 30;
 /// Age from which feeders count as silent, seconds.
 const MAX_SILENCE: u64 = 1_800;
-/// How far exits may undervalue the holdings before `redeem` is paused, as a share of user-owned USDM.
+/// How far exits may undervalue the holdings before redemption is paused, as a share of user-owned USDM.
 const MAX_HIDDEN: Bps = Bps(200);
 /// A coin has lost its peg below this share of its fixed price.
 const MIN_PEG: Decimal = Decimal::percent(97);
@@ -79,6 +79,7 @@ pub fn dangers(observed: &Observation) -> Vec<Danger> {
     for (switch, limit, harm) in [
         (Switch::Mint, exit_fee, "minting and then exiting is profitable"),
         (Switch::Redeem, MAX_HIDDEN, "exits can take XMS for a false shortfall"),
+        (Switch::Settle, MAX_HIDDEN, "queued claims can take XMS too cheaply"),
     ] {
         if hidden > bps_of_floor(observed.user_owned.u128(), limit.u128()).unwrap_or(0) {
             let why = format!("{harm}, because the oracle undervalues {}", undervalued.join(" and "));
@@ -297,8 +298,8 @@ mod tests {
         let fee = Some(Bps(5));
         assert!(endangered(["1.1", "0.998"], fee).is_empty());
         assert_eq!(endangered(["0.96", "1"], fee), ["mint"]);
-        assert_eq!(endangered(["0.9599", "1"], fee), ["mint", "redeem"]);
-        assert_eq!(endangered(["0.97", "0.97"], fee), ["mint", "redeem"]);
+        assert_eq!(endangered(["0.9599", "1"], fee), ["mint", "redeem", "settle"]);
+        assert_eq!(endangered(["0.97", "0.97"], fee), ["mint", "redeem", "settle"]);
         assert!(endangered(["0.5", "0.5"], None).is_empty());
     }
 

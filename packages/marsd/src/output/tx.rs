@@ -109,7 +109,7 @@ pub fn report_replacement(context: &Context, Replacement { txhash, replaces, fee
         say(json!({"progress": "fee_raised", "txhash": txhash, "replaces": replaces, "fee": fee}));
     } else {
         let fee = context.show_coin(denom, &fee.to_string());
-        say(format_args!("the gas price has risen; offering a fee of {fee} as {txhash}"));
+        say(format_args!("the fee is too low; offering a fee of {fee} as {txhash}"));
     }
 }
 
