@@ -150,6 +150,7 @@ describe("the keeper", () => {
   async function offers(t: TestContext, maxDailySpend: string, maxPrice = "0.3umars", congestion: Congestion = {}): Promise<string[]> {
     const [node, key, file] = [await congested(t, congestion), nextPayer(), join(home, "keeper.toml")];
     await output("tx", "treasury", "mint", "3USDC", "--from", "minter");
+    await output("tx", "token", "to-coins", "2USDM", "--from", "minter");
     const minter = await chain.connect("minter");
     await minter.sendTokens(chain.address("minter"), chain.mars.network.address("usdm"), coins(2_000_000, "uusdm"), chain.gasFactor);
     minter.disconnect();

@@ -138,7 +138,7 @@ test("with several assets in the treasury", async (t) => {
   });
 
   await t.test("an exit that forfeits assets for one without a price counts as a total loss", async () => {
-    await asDao("oracle set-source BTC --feeders feeder1,feeder2,faucet,staker,keeper");
+    await asDao("oracle remove-source BTC");
     const { quotes } = await quoteGateway(mars, network, { pay: usdm, get: network.asset("BTC"), amount: 100_000_000_000n });
     const exit = quotes.find(({ way }) => way === "exit") ?? assert.fail("no exit");
     assert.deepEqual([exit.getsValue, lossOf(exit)], [undefined, 10_000n]);
