@@ -115,6 +115,7 @@ describe("the keeper's job guard", () => {
       "USDC: the oracle says 1 USD, the keeper's sources 1.05",
       "minting and then exiting is profitable, because the oracle undervalues USDC",
       "exits can take XMS for a false shortfall, because the oracle undervalues USDC",
+      "queued claims can take XMS too cheaply, because the oracle undervalues USDC",
     ]);
   });
 
