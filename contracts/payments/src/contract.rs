@@ -92,7 +92,7 @@ fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) ->
         }
         Cw20HookMsg::Refund { merchant, invoice } => {
             assert_token(token, &CONFIG.load(deps.storage)?.usdm)?;
-            refund::execute(deps, &sender, amount, merchant, invoice)
+            refund::execute(deps, env, &sender, amount, merchant, invoice)
         }
     }
 }
@@ -125,6 +125,9 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::Invoice { merchant, id } => to_json_binary(&query::invoice(deps, merchant, &id)?),
         QueryMsg::Payments { merchant, start_after, limit } => {
             to_json_binary(&query::payments(deps, merchant, start_after, limit)?)
+        }
+        QueryMsg::Refunds { merchant, start_after, limit } => {
+            to_json_binary(&query::refunds(deps, merchant, start_after, limit)?)
         }
         QueryMsg::SimulatePay { invoice, signature, asset, amount, route } => {
             let paid = AssetAmount { asset: asset.check(deps.api)?, amount };

@@ -1,13 +1,15 @@
 use cosmwasm_std::{Deps, StdResult};
 use mars_types::payments::{
     ConfigResponse, InvoiceResponse, MerchantResponse, MerchantsResponse, PaymentResponse, PaymentsResponse,
-    DEFAULT_LIMIT, MAX_LIMIT,
+    RefundResponse, RefundsResponse, DEFAULT_LIMIT, MAX_LIMIT,
 };
-use mars_types::{Invariant, InvariantsResponse};
+use mars_types::{Invariant, InvariantsResponse, ListError};
 
 use crate::error::ContractError;
 use crate::merchant;
-use crate::state::{Payment, Totals, CONFIG, COUNT, FEE, PAID, PAYMENTS, PROPOSED_OWNERS, TOTALS};
+use crate::state::{
+    Payment, Refund, Totals, CONFIG, COUNT, FEE, PAID, PAYMENTS, PROPOSED_OWNERS, REFUNDS, TOTALS,
+};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
@@ -82,6 +84,28 @@ fn load_payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<Paym
         time: payment.time,
     };
     Ok(PAYMENTS.may_load(deps.storage, (merchant, number))?.map(to_response))
+}
+
+pub fn refunds(
+    deps: Deps,
+    merchant: u32,
+    start_after: Option<u64>,
+    limit: Option<u32>,
+) -> Result<RefundsResponse, ContractError> {
+    let numbers = REFUNDS.keys_under(deps.storage, merchant, start_after, page_size(limit))?;
+    let refunds: Result<_, _> =
+        numbers.into_iter().map(|number| load_refund(deps, merchant, number)).collect();
+    Ok(RefundsResponse { refunds: refunds? })
+}
+
+fn load_refund(deps: Deps, merchant: u32, refund: u64) -> Result<RefundResponse, ContractError> {
+    let not_found = || ListError::not_found("refund", refund);
+    let Refund { payment, usdm, refunded, time } =
+        REFUNDS.may_load(deps.storage, (merchant, refund))?.ok_or_else(not_found)?;
+    let Payment { invoice, refund_to, .. } =
+        PAYMENTS.may_load(deps.storage, (merchant, payment))?.ok_or_else(not_found)?;
+    let [usdm, refunded] = [usdm, refunded].map(Into::into);
+    Ok(RefundResponse { refund, payment, invoice, refund_to, usdm, refunded, time })
 }
 
 /// Checks that refunds do not exceed payments. The contract holds no funds, so there is no balance to check.

@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, Deps, DepsMut, Response, Uint128};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_nonzero, tokens};
 use mars_math::{minus, plus};
 use mars_types::payments::RefundReceipt;
@@ -6,7 +6,7 @@ use mars_types::{events, ListError};
 
 use crate::error::ContractError;
 use crate::merchant;
-use crate::state::{Payment, CONFIG, PAID, PAYMENTS, TOTALS};
+use crate::state::{Payment, Refund, CONFIG, PAID, PAYMENTS, REFUNDS, TOTALS};
 
 /// State after a refund.
 struct RefundResult {
@@ -18,6 +18,7 @@ struct RefundResult {
 /// Forwards the merchant's USDM to the payment's refund address.
 pub fn execute(
     deps: DepsMut,
+    env: &Env,
     sender: &Addr,
     usdm: Uint128,
     merchant: u32,
@@ -26,6 +27,10 @@ pub fn execute(
     let RefundResult { number, payment, receipt } =
         compute_refund(deps.as_ref(), sender, usdm, merchant, &invoice)?;
     PAYMENTS.save(deps.storage, (merchant, number), &payment)?;
+    let time = env.block.time.seconds();
+    let refund = Refund { payment: number, usdm: usdm.u128(), refunded: payment.refunded, time };
+    let previous = REFUNDS.last_key_under(deps.storage, merchant)?.unwrap_or_default();
+    REFUNDS.save(deps.storage, (merchant, previous.saturating_add(1)), &refund)?;
     let mut totals = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
     totals.refunded = plus(totals.refunded, usdm.u128())?;
     TOTALS.save(deps.storage, merchant, &totals)?;

@@ -41,6 +41,17 @@ pub struct Payment {
     pub time: u64,
 }
 
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Refund {
+    /// Number of the refunded payment.
+    pub payment: u64,
+    pub usdm: u128,
+    /// Total refunded on the payment up to and including this refund.
+    pub refunded: u128,
+    /// Time of the refund, in Unix seconds.
+    pub time: u64,
+}
+
 pub const CONFIG: Item<Config> = Item::new("config");
 pub const FEE: Item<Bps> = Item::new("fee");
 /// Number of merchants; they are numbered from 1.
@@ -53,3 +64,5 @@ pub const TOTALS: PackedMap<u32, Totals> = PackedMap::new("totals");
 pub const PAYMENTS: PackedMap<(u32, u64), Payment> = PackedMap::new("payment");
 /// Payment numbers, by merchant id and invoice id.
 pub const PAID: PackedMap<(u32, &str), u64> = PackedMap::new("paid");
+/// Refunds, by merchant id and refund number (starting at 1).
+pub const REFUNDS: PackedMap<(u32, u64), Refund> = PackedMap::new("refund");

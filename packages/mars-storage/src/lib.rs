@@ -119,6 +119,19 @@ impl<'a, K: PrimaryKey<'a>, T: Serialize + DeserializeOwned> PackedMap<K, T> {
         let after = after.map(Bound::exclusive);
         self.keys.prefix(prefix).keys(storage, after, None, Order::Ascending).take(limit).collect()
     }
+
+    /// The highest key with this prefix, if there is any.
+    pub fn last_key_under(
+        &self,
+        storage: &dyn Storage,
+        prefix: K::Prefix,
+    ) -> StdResult<Option<<K::Suffix as KeyDeserialize>::Output>>
+    where
+        K::Suffix: PrimaryKey<'a> + KeyDeserialize,
+        <K::Suffix as KeyDeserialize>::Output: 'static,
+    {
+        self.keys.prefix(prefix).keys(storage, None, None, Order::Descending).next().transpose()
+    }
 }
 
 /// Historical value checkpoints, keyed by name and block height.

@@ -249,6 +249,10 @@ pub enum QueryMsg {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         limit: Option<u32>,
     },
+    /// A merchant's refunds, oldest first. `limit` defaults to 30 and is capped at 100. Refunds made before
+    /// version 0.18.0 are not listed, but count in each payment's `refunded`.
+    #[returns(RefundsResponse)]
+    Refunds { merchant: u32, start_after: Option<u64>, limit: Option<u32> },
 }
 
 #[cw_serde]
@@ -308,6 +312,27 @@ pub struct InvoiceResponse {
 #[cw_serde]
 pub struct PaymentsResponse {
     pub payments: Vec<PaymentResponse>,
+}
+
+#[cw_serde]
+pub struct RefundResponse {
+    /// Per-merchant refund number, starting at 1.
+    pub refund: u64,
+    /// Number of the refunded payment.
+    pub payment: u64,
+    pub invoice: String,
+    pub refund_to: Addr,
+    /// Amount of this refund, in uusdm.
+    pub usdm: Uint128,
+    /// Total refunded on the payment up to and including this refund, in uusdm.
+    pub refunded: Uint128,
+    /// Time of the refund, in Unix seconds.
+    pub time: u64,
+}
+
+#[cw_serde]
+pub struct RefundsResponse {
+    pub refunds: Vec<RefundResponse>,
 }
 
 #[cw_serde]

@@ -134,7 +134,9 @@ fn deposits(storage: &mut dyn Storage, invariants: usize) -> Vec<Page> {
 
 fn merchants(storage: &mut dyn Storage) -> Vec<Page> {
     use mars_types::payments::{MAX_ID, MAX_KEYS, MAX_NAME, Merchant};
-    use payments::state::{COUNT, MERCHANTS, PAYMENTS, PROPOSED_OWNERS, Payment, TOTALS, Totals};
+    use payments::state::{
+        COUNT, MERCHANTS, PAYMENTS, PROPOSED_OWNERS, Payment, REFUNDS, Refund, TOTALS, Totals,
+    };
     for (id, owner) in accounts() {
         let (name, keys) = ("x".repeat(MAX_NAME), vec![[2; 33].into(); MAX_KEYS]);
         MERCHANTS.save(storage, id, &Merchant { owner, payout: account(0), name, keys }).unwrap();
@@ -149,8 +151,11 @@ fn merchants(storage: &mut dyn Storage) -> Vec<Page> {
         let payment =
             Payment { invoice, payer, refund_to, usdm, fee, refunded, asset, amount, time: u64::MAX };
         PAYMENTS.save(storage, (1, id.into()), &payment).unwrap();
+        let refund = Refund { payment: id.into(), usdm, refunded, time: u64::MAX };
+        REFUNDS.save(storage, (1, id.into()), &refund).unwrap();
     }
-    vec![page("merchants", 100), ("payments", json!({ "merchant": 1 }), 100), page("invariants", 100)]
+    let [payments, refunds] = ["payments", "refunds"].map(|query| (query, json!({ "merchant": 1 }), 100));
+    vec![page("merchants", 100), payments, refunds, page("invariants", 100)]
 }
 
 fn channels(storage: &mut dyn Storage) -> Vec<Page> {

@@ -108,6 +108,11 @@ fn continue_income(mars: &mut Mars) {
     let (usdm, contract) = (mars.usdm.clone(), mars.payments.clone());
     let refund = payments::Cw20HookMsg::Refund { merchant: 1, invoice: "A-1".into() };
     mars.send_token(Minter, &usdm, &contract, ONE, &refund).unwrap();
+    // The refund from before the upgrade counts in the total, whether or not its release stored a time.
+    let list = payments::QueryMsg::Refunds { merchant: 1, start_after: None, limit: None };
+    let listed: payments::RefundsResponse = mars.app.wrap().query_wasm_smart(&contract, &list).unwrap();
+    let last = listed.refunds.last().unwrap();
+    assert_eq!((last.usdm.u128(), last.refunded.u128(), last.time), (ONE, 2 * ONE, mars.now()));
     mars.advance_fresh(date.date - mars.now());
     assert!(mars.claim_notes(Trader, date.date).unwrap() > 0);
 }
