@@ -10,10 +10,10 @@ test("without the node the last figures stay, and updates resume by themselves",
   const stage = await Stage.begin(PORTS);
   try {
     const page = await stage.open("/");
-    await sees(page, "1 USDM trades at $1.00");
+    await sees(page, "1 USDM pays $0.9995 now");
     await stage.chain.kill();
     await sees(page, "Node unreachable");
-    expect(await page.locator(".backing h2").first().innerText()).toBe("1 USDM trades at $1.00");
+    expect(await page.locator(".backing h2").first().innerText()).toBe("1 USDM pays $0.9995 now");
     await stage.chain.restart();
     await page.getByText(/^Block \d/).waitFor();
   } finally {

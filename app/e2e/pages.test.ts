@@ -8,8 +8,9 @@ import { staged, type Visitor } from "./stage";
 const stage = staged();
 
 const PAGES = {
-  "/": "1 USDM trades at $1.00",
-  "/mint": "Mint limits",
+  "/": "Your portfolio is worth",
+  "/overview": "1 USDM pays $0.9995 now",
+  "/mint?way=mint&pay=2000000USDC": "Mint limits",
   "/mint?way=redeem": "Redemption limits",
   "/mint?way=exit": "Exits need no current price",
   "/swap?pay=50USDC&get=USDM": "Minimum received",
@@ -34,7 +35,7 @@ const PAGES = {
   "/manual": "If something fails",
   "/dao/99": "There is no such proposal",
   "/pools/x": "There is no such pool",
-  "/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.123456 XMS",
+  "/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.12 XMS",
   "/activity": "Activity",
   "/node": "Move time forward",
 };
@@ -73,6 +74,7 @@ test("the asset list, the review and the list of pages are accessible", async ()
   const page = await stage().open("/mint?pay=5USDC", { width: 360 });
   for (const name of [/^You pay: asset/, "Mint 5 USDM", "More"]) {
     await press(page, name);
+    if (name === "More") await sees(page, "Proposals and votes");
     expect(await violations(page)).toEqual([]);
     await press(page, "Close");
   }

@@ -30,7 +30,7 @@ type Shot = {
   open?: (page: Page, say: Say) => Promise<void>;
 };
 const SHOTS: Shot[] = [
-  { name: "overview", path: "/", ready: "Show as a table" },
+  { name: "overview", path: "/overview", ready: "Show as a table" },
   {
     name: "connect",
     path: "/",

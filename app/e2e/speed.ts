@@ -1,5 +1,5 @@
-// How fast the first pages are that people see. Other programs on the machine distort all times, so this is run on
-// request only, by `ci/app --speed`, and the best of several tries counts.
+// How fast the first pages are that people see. Other programs on the machine distort all times, so this has a job
+// of its own, `app-speed`, and the best of several tries counts.
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -61,10 +61,10 @@ test.each(PAGES)("%s in Lighthouse, as on a slow phone", { retry: 2 }, async (pa
   expect(shortcomings(await measure(path))).toEqual([]);
 });
 
-test.each(PAGES)("%s shows its figures within a second", { retry: 4 }, async (path) => {
+test.each(PAGES)("%s shows its figures or its form within a second", { retry: 4 }, async (path) => {
   const page = await stage.open(path, { wallet: null });
   await page
-    .getByText(/\d USDM/)
+    .getByText(/1 USDM pays|You pay/)
     .first()
     .waitFor();
   const time = await page.evaluate(() => performance.now());

@@ -9,7 +9,7 @@ const tx = (words: string) => stage().chain.marsd("tx", ...words.split(" "), "--
 const crashBtc = () => tx("swap sell 4BTC USDC --from trader --max-impact 90");
 
 test("a newcomer on a phone gets USDM and cashes out, each by the best way", async () => {
-  const page = await stage().open("/", { wallet: { account: "newcomer" }, width: 360 });
+  const page = await stage().open("/overview", { wallet: { account: "newcomer" }, width: 360 });
   await page.getByRole("link", { name: "Get USDM" }).click();
   await press(page, "Get test coins");
   await type(page, "You pay", "10000");
@@ -20,6 +20,22 @@ test("a newcomer on a phone gets USDM and cashes out, each by the best way", asy
   await page.getByRole("button", { name: /^Swap in the pools.* 9,99[0-4]/ }).waitFor();
   await sign(page, "Exit 10,000 USDM");
   await sees(page, "You exchanged 10,000 USDM for 9,995 USDC");
+});
+
+test("above the mint limit, the amount that still fits is offered", async () => {
+  const page = await stage().open("/mint?pay=2000000USDC");
+  await sees(page, /The treasury still takes [\d,.]+ USDC/);
+  await press(page, "Use this amount");
+  await sees(page, "Mint limits");
+  await sign(page, /^Mint [\d,.]+ USDM$/);
+  await sees(page, /You minted [\d,.]+ USDM/);
+});
+
+test("the reverse arrow keeps an amount with its asset", async () => {
+  const page = await stage().open("/swap?pay=100USDC&get=XMS");
+  await press(page, "Reverse the direction");
+  await sees(page, /^100 USDC for [\d.]+ XMS$/);
+  expect(await page.getByLabel("You get", { exact: true }).inputValue()).toBe("100");
 });
 
 test("a pool at half the oracle's price is avoided", async () => {

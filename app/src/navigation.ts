@@ -15,7 +15,7 @@ export type PageEntry = {
   /** Loads the page before it is shown. */
   load: Load;
 
-  /** Puts the page into the main navigation. */
+  /** Puts the page into the main navigation. If it also has a `group`, phones list it only under More. */
   icon?: IconName;
   /** The page exists only on networks with this contract. */
   needs?: string;
@@ -42,15 +42,22 @@ const entry = (
 
 export const PAGES: PageEntry[] = [
   entry("/", t("Overview"), () => import("./pages/overview"), { icon: "overview", needs: "treasury" }),
+  entry("/portfolio", t("Portfolio"), () => import("./pages/portfolio"), { needs: "treasury" }),
+  entry("/overview", t("Overview"), () => import("./pages/overview"), {
+    needs: "treasury",
+    group: "learn",
+    about: t("What USDM pays, and what backs it"),
+  }),
   entry("/mint", t("Trade"), () => import("./pages/trade"), { icon: "trade", needs: "treasury" }),
   entry("/swap", t("Trade"), () => import("./pages/trade"), { needs: "treasury" }),
   entry("/gateway", t("Trade"), () => import("./pages/trade"), { needs: "treasury" }),
   entry("/notes", t("Loans"), () => import("./pages/notes"), { icon: "loans", needs: "fixed-income" }),
   entry("/stake", t("Stake"), () => import("./pages/stake"), { icon: "stake", needs: "staking" }),
-  entry("/dao", "DAO", () => import("./pages/dao"), { icon: "dao", needs: "governance" }),
-  entry("/portfolio", t("Portfolio"), () => import("./pages/portfolio"), {
-    icon: "portfolio",
-    needs: "treasury",
+  entry("/dao", "DAO", () => import("./pages/dao"), {
+    icon: "dao",
+    needs: "governance",
+    group: "learn",
+    about: t("Proposals and votes"),
   }),
   entry("/send", t("Send"), () => import("./pages/send"), {
     group: "money",

@@ -12,6 +12,7 @@ import {
   type Refusal,
   type Simulation,
 } from "mars-sdk";
+import type { BasketReceipt } from "mars-sdk/schema/treasury";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -53,8 +54,8 @@ export type Terms = {
   facts: Fact[];
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
-  /** It pays a share of the treasury's assets, whose prices may not be current. */
-  exits?: boolean;
+  /** The treasury's simulation, if this is an exit. */
+  exit?: BasketReceipt;
   /** What is received can grow with every block, which is no reason for another review. */
   accrues?: boolean;
   /** Shown above the button; a severe one must be confirmed first, for its `losses`. */
@@ -79,6 +80,10 @@ export type Preview = {
   way?: Way;
   /** It pays the most of them. */
   best?: boolean;
+  /** The payment that the treasury still takes, if it refuses this one. */
+  fits?: AssetAmount;
+  /** Pools connect the assets, but hold too little. */
+  tooLarge?: boolean;
 };
 
 /** A trade that the package quotes, and how its quotes become previews. */

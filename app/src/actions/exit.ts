@@ -14,7 +14,7 @@ import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, type Fact, preview } from "./exchange";
 import type { Limit } from "./limit";
-import { formatAmount } from "./preview";
+import { formatAmount, formatRounded } from "./preview";
 
 /** Slippage tolerance of a queued claim that exits, in basis points. */
 const CLAIM_TOLERANCE = 50n;
@@ -42,8 +42,8 @@ export function exit(network: Network): Exchange {
           return {
             pays: [{ asset: usdm, amount }],
             gets: paid,
-            exits: true,
-            label: t("Exit {amount}", { amount: formatAmount({ asset: usdm, amount }) }),
+            exit: receipt,
+            label: t("Exit {amount}", { amount: formatRounded({ asset: usdm, amount }) }),
             facts: [minimumFact(network, receipt, tolerance)],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };
@@ -69,7 +69,7 @@ export const exitClaim = (network: Network, id: number) =>
           },
         },
       });
-      return { paid, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
+      return { receipt, paid, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
     },
   );
 

@@ -10,6 +10,7 @@ import {
   gatewayCall,
   gatewayFeatures,
   gatewayOrder,
+  lossLimit,
   lossOf,
   type Message,
   type Network,
@@ -21,7 +22,7 @@ import { listOf, t } from "../i18n";
 import { type Foreign, isForeign, labelOf, localOf } from "../money/located";
 import { RELAY_TIME } from "./channels";
 import type { Fact, Outcome, Trading } from "./exchange";
-import { formatAmount } from "./preview";
+import { formatAmount, formatRounded } from "./preview";
 import { joinWarnings } from "./price-limits";
 import { outcomeOf, requestOf } from "./trade";
 
@@ -100,7 +101,7 @@ const plainTransfer = ({ pay, get, addresses }: Crossing, foreign: Foreign): Quo
       gets: [{ asset: get, amount }],
       facts: deliveryFacts(addresses),
       valued: true,
-      label: t("Send {amount}", { amount: formatAmount(paid) }),
+      label: t("Send {amount}", { amount: formatRounded(paid) }),
       calls: (signedBy) =>
         addresses
           ? [{ ...departure(paid, foreign, signedBy + RELAY_TIME), receiver: addresses.receiver }]
@@ -123,8 +124,8 @@ function throughGateway(network: Network, { pay, get, addresses }: Crossing): Qu
       }),
     );
 
-  const outcome = (quote: GatewayQuote, direct: TradeQuote | undefined): Outcome => {
-    const { facts, warning, ...rest } = outcomeOf(network, { ...quote, calls: [] }, "pay");
+  const outcome = (quote: GatewayQuote, direct: TradeQuote | undefined, limit: bigint): Outcome => {
+    const { facts, warning, ...rest } = outcomeOf(network, { ...quote, calls: [] }, "pay", limit);
     const paid = { asset: pay, amount: quote.pays.amount };
     return {
       ...rest,
@@ -155,7 +156,7 @@ function throughGateway(network: Network, { pay, get, addresses }: Crossing): Qu
       ...quotes.map((quote) => ({
         way: quote.way,
         best: quote.way === best?.way,
-        outcome: outcome(quote, direct),
+        outcome: outcome(quote, direct, lossLimit({ unavailable }, quote)),
       })),
       ...unavailable,
     ],
@@ -188,8 +189,8 @@ function betterHere(
     {
       way: direct.way,
       chain: chainName(network),
-      gets: listOf(direct.gets.map(formatAmount)),
-      pays: formatAmount(direct.pays),
+      gets: listOf(direct.gets.map(formatRounded)),
+      pays: formatRounded(direct.pays),
     },
   );
   return { text, severe: false };

@@ -20,3 +20,7 @@ export const bindingLimit = (limits: Limit[]): Limit | undefined =>
   limits
     .filter((limit) => limit.asset === undefined)
     .reduce<Limit | undefined>((a, b) => (a === undefined || b.left < a.left ? b : a), undefined);
+
+/** Whether an action takes at least half of what is left of a limit, or less than 1% is left. */
+export const isNear = ({ asset, left, total }: Limit, used: Used): boolean =>
+  2n * (used[asset?.symbol ?? "USDM"] ?? 0n) >= left || 100n * left < total;

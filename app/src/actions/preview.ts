@@ -2,7 +2,7 @@
 
 import type { Asset, AssetAmount, Way } from "mars-sdk";
 import { t } from "../i18n";
-import { formatExact, min } from "../money/amount";
+import { formatExact, formatSignificant, min } from "../money/amount";
 import { labelOf } from "../money/located";
 import type { Exchange, Outcome, Preview } from "./exchange";
 import type { Explanation } from "./explain";
@@ -10,6 +10,9 @@ import { bindingLimit, type Limit, type Used } from "./limit";
 
 export const formatAmount = ({ asset, amount }: AssetAmount) =>
   `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
+/** For buttons and lists. A review shows every digit. */
+export const formatRounded = ({ asset, amount }: AssetAmount) =>
+  `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`;
 export const amountOf = (sums: AssetAmount[] | undefined, asset: Asset | undefined) =>
   sums?.find((sum) => sum.asset.key === asset?.key)?.amount;
 
@@ -68,6 +71,6 @@ export function buttonLabel({ verb }: Exchange, outcome: Outcome | undefined): s
   if (outcome === undefined) return verb;
   const sum = usdm([...outcome.gets, ...outcome.pays]) ?? outcome.pays[0];
   return (
-    outcome.label ?? (sum === undefined ? verb : t("{verb} {amount}", { verb, amount: formatAmount(sum) }))
+    outcome.label ?? (sum === undefined ? verb : t("{verb} {amount}", { verb, amount: formatRounded(sum) }))
   );
 }

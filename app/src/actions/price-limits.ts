@@ -1,45 +1,51 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
-import { type Asset, lossOf, MAX_LOSS, type TradeQuote } from "mars-sdk";
+import { type Asset, MAX_LOSS, WARN_LOSS, warningsOf } from "mars-sdk";
 import { listOf, t } from "../i18n";
 import { formatDollars, max, min, percent } from "../money/amount";
 import { formatTyped, parseTyped } from "../money/typed";
 import type { Outcome } from "./exchange";
 
-/** A loss in basis points from which there is a warning, and from which it must be confirmed. */
-const WARNING = 100n;
-const CONFIRM = MAX_LOSS;
+/** In basis points. */
+const NOTABLE_RATE_CHANGE = 100n;
 const HIGH_TOLERANCE = 300n;
 const MAX_TOLERANCE = 5_000n;
 
 /** Slippage tolerance in percent, as its field starts. */
 export const DEFAULT_TOLERANCE = formatTyped(50n, 2);
 
-/** The warning for a trade that yields `got`, where the price of a small trade would yield `fair`. */
-export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
+const symbolsOf = (assets: Asset[] = []) => listOf(assets.map(({ symbol }) => symbol));
+
+/** The warning for a trade that yields `got` instead of a small trade's `fair`. A loss above `limit` needs consent. */
+export function impactWarning(fair: bigint, got: bigint, limit = MAX_LOSS): Outcome["warning"] {
   const impact = fair > got ? ((fair - got) * 10_000n) / fair : 0n;
-  if (impact < WARNING) return undefined;
+  if (impact <= WARN_LOSS) return undefined;
   return {
     text: t("Price impact {percent}. The pool is small for this amount.", { percent: percent(impact) }),
-    severe: impact >= CONFIRM,
+    severe: impact > limit,
     losses: { impact },
   };
 }
 
 /**
- * The warning for paying `paid` to get `got`, both in millionths of a dollar. It allows for fees and a lagging oracle.
+ * The warning for paying `paid` to get `got`, both in millionths of a dollar.
  * If `got` leaves out `unpriced` assets, the difference is only the most that could be lost.
  */
-export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []): Outcome["warning"] {
+export function valueWarning(
+  paid: bigint,
+  got: bigint,
+  unpriced: Asset[] = [],
+  limit = MAX_LOSS,
+): Outcome["warning"] {
   const loss = paid > got ? ((paid - got) * 10_000n) / paid : 0n;
-  if (loss < 2n * WARNING) return undefined;
+  if (loss <= WARN_LOSS && unpriced.length === 0) return undefined;
   return {
     text:
       unpriced.length > 0
         ? t(
             "The oracle has no price for {missing}, so check that part yourself. You pay {paid}, and the rest of what you get is worth {got}.",
             {
-              missing: listOf(unpriced.map(({ symbol }) => symbol)),
+              missing: symbolsOf(unpriced),
               paid: formatDollars(paid),
               got: formatDollars(got),
             },
@@ -49,21 +55,34 @@ export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []):
             paid: formatDollars(paid),
             got: formatDollars(got),
           }),
-    severe: loss >= CONFIRM,
+    severe: loss > limit,
     losses: unpriced.length > 0 ? { unpriced: loss } : { oracle: loss },
   };
 }
 
-/** The warning for an exit that pays `stale` assets. With a trade's `quote`, it can also need consent. */
-export function staleWarning(stale: Asset[], quote?: TradeQuote): Outcome["warning"] {
-  if (stale.length === 0) return undefined;
-  return {
-    text: t("The price of {assets} is not current, so this exit may be worth less than shown.", {
-      assets: listOf(stale.map(({ symbol }) => symbol)),
-    }),
-    severe: quote !== undefined && lossOf(quote) >= CONFIRM,
-    losses: { stale: quote?.atRisk ?? 0n },
-  };
+/** Why a quote may be worth less than shown, or why an exit loses. None of this needs consent. */
+export function caveats(quote: Parameters<typeof warningsOf>[0]): Outcome["warning"] {
+  const found = warningsOf(quote);
+  const text = [
+    quote.paysValue === undefined &&
+      t("The oracle has no price for {symbol}, so check this rate yourself.", {
+        symbol: quote.pays.asset.symbol,
+      }),
+    found.includes("stale") &&
+      t("The price of {assets} is not current, so this exit may be worth less than shown.", {
+        assets: symbolsOf(quote.stale),
+      }),
+    found.includes("held") &&
+      t(
+        "The treasury's price of {assets} is still catching up with the market. An exit may pay more once it has.",
+        { assets: symbolsOf(quote.held) },
+      ),
+    found.includes("xms_withheld") && t("This exit includes no XMS for the shortfall."),
+  ]
+    .filter(Boolean)
+    .join(" ");
+  if (text === "") return undefined;
+  return { text, severe: false, losses: found.includes("stale") ? { stale: quote.atRisk } : {} };
 }
 
 export const joinWarnings = (first: Outcome["warning"], second: Outcome["warning"]): Outcome["warning"] =>
@@ -80,7 +99,7 @@ export const joinWarnings = (first: Outcome["warning"], second: Outcome["warning
  * weeks a much worse rate hardly shows in the price, so `impactWarning` alone would miss it.
  */
 export function rateWarning(quoted: bigint, got: bigint): Outcome["warning"] {
-  if (max(quoted, got) - min(quoted, got) < WARNING) return undefined;
+  if (max(quoted, got) - min(quoted, got) < NOTABLE_RATE_CHANGE) return undefined;
   return {
     text: t("Price impact: this amount moves your rate from {quoted} to {got} a year.", {
       quoted: percent(quoted),

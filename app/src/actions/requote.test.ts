@@ -22,7 +22,7 @@ test("a review ignores drift, but not a move, another asset or a new warning", (
   ])
     expect(isRequoted(shown, current)).toBe(true);
   expect(isRequoted({ ...shown, quoted: [500n] }, { ...shown, quoted: [600n] })).toBe(true);
-  const [impact, loss] = [impactWarning(100n, 99n), valueWarning(100n, 96n)];
+  const [impact, loss] = [impactWarning(100n, 98n), valueWarning(100n, 96n)];
   expect(isRequoted({ ...shown, warning: impact }, { ...shown, warning: loss })).toBe(true);
 });
 

@@ -3,7 +3,7 @@ import { t } from "../i18n";
 import { format } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
 import type { Exchange, Preview } from "./exchange";
-import { formatAmount } from "./preview";
+import { formatRounded } from "./preview";
 
 /** Locks XMS to earn rewards and to vote. */
 export function stake(network: Network): Exchange {
@@ -19,7 +19,7 @@ export function stake(network: Network): Exchange {
         return {
           outcome: {
             pays: [paid],
-            label: t("Stake {amount}", { amount: formatAmount(paid) }),
+            label: t("Stake {amount}", { amount: formatRounded(paid) }),
             gets: [],
             facts: [
               { name: t("Takes effect"), value: t("With the next block") },

@@ -35,10 +35,53 @@ test("consent to one kind of loss does not cover another", () => {
     outcome({}),
     outcome({ getsValue: quote.paysValue, impact: 5_000n }),
     outcome({ way: "exit", unpriced: [network.asset("USDC")] }),
-    outcome({ way: "exit", getsValue: quote.paysValue, distance: 0n, stale: [pays.asset], atRisk: 1_200n }),
   ].map(({ warning }) => warning);
   for (const accepted of warnings)
     expect(warnings.filter((warning) => isCovered(warning, accepted))).toEqual([accepted]);
+});
+
+test("a stale asset warns, but never stops an exit", () => {
+  const exit = outcome({
+    way: "exit",
+    getsValue: quote.paysValue,
+    distance: 0n,
+    stale: [pays.asset],
+    atRisk: 1_200n,
+  });
+  expect(exit.warning).toMatchObject({ text: expect.stringContaining("BTC is not current"), severe: false });
+});
+
+test.each<[bigint, boolean, Way | undefined, boolean | undefined]>([
+  [100n, true, undefined, undefined],
+  [101n, false, undefined, false],
+  [101n, true, undefined, true],
+  [101n, true, "swap", false],
+  [501n, false, "swap", true],
+])(
+  "a loss of %s bp, with the mint refused: %s, by %s, needs consent: %s",
+  (distance, refused, way, severe) => {
+    const best = { ...quote, paysValue: 10_000n, getsValue: 10_000n - distance, distance };
+    const unavailable = refused ? [{ way: "mint", refusal: { code: "mint_limit" } }] : [];
+    const typed = {
+      side: "pay",
+      amount: 1n,
+      pay: pays.asset,
+      get: network.asset("USDM"),
+      tolerance: 50n,
+    } as const;
+    const previews = trade(network, [], { way, choose() {} }).trade?.read(
+      { best, quotes: [best], unavailable },
+      typed,
+    );
+    expect(previews?.[0]?.outcome?.warning?.severe).toBe(severe);
+  },
+);
+
+test("the button rounds, and the limit that is signed does not", () => {
+  const long = network.amount("292629.858828USDM");
+  const { label, facts } = outcomeOf(network, { ...quote, pays: long, maxPaid: long }, "get");
+  expect(label).toBe("Swap 292,629.85 USDM");
+  expect(facts).toContainEqual({ name: "Maximum paid", value: "292,629.858828 USDM" });
 });
 
 test("proceeds without any price need consent", () => {
@@ -49,7 +92,7 @@ test("proceeds without any price need consent", () => {
 test("an asset without a price is called neither a loss nor a fee", () => {
   const { warning, facts } = outcome({ way: "exit", unpriced: [network.asset("USDC")] });
   expect(warning?.text).toMatch(/^The oracle has no price for USDC.* is worth \$300\.00\.$/);
-  expect(facts.map(({ name }) => name)).not.toContain("Fees and spread");
+  expect(facts.map(({ name }) => name)).not.toContainEqual(expect.stringMatching(/^Fee/));
 });
 
 test("a payment gets the whole tolerance, even if its swap barely beats the treasury", () => {

@@ -10,15 +10,15 @@ import type {
   TradeRequest,
   Way,
 } from "mars-sdk";
-import { assetKey, mapQuery, maxIn, minOut, quoteTrade } from "mars-sdk";
+import { assetKey, lossLimit, MAX_LOSS, mapQuery, maxIn, minOut, quoteTrade } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
 import type { Exchange, Fact, Input, Outcome } from "./exchange";
 import { exit } from "./exit";
 import { mint } from "./mint";
-import { formatAmount } from "./preview";
-import { impactWarning, joinWarnings, staleWarning, valueWarning } from "./price-limits";
+import { formatAmount, formatRounded } from "./preview";
+import { caveats, impactWarning, joinWarnings, valueWarning } from "./price-limits";
 import { redeem } from "./redeem";
 
 export const WAY_NAMES: Record<Way, string> = {
@@ -66,7 +66,7 @@ export function trade(
         ...quotes.map((quote) => ({
           way: quote.way,
           best: quote.way === best?.way,
-          outcome: outcomeOf(network, quote, side),
+          outcome: outcomeOf(network, quote, side, way ? MAX_LOSS : lossLimit({ unavailable }, quote)),
         })),
         ...unavailable,
       ],
@@ -88,8 +88,13 @@ export function trade(
   };
 }
 
-/** `side` is the amount that was entered. */
-export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side"]): Outcome {
+/** `side` is the amount that was entered. A loss above `limit` needs consent. */
+export function outcomeOf(
+  network: Network,
+  quote: TradeQuote,
+  side: Input["side"],
+  limit = MAX_LOSS,
+): Outcome {
   const { way, pays, gets, route, calls, paysValue, getsValue = 0n, unpriced, impact = 0n } = quote;
   const [got, another] = gets;
   const facts: Fact[] = [];
@@ -108,7 +113,10 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     });
   const valued = paysValue !== undefined;
   if (valued && unpriced.length === 0 && paysValue >= getsValue)
-    facts.push({ name: t("Fees and spread"), value: formatDollars(paysValue - getsValue) });
+    facts.push({
+      name: way === "exit" ? t("Fee and shortfall") : t("Fees and spread"),
+      value: formatDollars(paysValue - getsValue),
+    });
   facts.push(
     side === "get" && way === "swap"
       ? { name: t("Maximum paid"), value: formatAmount(quote.maxPaid) }
@@ -119,16 +127,18 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     gets,
     facts,
     valued,
-    warning: joinWarnings(
-      valued ? valueWarning(paysValue, getsValue, unpriced) : undefined,
-      way === "exit" ? staleWarning(quote.stale, quote) : impactWarning(10_000n, 10_000n - impact),
-    ),
+    warning: [
+      valued ? valueWarning(paysValue, getsValue, unpriced, limit) : undefined,
+      // Its impact does not count against a swap that beats the treasury.
+      quote.lead === undefined ? impactWarning(10_000n, 10_000n - impact, limit) : undefined,
+      caveats(quote),
+    ].reduce(joinWarnings),
     label:
       way === "exit"
-        ? t("Exit {amount}", { amount: formatAmount(pays) })
+        ? t("Exit {amount}", { amount: formatRounded(pays) })
         : t("{verb} {amount}", {
             verb: WAY_VERBS[way],
-            amount: formatAmount(way === "mint" && got ? got : pays),
+            amount: formatRounded(way === "mint" && got ? got : pays),
           }),
     calls: (deadline) => (Array.isArray(calls) ? calls : calls(deadline)),
   };
@@ -148,7 +158,8 @@ export function throughPools(
     side === "get"
       ? { maxPaid: { ...quote.pays, amount: maxIn(quote.pays.amount, tolerance) } }
       : { minReceived: quote.gets.map((got) => ({ ...got, amount: minOut(got.amount, tolerance) })) };
-  return { quote: { ...quote, ...limit, calls: [] } };
+  const { lead, ...alone } = quote;
+  return { quote: { ...alone, ...limit, calls: [] } };
 }
 
 function price(paid: AssetAmount, got: AssetAmount): string {

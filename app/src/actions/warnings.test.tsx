@@ -5,6 +5,7 @@ import vectors from "../../../tests/vectors/warnings.json";
 import { UnsafeBacking } from "../features/dao/unsafe-backing";
 import Trade from "../pages/trade";
 import { execute } from "../test/messages";
+import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
 import { badDebt } from "./warnings";
 
@@ -26,7 +27,14 @@ test.each(vectors.redemptions)("redeeming at $twap_24h while XMS costs $mint", (
 });
 
 test.each(vectors.mints)("minting at a coverage of $coverage", ({ coverage, warns }) => {
-  const text = tradePage("mint", { treasury: { ...treasury, solvency: { coverage, unpriced: [] } } });
+  const text = tradePage("mint", {
+    oracle: oracleOf({ USDC: inspection("1") }),
+    treasury: {
+      assets: { assets: [{ asset, held: coverage, listed: true }] },
+      positions: { positions: [] },
+      solvency: { usdm_supply: "10000" },
+    },
+  });
   expect(text.includes("cover only")).toBe(warns);
 });
 

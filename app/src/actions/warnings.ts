@@ -8,7 +8,7 @@ import { usdm } from "./notes";
 
 /** In percent. Fees and a lagging average explain this much. */
 const MAX_PREMIUM = 102n;
-/** In basis points. Coverage counts assets at their lowest report, so a smaller gap may be noise. */
+/** In basis points. A smaller gap may be noise in the reports. */
 const MIN_COVERAGE = 9_900n;
 
 export function redemptionWarning({ mint, twap_24h }: Pick<Market, "mint" | "twap_24h">): Outcome["warning"] {
@@ -26,7 +26,7 @@ export function coverageWarning(coverage: bigint): Outcome["warning"] {
   if (coverage >= MIN_COVERAGE) return undefined;
   return {
     text: t(
-      "At the lowest reported prices, the treasury's assets cover only {percent} of USDM, so an exit may return less than you pay.",
+      "At the last reported prices, the treasury's assets cover only {percent} of USDM, so an exit may return less than you pay.",
       { percent: percent(coverage) },
     ),
     severe: false,

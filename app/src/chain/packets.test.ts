@@ -132,7 +132,11 @@ test("an account sees only what its own outbox sent, for orders that it signed",
   const events = [...order("other"), ...order("you"), ...order("forger", "mars1forger", "you")];
   const signedBy = (sender: string) => {
     const signed = event("message", { action: "/cosmwasm.wasm.v1.MsgExecuteContract", sender });
-    const live = indexed({ "wasm-mars_outbox_sent": transaction(signed, ...events) });
+    const live = indexed({
+      // A search by owner would find only the newer orders of strangers.
+      "wasm-mars_outbox_sent": { ...transaction(...order("you")), hash: "01" },
+      "transfer.sender='you' AND transfer": transaction(signed, ...events),
+    });
     return sentPackets({ live, network }, "you", [channel]);
   };
   expect(await signedBy("you")).toMatchObject([{ sender: "outbox of you" }]);

@@ -96,17 +96,18 @@ export async function sentPackets(
   account: string,
   channels: Channel[],
 ): Promise<Packet[]> {
-  // The index finds only what is in one event, and that of the packet does not name the sender.
-  const keys = new Set<string>(
+  // The index finds only what is in one event, and that of the packet does not name the sender. These are events that
+  // strangers cannot cause, so that they cannot push the account's own transfers off the page.
+  const queries = new Set(
     channels.map(({ here }) =>
-      here.port === TRANSFER_PORT ? "ibc_transfer.sender" : "wasm-mars_bridge_out.sender",
+      here.port === TRANSFER_PORT
+        ? `ibc_transfer.sender='${account}'`
+        : `wasm-mars_bridge_out.sender='${account}' AND wasm-mars_bridge_out._contract_address='${here.port.replace("wasm.", "")}'`,
     ),
   );
   const gateway = network.has("gateway") && network.address("gateway");
-  if (gateway) keys.add("wasm-mars_outbox_sent.owner");
-  const found = await Promise.all(
-    [...keys].map((key) => searchTransactions(live, `${key}='${account}'`, 1, 10)),
-  );
+  if (gateway) queries.add(`transfer.sender='${account}' AND transfer.recipient='${gateway}'`);
+  const found = await Promise.all([...queries].map((query) => searchTransactions(live, query, 1, 10)));
   return [...new Map(found.flat().map((each) => [each.hash, each])).values()]
     .sort((a, b) => Number(b.height) - Number(a.height))
     .flatMap(({ tx_result: { events } }) => {

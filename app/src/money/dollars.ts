@@ -1,7 +1,7 @@
 // What assets are worth. Prices are dollars per whole token in units of 10^-18; values are millionths of a dollar.
 
-import type { Asset, AssetAmount, AssetId, Network, Prices } from "mars-sdk";
-import { assetKey, mapQuery, totalValue } from "mars-sdk";
+import type { Asset, AssetAmount, Network, Prices } from "mars-sdk";
+import { assetKey, totalValue } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { parseDecimal } from "./amount";
 
@@ -35,13 +35,3 @@ export function usdmMarket(network: Network, pools: PoolResponse[]) {
   }
   return undefined;
 }
-
-/** A price in another asset as a price in dollars. */
-export const inDollars = (price: bigint, quotePrice: bigint | undefined) =>
-  quotePrice === undefined ? undefined : (price * quotePrice) / 10n ** 18n;
-
-/** The oracle's price of an asset, if it has a current one. */
-export const oraclePrice = (network: Network, asset: AssetId) =>
-  mapQuery(network.query("oracle", { prices: { assets: [asset] } }), ({ prices: [found] }) => ({
-    dollars: found?.price ? parseDecimal(found.price.median) : undefined,
-  }));

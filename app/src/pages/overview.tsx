@@ -1,20 +1,16 @@
 import { allPools } from "mars-sdk";
-import { Link } from "wouter";
-import { Answer, together } from "../features/figures/answer";
-import { Source } from "../features/figures/source";
-import { Composition } from "../features/treasury/composition";
+import { lazy } from "react";
+import { Link, useLocation } from "wouter";
 import { Guarantees } from "../features/treasury/guarantees";
-import { Peg } from "../features/treasury/peg";
-import { Unpriced } from "../features/treasury/unpriced";
+import { UsdmCard, UsdmNotice } from "../features/treasury/usdm-card";
 import { UsdmHistory } from "../features/treasury/usdm-history";
-import { rich, t } from "../i18n";
-import { format, formatDollars, percent, UNKNOWN } from "../money/amount";
-import { oraclePrice, usdmMarket } from "../money/dollars";
-import { useAnswer, useAnswers, useApp, useTitle } from "../state/hooks";
+import { t } from "../i18n";
+import { usdmMarket } from "../money/dollars";
+import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import type { IconName } from "../ui/marks";
 import { Icon } from "../ui/marks";
 
-const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
+const Portfolio = lazy(() => import("./portfolio"));
 
 const USES: { href: string; needs: string; icon: IconName; name: string; about: string }[] = [
   {
@@ -47,15 +43,27 @@ const USES: { href: string; needs: string; icon: IconName; name: string; about: 
   },
 ];
 
+/** A connected user's home is their portfolio, and their overview is at /overview. */
+export default function Home() {
+  const [path] = useLocation();
+  if (useAccount() === undefined || path !== "/") return <Overview />;
+  return (
+    <div className="page">
+      <div>
+        <UsdmNotice />
+        <Portfolio />
+      </div>
+      <UsdmCard />
+    </div>
+  );
+}
+
 /** Says what USDM is and whether it is worth a dollar, and leads to getting some. */
-export default function Overview() {
+function Overview() {
   useTitle(t("Overview"));
   const { network } = useApp();
-  const solvency = network.query("treasury", { solvency: {} });
   const traded = useAnswer(allPools(network));
   const market = traded.value && usdmMarket(network, traded.value.pools);
-  const quote = useAnswers(market ? [oraclePrice(network, market.quote.id)] : []);
-  const answer = together(useAnswer(solvency), traded, ...quote);
   return (
     <div className="page">
       <div className="hero">
@@ -75,37 +83,7 @@ export default function Overview() {
             </Link>
           </div>
         </section>
-        <div className="slip backing">
-          <Answer of={answer} height="20rem">
-            {([books, , quoted]) => (
-              <>
-                <section>
-                  {market ? (
-                    <Peg price={market.price} symbol={market.quote.symbol} dollars={quoted?.dollars} />
-                  ) : (
-                    <h2 className="title">{t("USDM is not traded yet")}</h2>
-                  )}
-                </section>
-                <section>
-                  <h2>{t("What backs it?")}</h2>
-                  <p>
-                    {rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
-                      assets: formatDollars(BigInt(books.external_low), 0),
-                      supply: whole(books.user_owned),
-                      coverage: books.coverage ? percent(BigInt(books.coverage)) : UNKNOWN,
-                    })}{" "}
-                    <Unpriced assets={books.unpriced} />
-                  </p>
-                  <Composition of={books.external} />
-                  <div className="more">
-                    <Link href="/treasury">{t("All assets")}</Link>
-                    <Source of={[solvency]} name={t("the assets behind USDM")} />
-                  </div>
-                </section>
-              </>
-            )}
-          </Answer>
-        </div>
+        <UsdmCard />
       </div>
       <Guarantees />
       <div className="uses">

@@ -6,7 +6,7 @@ import { lazy, Suspense, useCallback, useEffect, useState } from "react";
 import { Link, useLocation, useSearch } from "wouter";
 import { acceptedAssets } from "../actions/exchange";
 import { cents, exitLimits } from "../actions/exit";
-import type { Used } from "../actions/limit";
+import { isNear, type Used } from "../actions/limit";
 import { mintLimits } from "../actions/mint";
 import { redeemLimits } from "../actions/redeem";
 import { pooledAssets, trade, WAY_NAMES } from "../actions/trade";
@@ -15,7 +15,6 @@ import { ExchangeForm } from "../features/forms/exchange";
 import { readAddress, withPair } from "../features/forms/form-address";
 import { Rulers } from "../features/forms/ruler";
 import { PoolRow } from "../features/pools/pool-row";
-import { Queue } from "../features/treasury/queue";
 import { useTreasuryWarning } from "../features/treasury/use-treasury-warning";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
@@ -25,6 +24,7 @@ import { useForeignAssets } from "../state/use-reach";
 import { useRelease } from "../state/use-release";
 import { Tabs } from "../ui/tabs";
 
+const Queue = lazy(() => import("../features/treasury/queue"));
 const CrossingForm = lazy(() => import("../features/transfers/crossing-form"));
 
 const LISTED_POOLS = 6;
@@ -203,8 +203,10 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
             </div>
           ) : way === "exit" ? (
             <ExitTerms used={used} />
+          ) : way === "redeem" ? (
+            <RedemptionLimits used={used} />
           ) : (
-            <Limits way={way} used={used} paid={held.find(({ asset }) => assetKey(asset) === pay?.key)} />
+            <MintLimits used={used} paid={held.find(({ asset }) => assetKey(asset) === pay?.key)} />
           )}
         </section>
       </div>
@@ -212,23 +214,32 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
   );
 }
 
-function Limits({ way, used, paid }: { way: "mint" | "redeem"; used: Used; paid: AssetEntry | undefined }) {
+function MintLimits({ used, paid }: { used: Used; paid: AssetEntry | undefined }) {
   const { network } = useApp();
-  const epoch = useAnswer(network.query("treasury", { epoch: {} }));
-  const reserve = useAnswer(way === "redeem" ? network.query("treasury", { solvency: {} }) : undefined).value
-    ?.reserve;
+  const epoch = useAnswer(network.query("treasury", { epoch: {} })).value;
+  const near = epoch ? mintLimits(network, epoch, paid).filter((limit) => isNear(limit, used)) : [];
+  if (near.length === 0) return null;
   return (
     <>
-      <h2>{way === "mint" ? t("Mint limits") : t("Redemption limits")}</h2>
+      <h2>{t("Mint limits")}</h2>
+      <Rulers limits={near} used={used} />
+    </>
+  );
+}
+
+function RedemptionLimits({ used }: { used: Used }) {
+  const { network } = useApp();
+  const epoch = useAnswer(network.query("treasury", { epoch: {} }));
+  const reserve = useAnswer(network.query("treasury", { solvency: {} })).value?.reserve;
+  return (
+    <>
+      <h2>{t("Redemption limits")}</h2>
       <Answer of={epoch} height="18rem">
-        {(control) => (
-          <Rulers
-            limits={way === "mint" ? mintLimits(network, control, paid) : redeemLimits(control, reserve)}
-            used={used}
-          />
-        )}
+        {(control) => <Rulers limits={redeemLimits(control, reserve)} used={used} />}
       </Answer>
-      {way === "redeem" && <Queue />}
+      <Suspense>
+        <Queue />
+      </Suspense>
     </>
   );
 }

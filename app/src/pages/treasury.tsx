@@ -1,13 +1,14 @@
 import type { Network } from "mars-sdk";
 import type { Position } from "mars-sdk/schema/treasury";
 import { Answer, together } from "../features/figures/answer";
+import { PriceNotes } from "../features/figures/price-notes";
 import { Source } from "../features/figures/source";
 import { Composition } from "../features/treasury/composition";
 import { Pauses } from "../features/treasury/pauses";
 import { TreasuryAssets } from "../features/treasury/treasury-assets";
-import { Unpriced } from "../features/treasury/unpriced";
+import { useBacking } from "../features/treasury/use-backing";
 import { listOf, t } from "../i18n";
-import { format, formatSignificant } from "../money/amount";
+import { format, formatDollars, formatSignificant } from "../money/amount";
 import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
 import { type Column, Table } from "../ui/table";
@@ -20,35 +21,46 @@ export default function Treasury() {
   const { network } = useApp();
   const solvency = network.query("treasury", { solvency: {} });
   const assets = network.query("treasury", { assets: {} });
-  const answer = together(useAnswer(solvency), useAnswer(assets));
+  const answer = together(useAnswer(solvency), useAnswer(assets), useBacking());
   return (
     <Answer of={answer} height="36rem">
-      {([books, { assets: held }]) => (
+      {([books, { assets: held }, { holdings, owed, value, unpriced }]) => (
         <div className="page">
           <section>
             <h1>
-              {t("{assets} of assets back {supply} USDM", {
-                assets: `$${whole(books.external_low)}`,
-                supply: whole(books.user_owned),
-              })}
+              {unpriced.length > 0
+                ? t("The value of the assets behind {supply} USDM is unknown", { supply: whole(owed) })
+                : t("{assets} of assets back {supply} USDM", {
+                    assets: formatDollars(value, 0),
+                    supply: whole(owed),
+                  })}
             </h1>
-            <Unpriced assets={books.unpriced} />
-            <Composition of={books.external} />
+            <Composition of={holdings} />
+            <PriceNotes assets={holdings.map(({ asset }) => asset)} />
             <dl className="facts-list narrow">
-              <Row name={t("Surplus")} value={`$${whole(books.surplus)}`} />
+              {value !== undefined &&
+                unpriced.length === 0 &&
+                (value < owed ? (
+                  <Row name={t("Shortfall")} value={formatDollars(owed - value, 0)} />
+                ) : (
+                  <Row name={t("Surplus")} value={formatDollars(value - owed, 0)} />
+                ))}
               <Row name={t("XMS reserve")} value={`${whole(books.reserve)} XMS`} />
               <Row
                 name={t("Market value of XMS")}
                 value={
-                  books.control_ratio
+                  books.control_ratio && books.unpriced.length === 0
                     ? t("{amount} times the assets", { amount: format(BigInt(books.control_ratio), 4, 1) })
                     : t("Unknown")
                 }
               />
-              <Row name={t("Spending limit left today")} value={`$${whole(books.spend_left)}`} />
+              <Row
+                name={t("Spending limit left today")}
+                value={books.unpriced.length === 0 ? `$${whole(books.spend_left)}` : t("Unknown")}
+              />
             </dl>
             <div className="more">
-              <Source of={[solvency]} name={t("this balance")} />
+              <Source of={[assets, solvency]} name={t("this balance")} />
             </div>
           </section>
           <TreasuryAssets held={held} />

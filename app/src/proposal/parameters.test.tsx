@@ -40,3 +40,12 @@ test("a form explains its parameters, including those that are entered as JSON",
   expect(text).toMatch(/Reserve target % goal The reserve [^.]*\. From 1\s?% to 20\s?%/);
   expect(text).toContain("Maximum LTV factor Limits new debt");
 });
+
+test("a form leaves out a parameter that has no effect, unless its value is missing", () => {
+  const shape = messagesOf("treasury").update_params ?? expect.unreachable();
+  const place = { network, contract: "treasury", path: ["update_params"], beside: {} };
+  const form = (params: object) =>
+    textOf(<SchemaForm shape={shape} place={place} value={{ params }} put={() => {}} />, scene);
+  expect(form({ exit_budget: 1_000 })).not.toContain("Daily exit budget");
+  expect(form({})).toContain("Daily exit budget");
+});

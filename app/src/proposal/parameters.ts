@@ -9,6 +9,8 @@ export type Parameter = {
   fields: string[];
   label: string;
   effect: string;
+  /** Only older contracts read it. */
+  unused?: boolean;
   range?: { min: string; max: string };
 };
 
@@ -20,7 +22,14 @@ export function parameterAt(contract: string, path: Path): Parameter | undefined
   const found = [contract, "*"]
     .flatMap((key) => TABLE[key] ?? [])
     .find(({ fields }) => fields.some((suffix) => dotted.endsWith(`.${suffix}`)));
-  return found && { ...found, label: translate(found.label), effect: translate(found.effect) };
+  return (
+    found && {
+      ...found,
+      unused: found.label.endsWith("(unused)"),
+      label: translate(found.label),
+      effect: translate(found.effect),
+    }
+  );
 }
 
 /** The parameters nested in a field, by their field names. */

@@ -3,16 +3,16 @@ import { Link, Route, Switch, useLocation } from "wouter";
 import { Connect } from "../features/account/connect";
 import { rich, t } from "../i18n";
 import type { PageEntry } from "../navigation";
-import { useApp, useStore } from "../state/hooks";
+import { useAccount, useApp, useStore } from "../state/hooks";
 import { Boundary } from "../ui/boundary";
 import { Icon } from "../ui/marks";
 import { Missing } from "../ui/missing";
 import { Sheet } from "../ui/sheet";
 import { Footer } from "./footer";
 import { NodeStatus, NodeTrouble } from "./node-status";
-import { Rooms } from "./rooms";
 
 const Alerts = lazy(() => import("./alerts"));
+const Rooms = lazy(() => import("./rooms"));
 const Notices = lazy(() => import("./notices"));
 
 export function Shell({ pages }: { pages: PageEntry[] }) {
@@ -25,7 +25,7 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
         {t("Skip to content")}
       </a>
       <header>
-        <Link href="/" className="word" aria-label={t("Mars, overview")}>
+        <Link href="/" className="word" aria-label={t("Mars, home")}>
           <img src="/icon.svg" alt="" width="26" height="26" />
           Mars
         </Link>
@@ -75,7 +75,7 @@ function NotFound() {
     );
   }
   return (
-    <Missing title={t("Page not found")} href="/">
+    <Missing title={t("Page not found")} href="/overview">
       {t("Go to the overview")}
     </Missing>
   );
@@ -83,12 +83,15 @@ function NotFound() {
 
 function NavLink({ entry, icon }: { entry: PageEntry; icon: NonNullable<PageEntry["icon"]> }) {
   const [at] = useLocation();
-  const here =
-    entry.path === "/" ? at === "/" : at.replace(/^\/(swap|gateway)/, "/mint").startsWith(entry.path);
+  const isHome = entry.path === "/";
+  const isPortfolio = useAccount() !== undefined && isHome;
+  const here = isHome
+    ? at === "/" || at === (isPortfolio ? "/portfolio" : "/overview")
+    : at.replace(/^\/(swap|gateway)/, "/mint").startsWith(entry.path);
   return (
-    <Link href={entry.path} aria-current={here ? "page" : undefined}>
-      <Icon name={icon} />
-      <span>{entry.name}</span>
+    <Link href={entry.path} aria-current={here ? "page" : undefined} className={entry.group ? "minor" : ""}>
+      <Icon name={isPortfolio ? "portfolio" : icon} />
+      <span>{isPortfolio ? t("Portfolio") : entry.name}</span>
     </Link>
   );
 }
@@ -104,7 +107,11 @@ function More({ pages }: { pages: PageEntry[] }) {
       </button>
       {open && (
         <Sheet title={t("More")} close={() => set(false)}>
-          <Rooms pages={pages} chosen={() => set(false)} />
+          <Boundary>
+            <Suspense>
+              <Rooms pages={pages} chosen={() => set(false)} />
+            </Suspense>
+          </Boundary>
         </Sheet>
       )}
     </>

@@ -1,20 +1,26 @@
-import { type Asset, allPools, type Prices } from "mars-sdk";
-import { mapAnswer, together } from "../features/figures/answer";
-import { inDollars, oraclePrice, usdmMarket } from "../money/dollars";
-import { type Answered, useAnswer, useAnswers, useApp } from "./hooks";
+import { type Asset, type LastPrices, lastPrice, USDM_PRICE } from "mars-sdk";
+import { type Answered, useAnswers, useApp } from "./hooks";
 
-/** The oracle's prices, and that of USDM in its pool. */
-export function usePrices(): Answered<Prices> {
-  const { network } = useApp();
-  const pools = useAnswer(allPools(network));
-  const quoted = useAnswers(network.assets.map(({ id }) => oraclePrice(network, id)));
-  return mapAnswer(together(pools, ...quoted), ([{ pools }, ...found]) => {
-    const prices: Prices = new Map();
-    const put = ({ key, decimals }: Asset, usd: bigint | undefined) =>
-      usd !== undefined && prices.set(key, { usd, decimals });
-    for (const [at, asset] of network.assets.entries()) put(asset, found[at]?.dollars);
-    const market = usdmMarket(network, pools);
-    if (market) put(network.asset("USDM"), inDollars(market.price, prices.get(market.quote.key)?.usd));
-    return prices;
-  });
+/** The last reported prices of these assets, or of all, once the oracle has answered. An unknown price has no entry. */
+export function usePrices(assets?: Asset[]): Answered<LastPrices> {
+  const app = useApp();
+  const { network, live } = app.home ?? app;
+  const prices: LastPrices = new Map();
+  const wanted = new Map<string, Asset>();
+  for (const { key, symbol } of assets ?? app.network.assets) {
+    // On another chain, the same asset has another denom.
+    const here = network.assets.find((each) => (app.home ? each.symbol === symbol : each.key === key));
+    if (here?.symbol === "USDM") prices.set(key, USDM_PRICE);
+    else if (here && network.has("oracle")) wanted.set(key, here);
+  }
+  const answers = useAnswers(
+    [...wanted.values()].map((asset) => lastPrice(network, asset)),
+    live,
+  );
+  for (const [at, key] of [...wanted.keys()].entries()) {
+    const { value, error } = answers[at] ?? {};
+    if (value?.price) prices.set(key, value.price);
+    else if (value === undefined && error === undefined) return {};
+  }
+  return { value: prices };
 }

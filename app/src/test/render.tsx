@@ -1,4 +1,6 @@
 import { QueryClient } from "@tanstack/react-query";
+import type { Query } from "mars-sdk";
+import { encodeFields, fromHex } from "mars-sdk/wire";
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { Router } from "wouter";
@@ -35,12 +37,24 @@ export function textOf(
     if (value instanceof Error) return { error: value.message };
     return value === undefined ? undefined : { value, height: 1 };
   };
+  /** A price is derived from the bytes of one or two responses. */
+  const price = (query: Query<unknown>): object | undefined => {
+    const found = answer(query.shownAs.contract + JSON.stringify(query.shownAs.message));
+    if (found?.value === undefined) return found;
+    const bytes = fromHex(encodeFields(JSON.stringify(found.value)));
+    const value = query.read(bytes);
+    const next = query.more?.(value, bytes);
+    return next ? price(next) : { value, height: 1 };
+  };
   const account = { name: "reader", address, wallet: "Keplr" };
   const app = {
     network,
     live: {
       cache: new QueryClient(),
-      watched: ({ key }: { key: string }) => ({ queryKey: [key], initialData: answer(key) }),
+      watched: (query: Query<unknown>) => ({
+        queryKey: [query.key],
+        initialData: query.key.endsWith(" decimals") ? price(query) : answer(query.key),
+      }),
       followed: (key: string) => ({ queryKey: [key] }),
       loaded: (queryKey: unknown[]) => ({ queryKey }),
       block: { height: 1, time: now },

@@ -14,7 +14,7 @@ const MARKS = new Map<string, [colour: string, path: string]>([
     "BTC",
     ["#e07c12", "M8.5 7.5H13a2.2 2.2 0 0 1 0 4.4H10h3.5a2.3 2.3 0 0 1 0 4.6h-5M10 7.5v9M12 5.5v2M12 16.5v2"],
   ],
-  ["ETH", ["#6c74d8", "M12 5l4.5 7-4.5 7-4.5-7zM7.5 12l4.5 2 4.5-2"]],
+  ["ETH", ["#66738c", "M12 5l4.5 7-4.5 7-4.5-7zM7.5 12l4.5 2 4.5-2"]],
 ]);
 
 /** An asset without a drawing shows its first letter, on a colour that follows from its symbol. */

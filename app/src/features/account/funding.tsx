@@ -37,7 +37,7 @@ export function Funding({ isolated = false }: { isolated?: boolean }) {
 }
 
 /** What a network fee is, and which coins pay it. */
-export function FeeCoins() {
+function FeeCoins() {
   const { network } = useApp();
   return t("{chain} charges a fee for every transaction, and accepts {coins} for it.", {
     chain: chainName(network),

@@ -1,6 +1,6 @@
 // A form for any message of any contract, made from its schema.
 
-import type { AssetId } from "mars-sdk";
+import { type AssetId, allPauses, type ContractName } from "mars-sdk";
 import type { ReactNode } from "react";
 import { useId, useState } from "react";
 import { humanize } from "../../chain/words";
@@ -17,7 +17,7 @@ type Props = { shape: Shape; place: Place; value: unknown; put: (value: unknown)
 export function SchemaForm(props: Props) {
   const [typed, type] = useState("");
   if (props.place.path[0] !== "update_params") return <Fields {...props} sought={[]} />;
-  const sought = typed.toLowerCase().split(/\s+/);
+  const sought = typed.trim().toLowerCase().split(/\s+/);
   return (
     <div className="input">
       <input
@@ -65,6 +65,8 @@ function partsOf({ shape, place, value, put }: Props): Props[] | undefined {
 function matches(props: Props, sought: string[]): boolean {
   const { contract, path } = props.place;
   const parameter = parameterAt(contract, path);
+  // It keeps its value, and a search still finds it.
+  if (parameter?.unused && props.value !== undefined && sought[0] === "") return false;
   const text = [path.slice(2).join("."), parameter?.label, parameter?.effect].join(" ").toLowerCase();
   return partsOf(props)?.some((part) => matches(part, sought)) ?? sought.every((word) => text.includes(word));
 }
@@ -191,13 +193,10 @@ function Choice({ id, options, value, put }: ChoiceProps) {
   );
 }
 
-/** Contracts with pause switches of their own kinds. */
-type Pausing = "treasury" | "swap" | "staking" | "collector";
-
 /** The pause switches of the contract. */
 function SwitchChoice({ id, contract, value, put }: Omit<ChoiceProps, "options"> & { contract: string }) {
   const { network } = useApp();
-  const pauses = useAnswer(network.query(contract as Pausing, { pauses: {} })).value?.pauses ?? [];
+  const pauses = useAnswer(allPauses(network, contract as ContractName)).value?.pauses ?? [];
   const label = (of: unknown) => {
     if (typeof of === "string") return of;
     const [kind = "", what] = Object.entries(of as Json)[0] ?? [];

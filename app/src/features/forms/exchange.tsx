@@ -3,12 +3,13 @@ import { balance } from "mars-sdk";
 import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "react";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
-import { amountOf, buttonLabel, maxPayable, usedOfLimits } from "../../actions/preview";
+import { amountOf, buttonLabel, formatRounded, maxPayable, usedOfLimits } from "../../actions/preview";
 import { joinWarnings, readTolerance } from "../../actions/price-limits";
 import { WAY_NAMES, WAY_VERBS } from "../../actions/trade";
 import { t } from "../../i18n";
 import { min } from "../../money/amount";
 import { chainOf } from "../../money/located";
+import { formatTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";
 import { Icon } from "../../ui/marks";
@@ -119,6 +120,8 @@ export function ExchangeForm({
     pay &&
     maxPayable(min(had - reserve, exchange.most ?? had), pay, limits);
   const paid = amountOf(outcome?.pays, pay);
+  const fits = stale ? undefined : it.ways.find((each) => each.fits)?.fits;
+  const canExit = !outcome && it.ways.some((each) => each.way === "exit" && each.outcome);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
   return (
@@ -198,6 +201,19 @@ export function ExchangeForm({
               <GetAsset asset={pay} />
             )}
           </div>
+        )}
+        {canExit && <p className="note">{t("You can still exit: select it below.")}</p>}
+        {fits && (
+          <p className="note">
+            <b>{t("The treasury still takes {amount}.", { amount: formatRounded(fits) })}</b>{" "}
+            <button
+              type="button"
+              className="plain"
+              onClick={() => type("pay")(formatTyped(fits.amount, fits.asset.decimals))}
+            >
+              {t("Use this amount")}
+            </button>
+          </p>
         )}
         {!possible && exchange.warning && <p className="note warn">{exchange.warning.text}</p>}
         {possible && (

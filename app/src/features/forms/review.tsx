@@ -6,7 +6,6 @@ import { isRequoted } from "../../actions/requote";
 import { listOf, t } from "../../i18n";
 import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
-import { FeeCoins } from "../account/funding";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Sums } from "./sums";
 import { useConsent, Warning } from "./warning";
@@ -48,11 +47,6 @@ export function Review({ current, consented, confirm, close }: Props) {
           ))}
         </dl>
         {!changed && <NetworkFee of={rehearsal} terms={shown} />}
-        {!changed && !rehearsal.failure && (
-          <p className="dim small">
-            <FeeCoins />
-          </p>
-        )}
         <Warning of={shown} verb={t("Continue")} agreed={agreed} agree={agree} />
       </div>
       <div className="sheet-foot stack">

@@ -17,7 +17,7 @@ export type Side = "pay" | "get";
 
 /** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`, or being `sent`. */
 export function useExchange(exchange: Exchange, secondary: boolean, sent: boolean, search = location.search) {
-  const { live } = useApp();
+  const { live, network } = useApp();
   const account = useAccount();
   const now = useNow();
   const [before] = useState(() => readAddress(secondary ? "" : search, exchange.pays, exchange.gets));
@@ -81,7 +81,8 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
 
   const wrong: Explanation | undefined =
     typeof parsed === "string" ? { problem: parsed, advice: "" } : undefined;
-  const refused = settled.refusal && explain(settled.refusal, now);
+  const contract = network.contractAt(previews[0]?.shownAs.contract ?? "");
+  const refused = settled.refusal && explain(settled.refusal, now, contract);
   const failure = [traded, ...answers].find((answer) => answer.error !== undefined)?.error;
   const unquoted =
     asked &&
@@ -89,7 +90,13 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
     (failure !== undefined || (exchange.trade ? !quoting : previews.length === 0 && get !== undefined))
       ? {
           problem: t("There is no quote for this."),
-          advice: failure ?? t("Try a smaller amount or another asset."),
+          advice:
+            failure ??
+            (settled.tooLarge
+              ? t("Enter a smaller amount.")
+              : settled.way === "swap"
+                ? t("No pools connect these two assets.")
+                : ""),
         }
       : undefined;
   return {
@@ -138,10 +145,14 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       const accepted = await largestAccepted(most, accepts).catch(() => 0n);
       if (accepted > 0n && edit === edits.current) enter(accepted);
     },
-    /** Choosing the asset of the other field swaps the two. */
+    /** Choosing the asset of the other field swaps the two, and the amount stays with its asset. */
     choose(where: Side, key: string): void {
       edits.current++;
       const other = where === "pay" ? "get" : "pay";
+      if (keys[other] === key) {
+        if (exchange.exactOut) setSide(side === "pay" ? "get" : "pay");
+        else setText("");
+      }
       setKeys({ ...keys, [other]: keys[other] === key ? keys[where] : keys[other], [where]: key });
     },
   };

@@ -1,20 +1,21 @@
+import type { BasketReceipt } from "mars-sdk/schema/treasury";
 import { expect, test } from "vitest";
 import type { Terms } from "../../actions/exchange";
 import { network } from "../../test/network";
+import { oracleOf, inspection as priced } from "../../test/oracle";
 import { textOf } from "../../test/render";
 import { useValued } from "./use-valued";
 
 function Exit() {
   const gets = [network.amount("6000USDC"), network.amount("0.1BTC")];
-  const terms = useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [], exits: true });
+  const paid = gets.map(({ asset, amount }) => ({ asset: asset.id, amount: `${amount}` }));
+  const exit = { usdm: "10000000000", paid } as BasketReceipt;
+  const terms = useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [], exit });
   return terms ? terms.warning?.text : "nothing to sign";
 }
 
-const priced = (median: string, ...verdicts: object[]) => ({ price: { median }, verdicts });
-
 function warning(btc: object | undefined, usdc: object = priced("1")) {
-  const inspect = ({ asset }: { asset: never }) => (network.assetOf(asset).symbol === "BTC" ? btc : usdc);
-  return textOf(<Exit />, { answers: { oracle: { inspect } }, now: 0 });
+  return textOf(<Exit />, { answers: { oracle: oracleOf({ BTC: btc, USDC: usdc }) }, now: 0 });
 }
 
 test("an exit warns of a loss or a missing price, once the oracle has answered", () => {
@@ -25,8 +26,7 @@ test("an exit warns of a loss or a missing price, once the oracle has answered",
 });
 
 test("an exit warns of a price that is not current", () => {
-  const paused = { action: "mint", refusal: { code: "paused" } };
-  expect(warning(priced("40000", paused))).toMatch(/^The price of BTC is not current/);
+  expect(warning(priced("40000", "paused"))).toMatch(/^The price of BTC is not current/);
 });
 
 test("an exit cannot be signed while a price is loading", () => {

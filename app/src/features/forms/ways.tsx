@@ -1,10 +1,9 @@
 import type { Asset, Way } from "mars-sdk";
 import type { Input, Preview } from "../../actions/exchange";
 import { explain } from "../../actions/explain";
-import { amountOf } from "../../actions/preview";
+import { amountOf, formatRounded } from "../../actions/preview";
 import { WAY_NAMES } from "../../actions/trade";
 import { t } from "../../i18n";
-import { formatSignificant } from "../../money/amount";
 import { useNow } from "../../state/hooks";
 import { Worth } from "../figures/worth";
 
@@ -24,10 +23,9 @@ export function Ways({ of, wanted, side, chosen, choose }: Props) {
   return (
     <fieldset className="ways" aria-label={t("Ways to trade")}>
       {of.map(({ way = "swap", best, outcome, refusal }) => {
-        const sums = (side === "pay" ? outcome?.gets : outcome?.pays) ?? [];
-        const amounts = sums
-          .map(({ asset, amount }) => `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`)
-          .join(" + ");
+        const [gets, pays] = [outcome?.gets, outcome?.pays].map((sums) =>
+          sums?.map(formatRounded).join(" + "),
+        );
         const says = !outcome
           ? refusal
             ? explain(refusal, now).problem
@@ -35,8 +33,8 @@ export function Ways({ of, wanted, side, chosen, choose }: Props) {
           : outcome.waits
             ? outcome.label
             : side === "get"
-              ? t("Costs {amount}", { amount: amounts })
-              : amounts;
+              ? t("{gets} for {pays}", { gets, pays })
+              : gets;
         return (
           <button
             key={way}
@@ -53,7 +51,12 @@ export function Ways({ of, wanted, side, chosen, choose }: Props) {
               {outcome && !amountOf(outcome.gets, wanted) && !outcome.waits && (
                 <span className="badge">{t("Other assets")}</span>
               )}
-              <Worth of={[...sums, ...(outcome?.waits ?? [])]} />
+              {outcome && (
+                <Worth
+                  of={[...outcome.gets, ...(outcome.waits ?? [])]}
+                  less={side === "get" ? outcome.pays : []}
+                />
+              )}
             </span>
           </button>
         );

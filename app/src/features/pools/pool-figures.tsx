@@ -52,9 +52,7 @@ export function PoolFigures({ pool }: { pool: PoolResponse }) {
         <Row name={t("Reward APR")} value={rewards()} />
       </dl>
       {trades.error !== undefined && <p className="dim">{trades.error}</p>}
-      {prices && size === undefined && (
-        <p className="dim">{t("An asset of this pool has no current price.")}</p>
-      )}
+      {prices && size === undefined && <p className="dim">{t("An asset of this pool has no price.")}</p>}
     </>
   );
 }
@@ -62,7 +60,7 @@ export function PoolFigures({ pool }: { pool: PoolResponse }) {
 export const PoolMethods = () => (
   <details className="methods">
     <summary>{t("How these figures are calculated")}</summary>
-    <p>{rich("<b>Size</b> is both reserves at the oracle's prices. USDM counts at its market price.")}</p>
+    <p>{rich("<b>Size</b> is both reserves at the last reported prices. USDM counts as $1.")}</p>
     <p>
       {rich(
         "<b>Volume</b> is what traders paid in during the last day, at today's prices. The period is shorter if the last 100 trades or the node's history cover less.",

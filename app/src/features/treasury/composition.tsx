@@ -1,5 +1,9 @@
+import { type AssetAmount, assetKey } from "mars-sdk";
 import { t } from "../../i18n";
 import { percent, ratio } from "../../money/amount";
+import { dollarValue } from "../../money/dollars";
+import { useAnswer, useApp } from "../../state/hooks";
+import { usePrices } from "../../state/use-prices";
 
 const LEVELS = {
   stable: t("Stablecoins"),
@@ -8,13 +12,22 @@ const LEVELS = {
   defi: t("DeFi tokens"),
 };
 
-/** The assets by risk class, on one bar. */
-export function Composition({ of }: { of: Record<keyof typeof LEVELS, string> }) {
+/** The assets by risk class, on one bar. Their shares are unknown unless all have a price. */
+export function Composition({ of }: { of: AssetAmount[] }) {
+  const { network } = useApp();
+  const entries = useAnswer(network.query("treasury", { assets: {} })).value?.assets ?? [];
+  const levels = new Map(entries.map(({ asset, level }) => [assetKey(asset), level]));
+  const prices = usePrices(of.map(({ asset }) => asset)).value;
+  const total = prices && dollarValue(of, prices);
+  if (!prices || !total) return null;
   const parts = (Object.keys(LEVELS) as (keyof typeof LEVELS)[]).map((level) => ({
     level,
-    worth: BigInt(of[level]),
+    worth:
+      dollarValue(
+        of.filter(({ asset }) => levels.get(asset.key) === level),
+        prices,
+      ) ?? 0n,
   }));
-  const total = parts.reduce((sum, { worth }) => sum + worth, 0n);
   return (
     <div className="composition">
       <div className="bar" aria-hidden="true">

@@ -15,18 +15,9 @@ const GUARANTEES = [
     t("Pauses apart, a proposal that could lower what an exit pays waits seven days."),
   ],
   [t("You set the limit"), t("A transaction takes no more than you allowed.")],
-  [t("Prices need a majority"), t("Two dishonest price feeders change little while the other three agree.")],
-  [t("Damage is slow"), t("A wrong price mints at most one daily limit at once, and one more per day.")],
-  [
-    t("The guardian can hold out"),
-    t("Prices fall at a limited speed, and the guardian can freeze them during its term."),
-  ],
-  [t("A false alarm costs little"), t("The guardian can end its pause within an hour.")],
-  [t("Lenders can collect"), t("Lenders get the debt or the collateral, unless its price is paused.")],
-  [t("Stakers can refuse"), t("A major change fails unless more staked XMS votes for it than against it.")],
 ];
 
-/** What the contracts guarantee, in a sentence each. Older contracts do not, so nothing is promised for them. */
+/** The guarantees that matter most to a holder. Nothing is promised for older contracts. */
 export function Guarantees() {
   const current = [useRelease("treasury", "0.17.0"), useRelease("oracle", "0.17.0")];
   return (
@@ -53,7 +44,7 @@ export function Guarantees() {
         {t(
           "These guarantees assume the standard parameters and a running keeper, they trust the chain's validators and governance, and the code has had no outside audit.",
         )}{" "}
-        <Link href="/manual/protocol/guarantees">{t("Their conditions, and what is not guaranteed")}</Link>
+        <Link href="/manual/protocol/guarantees">{t("All guarantees, and their conditions")}</Link>
       </p>
     </section>
   );

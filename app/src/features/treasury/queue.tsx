@@ -3,7 +3,7 @@ import type { ClaimEntry } from "mars-sdk/schema/treasury";
 import { claimTerms } from "../../actions/claim";
 
 import { exitClaim } from "../../actions/exit";
-import { formatAmount } from "../../actions/preview";
+import { formatAmount, formatRounded } from "../../actions/preview";
 import { listOf, rich, t } from "../../i18n";
 import { format, formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
@@ -15,7 +15,7 @@ import { useValued } from "../forms/use-valued";
 const MAX_SETTLED = 30;
 
 /** The redemption queue in total, and the claims of this account. */
-export function Queue() {
+export default function Queue() {
   const { network } = useApp();
   const account = useAccount();
   const treasury = network.address("treasury");
@@ -69,7 +69,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const exit = useAnswer(exitClaim(network, claim.id)).value;
   const usdm = (amount: bigint) => ({ asset: network.asset("USDM"), amount });
   const exitTerms = useValued(
-    exit && { pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: exit.facts, exits: true },
+    exit && { pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: exit.facts, exit: exit.receipt },
   );
   const ahead = Math.max(0, claim.id - head);
   return (
@@ -113,7 +113,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
           review={exitTerms}
           calls={(deadline) => [exit.call(deadline)]}
         >
-          {t("Exit with {list}", { list: listOf(exit.paid.map(formatAmount)) })}
+          {t("Exit with {list}", { list: listOf(exit.paid.map(formatRounded)) })}
         </ActionButton>
       )}
     </div>

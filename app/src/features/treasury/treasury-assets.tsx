@@ -1,10 +1,12 @@
-import { assetKey } from "mars-sdk";
+import { allSources, assetKey } from "mars-sdk";
 import type { SourceBaseOfAddr as PriceSource } from "mars-sdk/schema/oracle";
 import type { AssetEntry } from "mars-sdk/schema/treasury";
 import { listOf, t } from "../../i18n";
-import { format, formatExact, formatPrice, parseDecimal } from "../../money/amount";
+import { formatDollars, formatExact, formatPrice, formatSignificant, UNKNOWN } from "../../money/amount";
+import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";
+import { usePrices } from "../../state/use-prices";
 import { type Column, Table } from "../../ui/table";
 import { Source } from "../figures/source";
 
@@ -22,21 +24,20 @@ function sourceText(source: PriceSource): string {
 /** Every asset that the treasury holds or accepts, with its price. */
 export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
   const { network } = useApp();
-  const question = network.query("oracle", { prices: { assets: held.map((entry) => entry.asset) } });
-  const prices = useAnswer(question).value?.prices;
-  const sources = useAnswer(network.query("oracle", { sources: { limit: 40 } })).value?.sources ?? [];
-  const missing = prices === undefined ? "" : t("None");
-  const rows = held.map((entry, at) => ({ ...entry, price: prices?.[at]?.price }));
-  type Line = (typeof rows)[number];
-  const worth = ({ held, decimals, price }: Line) =>
-    price ? (BigInt(held) * parseDecimal(price.band.low)) / 10n ** BigInt(decimals + 12) : undefined;
-  const columns: Column<Line>[] = [
+  const prices = usePrices(held.map(({ asset }) => network.assetOf(asset))).value;
+  const sources = useAnswer(allSources(network)).value?.sources ?? [];
+  const rows = held.map((entry) => ({ ...entry, price: prices?.get(assetKey(entry.asset)) }));
+  const columns: Column<(typeof rows)[number]>[] = [
     { name: t("Asset"), text: ({ asset }) => network.assetOf(asset).symbol },
-    { name: t("Held"), number: true, text: ({ held, decimals }) => formatExact(BigInt(held), decimals) },
+    {
+      name: t("Held"),
+      number: true,
+      text: ({ held, decimals }) => formatSignificant(BigInt(held), decimals),
+    },
     {
       name: t("Price"),
       number: true,
-      text: ({ price }) => (price ? `$${formatPrice(price.median)}` : missing),
+      text: ({ price }) => (price ? `$${formatPrice(price.usd)}` : UNKNOWN),
     },
     {
       name: t("Price age"),
@@ -46,10 +47,10 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
     {
       name: t("Worth"),
       number: true,
-      text: (line) => {
-        const value = worth(line);
-        return value === undefined ? "" : `$${format(value, 6)}`;
-      },
+      text: ({ asset, held }) =>
+        formatDollars(
+          prices && dollarValue([{ asset: network.assetOf(asset), amount: BigInt(held) }], prices),
+        ),
     },
     {
       name: t("Price source"),
@@ -70,7 +71,13 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
         id={({ asset }) => network.assetOf(asset).key}
       />
       <div className="more">
-        <Source of={[network.query("treasury", { assets: {} }), question]} name={t("these assets")} />
+        <Source
+          of={[
+            network.query("treasury", { assets: {} }),
+            ...held.map(({ asset }) => network.query("oracle", { inspect: { asset } })),
+          ]}
+          name={t("these assets")}
+        />
       </div>
     </section>
   );

@@ -1,15 +1,16 @@
+import { lastPrice, queryBacking, unlessRefused } from "mars-sdk";
 import { type ComponentProps, useState } from "react";
 import { sampleEvents } from "../../chain/history";
 import { queryPast, sampleState } from "../../chain/past";
 import { t } from "../../i18n";
 import { numberLocale } from "../../i18n/language";
 import { formatFloat, percent } from "../../money/amount";
-import { inDollars, oraclePrice, usdmMarket } from "../../money/dollars";
+import { usdmMarket } from "../../money/dollars";
 import { useApp, useLoad } from "../../state/hooks";
 import { Tabs } from "../../ui/tabs";
 import { Chart } from "../figures/chart";
 
-const VIEWS = { price: t("Price"), backing: t("Backing"), supply: t("Supply") };
+const VIEWS = { price: t("Pool price"), backing: t("Backing"), supply: t("Supply") };
 const POINTS = 20;
 /** Length of an epoch in seconds. Epoch n starts at n times this. */
 const EPOCH = 180;
@@ -55,9 +56,8 @@ function Price({ pool }: { pool: number }) {
   const points = useLoad(["peg", pool], () =>
     sampleState(live, network.query("swap", { pool: { pool } }), POINTS, async (state, height) => {
       const market = usdmMarket(network, [state]);
-      const quote = market && (await queryPast(live, oraclePrice(network, market.quote.id), height));
-      const price = market && inDollars(market.price, quote?.dollars);
-      return price === undefined ? null : Number(price) / 1e18;
+      const quote = market && (await queryPast(live, lastPrice(network, market.quote), height))?.price;
+      return market && quote ? Number(market.price * quote.usd) / 1e36 : null;
     }),
   );
   return (
@@ -73,10 +73,12 @@ function Price({ pool }: { pool: number }) {
 function Backing() {
   const { live, network } = useApp();
   const points = useLoad(["backing"], () =>
-    // The treasury counts an asset without a price as 0, which would look like a loss.
-    sampleState(live, network.query("treasury", { solvency: {} }), POINTS, async ({ coverage, unpriced }) =>
-      coverage == null || unpriced.length > 0 ? null : Number(coverage),
-    ),
+    sampleState(live, network.query("treasury", { assets: {} }), POINTS, async (_, height) => {
+      const backing = await unlessRefused(
+        queryBacking({ query: (query) => live.query(query, height) }, network),
+      );
+      return backing?.coverage === undefined ? null : Number(backing.coverage);
+    }),
   );
   return (
     <StateChart

@@ -1,0 +1,37 @@
+import { type Asset, reliability } from "mars-sdk";
+import { listOf, t } from "../../i18n";
+import { formatDuration } from "../../money/time";
+import { usePrices } from "../../state/use-prices";
+
+const NOTES: Record<string, (assets: string, age: string) => string> = {
+  unknown: (assets) => t("Not counted, because the price is unknown: {assets}.", { assets }),
+  paused: (assets, age) =>
+    t("Prices are paused for {assets}. These figures use the last ones, from {age} ago.", { assets, age }),
+  stale: (assets, age) =>
+    t("Prices are not current for {assets}. These figures use the last ones, from {age} ago.", {
+      assets,
+      age,
+    }),
+  held: (assets) =>
+    t(
+      "{assets} moved sharply. These figures use the latest reports, but the contracts follow them with a delay.",
+      { assets },
+    ),
+};
+
+/** Says which prices behind a figure are not current, and how old they are. */
+export function PriceNotes({ assets }: { assets: Asset[] }) {
+  const prices = usePrices(assets).value;
+  if (prices === undefined) return null;
+  return Object.entries(NOTES).map(([status, note]) => {
+    const affected = assets.filter((asset) => reliability(prices, [asset]).status === status);
+    const symbols = listOf([...new Set(affected.map(({ symbol }) => symbol))]);
+    return (
+      affected.length > 0 && (
+        <p key={status} className="note warn">
+          {note(symbols, formatDuration(reliability(prices, affected).age))}
+        </p>
+      )
+    );
+  });
+}

@@ -1,0 +1,109 @@
+import { allPools } from "mars-sdk";
+import { Link } from "wouter";
+import { listOf, rich, t } from "../../i18n";
+import { format, formatDollars, formatPrice, formatSignificant, percent } from "../../money/amount";
+import { usdmMarket } from "../../money/dollars";
+import { formatDuration } from "../../money/time";
+import { useAnswer, useApp } from "../../state/hooks";
+import { Answer } from "../figures/answer";
+import { PriceNotes } from "../figures/price-notes";
+import { Composition } from "./composition";
+import { type Payout, usePayout } from "./use-payout";
+
+const EXIT = "/swap?way=exit";
+
+function headline({ backing, rate, stale }: Payout): string {
+  if (backing.owed === 0n) return t("Nobody holds USDM yet");
+  if (rate === undefined) return t("1 USDM pays a share of the assets");
+  const price = `$${format(rate, 4, 4)}`;
+  return stale
+    ? t("1 USDM pays {price} at the last prices", { price })
+    : t("1 USDM pays {price} now", { price });
+}
+
+/** What a holder gets for a USDM, and what backs it. On a bad day, it leads to the exit. */
+export function UsdmCard() {
+  return (
+    <div className="slip backing">
+      <Answer of={usePayout()} height="18rem">
+        {(payout) => (
+          <>
+            <Proceeds {...payout} />
+            {payout.backing.owed > 0n && <Assets {...payout} />}
+          </>
+        )}
+      </Answer>
+    </div>
+  );
+}
+
+/** The card's headline in one line, on a bad day only. */
+export function UsdmNotice() {
+  const payout = usePayout().value;
+  return (
+    payout?.troubled && (
+      <p className="band">
+        <b>{headline(payout)}</b> · <Link href={EXIT}>{t("Preview an exit")}</Link>
+      </p>
+    )
+  );
+}
+
+function Proceeds(payout: Payout) {
+  const { backing, usdm, gets, troubled } = payout;
+  const { network } = useApp();
+  const market = usdmMarket(network, useAnswer(allPools(network)).value?.pools ?? []);
+  return (
+    <section>
+      <h2 className="title">{headline(payout)}</h2>
+      <p className="dim">
+        {gets.length > 0 &&
+          t("An exit of {amount} USDM pays {list}.", {
+            amount: formatSignificant(usdm, 6),
+            list: listOf(
+              gets.map(({ asset, amount }) => `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`),
+            ),
+          })}{" "}
+        {market &&
+          t("In its pool, USDM trades at {price} {symbol}.", {
+            price: formatPrice(market.price),
+            symbol: market.quote.symbol,
+          })}
+      </p>
+      <PriceNotes assets={[...backing.holdings, ...gets].map(({ asset }) => asset)} />
+      {troubled && (
+        <>
+          <p>{t("Exits cannot be paused, and need no current price.")}</p>
+          <Link href={EXIT} className="button main">
+            {t("Exit to the assets")}
+          </Link>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Assets({ backing: { holdings, value, owed, coverage, status, age } }: Payout) {
+  const supply = format(owed, 6, 0);
+  return (
+    <section>
+      <h2>{t("What backs it?")}</h2>
+      <p>
+        {coverage === undefined
+          ? t("The value of the assets behind {supply} USDM is unknown", { supply })
+          : rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
+              assets: formatDollars(value, 0),
+              supply,
+              coverage: percent(coverage),
+            })}
+      </p>
+      <Composition of={holdings} />
+      <div className="more">
+        <Link href="/treasury">{t("All assets")}</Link>
+        {status === "current" && age > 0 && (
+          <span>{t("Prices from {age} ago", { age: formatDuration(age) })}</span>
+        )}
+      </div>
+    </section>
+  );
+}
