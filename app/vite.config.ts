@@ -29,8 +29,8 @@ const packed = (): Plugin => ({
 });
 
 const SOURCES = /app\/src\//;
-/** Left to itself, this module of the package lands among the forms, which the overview would then load. */
-const LISTS = /sdk\/dist\/lists/;
+/** Left to themselves, these modules of the package land among the forms, which the overview would then load. */
+const SHARED = /sdk\/dist\/(lists|calls|trade\/loss|value\/(prices|backing))\./;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
 const FIRST_PAGES = /app\/src\/(main|shell\/alerts|pages\/overview)\.tsx$/;
 /** Likewise for the trade page, whose form most other pages use too. */
@@ -78,7 +78,7 @@ export default defineConfig({
           groups: [
             {
               name: (id, graph) => (isUsedBy(FIRST_PAGES, id, graph) ? "first" : null),
-              test: (id) => SOURCES.test(id) || LISTS.test(id),
+              test: (id) => SOURCES.test(id) || SHARED.test(id),
               minShareCount: 2,
             },
             {

@@ -3,7 +3,7 @@ import { Link } from "wouter";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { PoolFigures, PoolMethods } from "../features/pools/pool-figures";
-import { PoolRow } from "../features/pools/pool-row";
+import PoolRow from "../features/pools/pool-row";
 import { rich, t } from "../i18n";
 import { useAnswer, useApp, useFarms, useTitle } from "../state/hooks";
 

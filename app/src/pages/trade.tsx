@@ -14,7 +14,6 @@ import { Answer, together } from "../features/figures/answer";
 import { ExchangeForm } from "../features/forms/exchange";
 import { readAddress, withPair } from "../features/forms/form-address";
 import { Rulers } from "../features/forms/ruler";
-import { PoolRow } from "../features/pools/pool-row";
 import { useTreasuryWarning } from "../features/treasury/use-treasury-warning";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
@@ -24,6 +23,7 @@ import { useForeignAssets } from "../state/use-reach";
 import { useRelease } from "../state/use-release";
 import { Tabs } from "../ui/tabs";
 
+const PoolRow = lazy(() => import("../features/pools/pool-row"));
 const Queue = lazy(() => import("../features/treasury/queue"));
 const CrossingForm = lazy(() => import("../features/transfers/crossing-form"));
 
@@ -190,7 +190,9 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
                   )
                   .slice(0, LISTED_POOLS)
                   .map((pool) => (
-                    <PoolRow key={pool.pool} pool={pool} />
+                    <Suspense key={pool.pool}>
+                      <PoolRow pool={pool} />
+                    </Suspense>
                   ))}
               </ul>
               {miner !== undefined && (

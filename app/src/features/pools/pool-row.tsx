@@ -9,7 +9,7 @@ import { AssetMark } from "../../ui/marks";
 import { useLiquidity } from "./use-liquidity";
 
 /** One pool in a list: its assets, reserves and fee, and this account's share. */
-export function PoolRow({ pool, children }: { pool: PoolResponse; children?: ReactNode }) {
+export default function PoolRow({ pool, children }: { pool: PoolResponse; children?: ReactNode }) {
   const { network } = useApp();
   const mine = useLiquidity([pool]).value?.[0];
   const lp = mine && mine.held + mine.staked;
