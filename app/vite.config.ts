@@ -35,6 +35,8 @@ const SHARED = /sdk\/dist\/(lists|calls|trade\/loss|value\/(prices|backing))\./;
 const FIRST_PAGES = /app\/src\/(main|shell\/alerts|pages\/overview)\.tsx$/;
 /** Likewise for the trade page, whose form most other pages use too. */
 const TRADE_PAGE = /app\/src\/pages\/trade\.tsx$/;
+/** What it shares with the trade page is in the first file too, so that it loads without the forms. */
+const PORTFOLIO = /app\/src\/pages\/portfolio\.tsx$/;
 
 /** Whether one of these pages imports the module, by way of others too. */
 function isUsedBy(
@@ -77,7 +79,11 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             {
-              name: (id, graph) => (isUsedBy(FIRST_PAGES, id, graph) ? "first" : null),
+              name: (id, graph) =>
+                isUsedBy(FIRST_PAGES, id, graph) ||
+                (isUsedBy(PORTFOLIO, id, graph) && isUsedBy(TRADE_PAGE, id, graph))
+                  ? "first"
+                  : null,
               test: (id) => SOURCES.test(id) || SHARED.test(id),
               minShareCount: 2,
             },

@@ -1,7 +1,7 @@
-import AxeBuilder from "axe-core";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 
+import { violations } from "./accessibility";
 import { press, sees } from "./act";
 import { staged, type Visitor } from "./stage";
 
@@ -39,15 +39,6 @@ const PAGES = {
   "/activity": "Activity",
   "/node": "Move time forward",
 };
-
-/** Accessibility violations that axe finds. */
-async function violations(page: Page): Promise<string[]> {
-  await page.evaluate(AxeBuilder.source);
-  return page.evaluate(async () => {
-    const found = await (window as unknown as { axe: typeof AxeBuilder }).axe.run();
-    return found.violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(" ")}`);
-  });
-}
 
 /** Goes from page to page, as links do. */
 async function visitAll(options: Visitor, check: (page: Page) => Promise<void>): Promise<void> {

@@ -105,6 +105,8 @@ test("a pruned node without index and batches works, and the app says what it la
   const page = await stage.open("/mint?pay=7USDC");
   await sign(page, "Mint 7 USDM");
   await sees(page, "You minted 7 USDM");
+  await go(page, "/portfolio");
+  await sees(page, /^Your historyThis node does not index transactions/);
   await go(page, "/activity");
   await sees(page, "This node does not index transactions");
   await go(page, "/");

@@ -19,6 +19,12 @@ const LIMIT = 150_000;
 const PAGES = {
   "/mint": ["index.html", "src/shell/alerts.tsx", "src/pages/trade.tsx"],
   "/": ["index.html", "src/shell/alerts.tsx", "src/pages/overview.tsx"],
+  "/ with a wallet": [
+    "index.html",
+    "src/shell/alerts.tsx",
+    "src/pages/overview.tsx",
+    "src/pages/portfolio.tsx",
+  ],
 };
 
 let failed = false;

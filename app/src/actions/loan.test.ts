@@ -1,27 +1,33 @@
 // The messages of lenders and borrowers, given what the contract answers to its simulation.
 
-import type { Call } from "mars-sdk";
+import { type Call, USDM_PRICE } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
 import { answered, network } from "../test/network";
 import type { Exchange, Input, Preview } from "./exchange";
-import { addCollateral, borrow, repay, rollWarning } from "./loan";
-import type { Priced } from "./loan-health";
-import { salePrice } from "./loan-health";
+import { addCollateral, borrow, extend, repay, rollWarning, takeCollateral } from "./loan";
+import type { Collateral } from "./loan-health";
 import { lend, provideTerm } from "./notes";
 
 const ONE = 1_000_000n;
 const DATE = 1_800_000_000;
 const [usdm, btc] = [network.asset("USDM"), network.asset("BTC")];
 const NOW = DATE - 90 * 86_400;
-const market = { date: DATE, lend_rate: "800", units: "1000000" } as DateResponse;
-const gold: Priced = {
+const market = {
+  date: DATE,
+  lend_rate: "800",
+  units: "1000000",
+  cash: "1620000000",
+  notes: "1080000000",
+  terms: { floor: 200, slope: 1_500, fee: 500 },
+} as DateResponse;
+const price = 60_000n * 10n ** 18n;
+const gold: Collateral = {
   asset: btc,
   terms: { factor: 7_000, line: 8_000 },
-  price: 60_000n * 10n ** 18n,
-  open: true,
+  prices: new Map([[btc.key, { ...USDM_PRICE, usd: price, low: price, decimals: 8 }]]),
 };
 
 function outcome(exchange: Exchange, typed: Partial<Input>, receipt: unknown) {
@@ -72,9 +78,25 @@ test("collateral and loan determine each other", () => {
   expect(locked.asked).toMatchObject({ simulate_borrow: { size: { usdm: "2100000000" } } });
 });
 
-test("collateral is sold when the debt exceeds its part of the value", () => {
-  expect(salePrice(gold, { collateral: "5000000", debt: "1200000000" })).toBe(30_000n * 10n ** 18n);
-  expect(salePrice(gold, { collateral: "0", debt: "0" })).toBe(0n);
+test("a withdrawal that leaves a loan near liquidation warns", () => {
+  const exchange = takeCollateral(network, gold, { date: DATE, borrower: "mars1me" });
+  const leaving = (collateral: string) =>
+    outcome(exchange, { amount: 1n }, { collateral, debt: "4800000000" }).warning;
+  expect(leaving("11400000")?.text).toMatch(/liquidated if BTC falls by 12\.28\s%/);
+  expect(leaving("12500000")).toBeUndefined();
+});
+
+test("extending shows the whole loan at the new maturity, and signs for the part that moves", () => {
+  const owed = { asset: btc.id, due: "1000000000", loan: { debt: "1000000000" } } as LoanResponse;
+  const query = extend(network, gold, owed, { ...market, date: NOW }, { ...market, borrow_rate: "800" }, NOW);
+  const receipt = {
+    notes: "1020000000",
+    usdm: "1000000000",
+    loan: { collateral: "10000000", debt: "2399800000" },
+  };
+  const { facts, calls } = answered(query, { receipt }).outcome ?? expect.unreachable();
+  expect(facts.slice(0, 3).map(({ value }) => value)).toEqual(["2,400.00 USDM", "20.20 USDM", "2.00"]);
+  expect(calls(5)).toMatchObject([{ msg: { roll: { from: NOW, to: DATE, notes: "1020200000" } } }]);
 });
 
 test("whoever repays everything risks a hundredth of the saved interest, and gets the collateral back", () => {
@@ -157,7 +179,7 @@ test("repaying early in a closed market warns of the lost interest, and needs no
   const exchange = repay(network, gold, { asset: btc.id } as LoanResponse, closed, DATE - 365 * 86_400);
   const receipt = { notes: "1080000000", cost: "1080000000", loan: { collateral: "0", debt: "0" } };
   expect(outcome(exchange, { amount: 1_080n * ONE }, receipt).warning).toEqual({
-    text: expect.stringContaining("80.00 USDM"),
+    text: expect.stringContaining("51.30 USDM"),
     severe: false,
   });
 });

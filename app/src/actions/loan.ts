@@ -1,15 +1,15 @@
 // Loans in USDM against collateral.
 
-import { mapQuery, type Network, pay } from "mars-sdk";
+import { mapQuery, type Network, pay, type Query } from "mars-sdk";
 import type { DateResponse, ExecuteMsg, LoanResponse, RollReceipt } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
 import { min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
-import type { Outcome } from "./exchange";
+import type { Outcome, Preview } from "./exchange";
 import { type Exchange, preview } from "./exchange";
-import type { Priced } from "./loan-health";
-import { loanFacts, worth } from "./loan-health";
-import { discounted, tolerated, usdm, YEAR } from "./notes";
+import { type Collateral, healthWarning, loanFacts } from "./loan-health";
+import { earlySaving, YEAR } from "./note-pool";
+import { discounted, tolerated, usdm } from "./notes";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 import { share } from "./raise";
 
@@ -30,11 +30,11 @@ type Terms = {
 /** Borrows USDM. */
 export function borrow(
   network: Network,
-  all: Priced[],
+  all: Collateral[],
   { date, rate, now, borrower, share }: Terms,
 ): Exchange {
   const get = network.asset("USDM");
-  const part = ({ terms }: Priced) => (BigInt(terms.factor) * share) / BPS;
+  const part = ({ terms }: Collateral) => (BigInt(terms.factor) * share) / BPS;
   return {
     verb: t("Borrow"),
     fixedTolerance: true,
@@ -45,10 +45,11 @@ export function borrow(
     exactOut: true,
     previews({ side, amount, pay: asset }) {
       const priced = all.find((each) => each.asset.key === asset.key);
-      if (priced === undefined || priced.price === 0n) return [];
+      const price = priced?.prices.get(asset.key)?.low;
+      if (priced === undefined || !price) return [];
       const unit = 10n ** BigInt(asset.decimals) * 10n ** 12n * BPS;
-      const collateral = side === "pay" ? amount : (amount * unit) / (priced.price * part(priced)) + 1n;
-      const wanted = side === "get" ? amount : (worth(priced, amount) * part(priced)) / BPS;
+      const collateral = side === "pay" ? amount : (amount * unit) / (price * part(priced)) + 1n;
+      const wanted = side === "get" ? amount : (amount * price * part(priced)) / unit;
       const question = network.query("fixed-income", {
         simulate_borrow: {
           date,
@@ -78,9 +79,11 @@ export function borrow(
               ...loanFacts(priced, loan, collateral, BigInt(notes)),
             ],
             quoted: [interest],
-            warning:
+            warning: joinWarnings(
               impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
-              rateWarning(BigInt(rate), BigInt(yearly)),
+                rateWarning(BigInt(rate), BigInt(yearly)),
+              healthWarning(priced, loan),
+            ),
             calls: (deadline) => [
               pay(
                 network.address("fixed-income"),
@@ -99,12 +102,14 @@ export function borrow(
 type Key = { date: number; borrower: string };
 
 /** While notes do not trade, repaying early costs their face value. That is never a reason to stop a borrower. */
-function lostInterest(notes: bigint, { date, lend_rate }: DateResponse, now: number): Outcome["warning"] {
-  if (now >= date) return undefined;
+function lostInterest(notes: bigint, market: DateResponse, now: number): Outcome["warning"] {
+  const saving = earlySaving(market, notes, now);
+  // On its last day, a market closes for good.
+  if (saving === 0n || market.closed?.code === "date_closed") return undefined;
   return {
     text: t(
       "This market is closed, so repaying early saves no interest. While it is open, you would save up to {amount}.",
-      { amount: usdm(notes - discounted(notes, lend_rate, date - now)) },
+      { amount: usdm(saving) },
     ),
     severe: false,
   };
@@ -113,7 +118,7 @@ function lostInterest(notes: bigint, { date, lend_rate }: DateResponse, now: num
 /** Repays a part of a loan, or all of it and then withdraws the collateral. */
 export function repay(
   network: Network,
-  priced: Priced,
+  priced: Collateral,
   { asset, borrower }: LoanResponse,
   market: DateResponse,
   now: number,
@@ -142,6 +147,7 @@ export function repay(
           const repaid = whole ? notes : notes - margin - 1n;
           const sent = whole ? min(cost + margin, amount) : amount;
           const collateral = { asset: network.assetOf(asset), amount: BigInt(receipt.loan.collateral) };
+          const left = { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) };
           const take = { date, asset, amount: receipt.loan.collateral };
           const takes = whole && collateral.amount > 0n;
           return {
@@ -151,18 +157,16 @@ export function repay(
             facts: [
               { name: t("Debt repaid"), value: usdm(repaid) },
               ...(cost < repaid ? [{ name: t("Interest saved"), value: usdm(repaid - cost) }] : []),
-              { name: t("You still owe"), value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
-              ...loanFacts(
-                priced,
-                { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) },
-                0n,
-                -repaid,
-              ),
+              { name: t("You still owe"), value: usdm(left.debt) },
+              ...loanFacts(priced, left, 0n, -repaid),
               ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),
             ],
-            warning: trades
-              ? impactWarning(cost, discounted(notes, lend_rate, date - now))
-              : lostInterest(notes, market, now),
+            warning: joinWarnings(
+              trades
+                ? impactWarning(cost, discounted(notes, lend_rate, date - now))
+                : lostInterest(notes, market, now),
+              healthWarning(priced, left),
+            ),
             label: whole
               ? t("Repay all for {amount}", { amount: usdm(cost) })
               : t("Repay {amount}", { amount: usdm(amount) }),
@@ -204,8 +208,40 @@ export function rollWarning(
   );
 }
 
+/** Moves a loan to the maturity `to`, where it joins any loan against the same asset. */
+export function extend(
+  network: Network,
+  priced: Collateral,
+  owed: LoanResponse,
+  from: DateResponse,
+  to: DateResponse,
+  now: number,
+): Query<Preview> {
+  const move = { from: from.date, to: to.date, asset: owed.asset };
+  const simulate_roll = { ...move, borrower: owed.borrower, size: { usdm: "0" } };
+  return preview(network.query("fixed-income", { simulate_roll }), (receipt) => {
+    const margin = tolerated(BigInt(receipt.notes) - BigInt(receipt.usdm));
+    const [notes, debt] = [BigInt(receipt.notes) + margin, BigInt(receipt.loan.debt) + margin];
+    const after = { ...receipt.loan, debt: String(debt) };
+    return {
+      pays: [],
+      gets: [],
+      quoted: [notes],
+      facts: [
+        { name: t("You owe on {time}", { time: formatTime(to.date, now) }), value: usdm(debt) },
+        { name: t("Added to your debt"), value: usdm(notes - BigInt(owed.due)) },
+        ...loanFacts(priced, after, BigInt(after.collateral), debt),
+      ],
+      warning: joinWarnings(rollWarning(owed, from, to, receipt, now), healthWarning(priced, after)),
+      calls: (deadline) => [
+        network.call("fixed-income", { roll: { ...move, notes: String(notes), min_out: "0", deadline } }),
+      ],
+    };
+  });
+}
+
 /** Adds collateral to a loan. */
-export function addCollateral(network: Network, priced: Priced, { date, borrower }: Key): Exchange {
+export function addCollateral(network: Network, priced: Collateral, { date, borrower }: Key): Exchange {
   const { asset } = priced;
   const terms = { date, notes: "0", min_out: "0" };
   return {
@@ -228,6 +264,7 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
           pays: [{ asset, amount }],
           gets: [],
           facts: loanFacts(priced, loan, amount, 0n),
+          warning: healthWarning(priced, loan),
           calls: (deadline) => [
             pay(
               network.address("fixed-income"),
@@ -243,7 +280,7 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
 }
 
 /** Withdraws collateral, as far as the debt allows. */
-export function takeCollateral(network: Network, priced: Priced, { date, borrower }: Key): Exchange {
+export function takeCollateral(network: Network, priced: Collateral, { date, borrower }: Key): Exchange {
   const { asset } = priced;
   return {
     verb: t("Withdraw"),
@@ -264,6 +301,7 @@ export function takeCollateral(network: Network, priced: Priced, { date, borrowe
           pays: [{ asset, amount }],
           gets: [],
           facts: loanFacts(priced, left, -amount, 0n),
+          warning: healthWarning(priced, left),
           calls: () => [
             {
               contract: network.address("fixed-income"),

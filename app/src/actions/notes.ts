@@ -6,14 +6,13 @@ import { t } from "../i18n";
 import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, preview } from "./exchange";
+import { providerRate, YEAR } from "./note-pool";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);
 
 export const usdm = (amount: bigint | string) => `${format(BigInt(amount), 6)} USDM`;
-
-export const YEAR = 365n * 86_400n;
 
 /** What notes are worth `seconds` before their date, at a yearly rate in bp. */
 export const discounted = (notes: bigint, rate: string, seconds: number) =>
@@ -133,14 +132,15 @@ export type Provider = {
   bounded: boolean;
 };
 
-/** Provides USDM that others borrow, at whatever rate comes. */
+/** Provides USDM that others borrow, at whatever rate comes. `market` is only a date until it is opened. */
 export function provideTerm(
   network: Network,
-  { date, units, lend_rate }: Pick<DateResponse, "date" | "units" | "lend_rate">,
+  market: DateResponse | Pick<DateResponse, "date">,
   { address, held, bounded }: Provider,
   now: number,
 ): Exchange {
   const asset = network.asset("USDM");
+  const { date, units, lend_rate } = { units: "0", lend_rate: "0", ...market };
   return {
     verb: t("Provide"),
     payLabel: t("You provide"),
@@ -157,6 +157,7 @@ export function provideTerm(
           const min_units = (got - 2n * tolerated(got)).toString();
           const own = max(BigInt(receipt.notes) - bought, 0n);
           const most = min(own + tolerated(own), held);
+          const rate = "terms" in market ? providerRate(market, amount, own) : 0n;
           const terms = { date, buy, min_units };
           // The older message may take all notes. Sending the rest to oneself fails if it took too many.
           const guard =
@@ -180,7 +181,13 @@ export function provideTerm(
               ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
               { name: t("Your share of the pool"), value: formatShare(got, BigInt(units) + got) },
               { name: t("Minimum received"), value: `${formatExact(BigInt(min_units), 6)} ${t("units")}` },
-              { name: t("Until maturity"), value: t("You earn the interest and fees of the pool") },
+              {
+                name: t("Variable rate"),
+                value:
+                  rate > 0n
+                    ? t("About {percent} a year now, plus fees", { percent: percent(rate) })
+                    : t("Nothing until somebody borrows"),
+              },
               { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
             ],
             calls: (deadline) => [

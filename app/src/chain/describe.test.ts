@@ -33,6 +33,19 @@ test("a mint and a swap as sentences", () => {
   ]);
 });
 
+test("a borrower reads of their own liquidation or foreclosure, and others of the liquidator", () => {
+  const loan = { borrower: "mars1me", sender: "mars1carol", asset: "native:sats", taken: "50000000" };
+  const events = ["20000000000", "0"].map((usdm) => event("mars_liquidated", { ...loan, usdm }));
+  expect(describe(network, events, "mars1me")).toEqual([
+    "Your loan was liquidated: 0.5 BTC of your collateral repaid 20,000 USDM",
+    "Your loan was foreclosed: 0.5 BTC of your collateral went to the lenders",
+  ]);
+  expect(describe(network, events)).toEqual([
+    "…carol liquidated 20,000 USDM of debt for 0.5 BTC",
+    "…carol foreclosed on 0.5 BTC of collateral",
+  ]);
+});
+
 test("a gift to the treasury names its asset", () => {
   const gift = event("mars_surplus_funded", { sender: "mars1me", asset: "native:uusdc", amount: "5000000" });
   expect(describe(network, [gift], "mars1me")).toEqual(["You gave 5 USDC to the treasury as surplus"]);

@@ -185,12 +185,25 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       debt: usdm(s.debt),
       date: day(s.date),
     }),
-  mars_repaid: (s, { who, usdm }) => t("{who} repaid {amount}", { who: who(s.sender), amount: usdm(s.usdm) }),
-  mars_liquidated: (s, { who, usdm, sum }) =>
-    t("{who} liquidated {usdm} of debt for {taken}", {
-      who: who(s.sender),
-      usdm: usdm(s.usdm),
-      taken: sum(s.asset, s.taken),
+  mars_repaid: (s, { who, person, usdm }) =>
+    person(s.borrower) === "you" && s.sender !== s.borrower
+      ? t("{who} repaid {amount} of your loan", { who: who(s.sender), amount: usdm(s.usdm) })
+      : t("{who} repaid {amount}", { who: who(s.sender), amount: usdm(s.usdm) }),
+  mars_liquidated: (s, { who, person, usdm, sum }) => {
+    const [taken, yours] = [sum(s.asset, s.taken), person(s.borrower) === "you"];
+    // A foreclosure is a liquidation for which nobody pays.
+    if (s.usdm === "0")
+      return yours
+        ? t("Your loan was foreclosed: {taken} of your collateral went to the lenders", { taken })
+        : t("{who} foreclosed on {taken} of collateral", { who: who(s.sender), taken });
+    return yours
+      ? t("Your loan was liquidated: {taken} of your collateral repaid {usdm}", { taken, usdm: usdm(s.usdm) })
+      : t("{who} liquidated {usdm} of debt for {taken}", { who: who(s.sender), usdm: usdm(s.usdm), taken });
+  },
+  mars_collateral_claimed: (s, { who, sum }) =>
+    t("{who} collected {amount} of foreclosed collateral", {
+      who: who(s.account),
+      amount: sum(s.asset, s.amount),
     }),
   mars_merchant: (s) =>
     t('Shop {merchant}, "{name}", was set up', { merchant: s.merchant, name: `\u2068${s.name}\u2069` }),

@@ -1,6 +1,6 @@
 // Past transactions, from the node's own index of events.
 
-import { protocolEvents, type Transaction } from "mars-sdk";
+import { type Network, protocolEvents, type Transaction } from "mars-sdk";
 
 import type { Live } from "./live";
 
@@ -22,6 +22,22 @@ export async function searchTransactions(
     throw error;
   }
 }
+
+/** Finds what others did to a borrower's loans. Any contract can emit events with these names. */
+export const loanSearch = (
+  network: Network,
+  name: "mars_liquidated" | "mars_repaid",
+  borrower: string,
+): string =>
+  `wasm-${name}.borrower='${borrower}' AND wasm-${name}._contract_address='${network.address("fixed-income")}'`;
+
+/** Find what an account sent, the tokens and coins that it received, and what happened to its loans. */
+export const accountSearches = (network: Network, address: string): string[] => [
+  ...["message.sender", "wasm.to", "transfer.recipient"].map((key) => `${key}='${address}'`),
+  ...(network.has("fixed-income")
+    ? [loanSearch(network, "mars_liquidated", address), loanSearch(network, "mars_repaid", address)]
+    : []),
+];
 
 /** A contract's events of one kind, oldest first: the newest, and others evenly spread over the whole history. */
 export async function sampleEvents(

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 
 import { network } from "../test/network";
+import { inspection, oracleOf } from "../test/oracle";
 import { textOf } from "../test/render";
 import Membership from "./membership";
 import Notes from "./notes";
@@ -23,7 +24,7 @@ const date = (days: number, rate: number) => ({
     units: "100000000",
     issued: "100000000",
     payout: "10000",
-    terms: { levels, grace: DAY, bonus: 500 },
+    terms: { levels, grace: DAY, bonus: 500, floor: 200, slope: 1_500, fee: 500 },
     cash: "70000000",
     room: "60000000",
     notes: "30000000",
@@ -32,7 +33,7 @@ const date = (days: number, rate: number) => ({
 
 const income = {
   dates: { dates: [date(30, 580), date(90, 800)], can_open: [] },
-  collateral: { collateral: [{ asset: sats, level: "gold", open: true }] },
+  collateral: { collateral: [{ asset: sats, level: "gold", open: true, cap: "80000000", debt: "30000000" }] },
   account: { notes: "1015000000", units: "0", received: "0" },
   loan: {
     asset: sats,
@@ -41,17 +42,31 @@ const income = {
     loan: { collateral: "5000000", debt: "1200000000" },
   },
 };
-const price = { prices: [{ price: { median: "60000", band: { low: "60000", high: "60100" } } }] };
+const oracle = oracleOf({ BTC: inspection("60000"), USDC: inspection("1") });
 
 test("every maturity shows its rate, and every position what happens next", () => {
-  const answers = { "fixed-income": income, oracle: { prices: price } };
+  const answers = { "fixed-income": income, oracle };
   const text = textOf(<Notes />, { answers, now: NOW, address: YOU });
   expect(text).toContain(
-    "in 30 days Borrow APR from 6.1 % 60 USDM available Lend APR 5.5 % 29 USDM available",
+    "in 30 days Borrow APR from 6.1 % 49 USDM available Lend APR 5.5 % 29 USDM available",
   );
-  expect(text).toContain("Health 2.00");
+  expect(text).toMatch(/Health 2\.00.*Extend.*Borrow APR/);
   expect(text).toContain("You get 1,015.00 USDM");
-  expect(text).toContain("BTC liquidation price $30,000.00 $0 $60,000.00 now");
+  expect(text).toContain("BTC liquidation price $30,000.00 Price of BTC $60,000.00");
+  expect(textOf(<Notes />, { answers, now: NOW, path: "/notes?way=provide" })).toContain(
+    "Provider APR 1.95 %",
+  );
+});
+
+test("the form to borrow starts with collateral that the account has, and says when none has a price", () => {
+  const [btc] = income.collateral.collateral;
+  const collateral = { collateral: [{ ...btc, asset: network.asset("USDC").id }, btc] };
+  const page = (oracle: Record<string, unknown>) => {
+    const answers = { "fixed-income": { ...income, collateral }, oracle, bank: { sats: 1n } };
+    return textOf(<Notes />, { answers, now: NOW, address: YOU });
+  };
+  expect(/You lock.*?(BTC|USDC)/.exec(page(oracle))?.[1]).toBe("BTC");
+  expect(page(oracleOf({ BTC: {}, USDC: {} }))).toContain("until the collateral has a price");
 });
 
 test("a closed market stays listed, with the reason", () => {
@@ -64,7 +79,7 @@ test("a closed market stays listed, with the reason", () => {
 
 test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) => {
   const page = (median: string) => {
-    const oracle = { inspect: { price: { median }, verdicts: [] } };
+    const oracle = oracleOf({ BTC: inspection(median) });
     const answers = { "fixed-income": { ...income, loans: { loans: [income.loan] } }, oracle };
     return textOf(<Notes />, { answers, now: NOW, path: `/notes?way=${way}` });
   };

@@ -1,20 +1,22 @@
 import type { Refusal } from "mars-sdk";
-import { allDates } from "mars-sdk";
+import { allDates, balance, dollarValue } from "mars-sdk";
 import type { DateResponse, DatesResponse } from "mars-sdk/schema/fixed-income";
 import { explain } from "../actions/explain";
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
 import { Answer } from "../features/figures/answer";
+import { PriceNotes } from "../features/figures/price-notes";
 import { Source } from "../features/figures/source";
 import { ExchangeForm } from "../features/forms/exchange";
 import { Markets } from "../features/loans/markets";
 import { Positions } from "../features/loans/note-positions";
 import { useBadDebt } from "../features/loans/use-bad-debt";
-import { usePriced } from "../features/loans/use-priced";
+import { useCollateral } from "../features/loans/use-collateral";
+import { YourLoans } from "../features/loans/your-loans";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
 import { formatDuration } from "../money/time";
-import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
+import { useAccount, useAnswer, useAnswers, useApp, useNow, useTitle } from "../state/hooks";
 import { useChoice, useWay } from "../state/use-choice";
 import { useRelease } from "../state/use-release";
 import { Tabs } from "../ui/tabs";
@@ -58,10 +60,19 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
     <>
       <div className="lead">
         <h1>{t("Lend and borrow at fixed rates")}</h1>
+      </div>
+      {address !== undefined && <YourLoans key={address} address={address} />}
+      <div className="lead">
         <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
       </div>
       {offered.length > 0 && (
-        <Markets dates={offered} markets={open} chosen={date} choose={(next) => choose(String(next))} />
+        <Markets
+          dates={offered}
+          markets={open}
+          providing={way === "provide"}
+          chosen={date}
+          choose={(next) => choose(String(next))}
+        />
       )}
       <div className="desk">
         {date === undefined ? (
@@ -80,7 +91,7 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
           <Form key={`${way} ${date}`} way={way} date={date} terms={terms} />
         )}
         <section className="limits">
-          {address !== undefined && <Positions dates={dates} address={address} />}
+          {address !== undefined && <Positions address={address} />}
           <Rules way={way} terms={terms?.terms} />
         </section>
       </div>
@@ -98,7 +109,7 @@ const ProvideInstead = ({ provide, children }: { provide: () => void; children: 
 );
 
 function Closed({ why }: { why: Refusal }) {
-  const { problem, advice } = explain(why, useNow());
+  const { problem, advice } = explain(why, useNow(), "fixed-income");
   return (
     <section className="slip stack">
       <p className="note warn">
@@ -114,7 +125,7 @@ const WORDS: Record<Way, string> = {
     "The rate is fixed when you lend. Borrowers repay at maturity, or their collateral is liquidated. The reserve covers any shortfall first, and lenders of that maturity share the remaining loss pro rata.",
   ),
   borrow: t(
-    "Lock collateral and borrow USDM at a fixed rate. Repay by maturity, or roll the loan over. Repaying early saves interest if the pool has notes left to buy back.",
+    "Lock collateral and borrow USDM at a fixed rate. Repay by maturity, or extend the loan. Repaying early saves interest if the pool has notes left to buy back.",
   ),
   provide: t(
     "Liquidity providers fund loans and buy back notes, earning variable interest and fees. They can withdraw at any time, but receive the lent-out portion as notes.",
@@ -159,7 +170,7 @@ function Form({ way, date, terms }: FormProps) {
   const minute = Math.floor(useNow() / 60) * 60;
   if (way === "provide" || terms === undefined)
     return <Provide date={date} terms={terms} address={address} now={minute} />;
-  if (way === "borrow") return <Borrow terms={terms} address={address} />;
+  if (way === "borrow") return <Borrow key={address} terms={terms} address={address} />;
   return <Lend terms={terms} now={minute} />;
 }
 
@@ -173,9 +184,8 @@ function Provide({ date, terms, address, now }: Omit<FormProps, "way"> & { addre
   const bounded = useRelease("fixed-income", "0.17.0") ?? false;
   const notes = useAnswer(terms && network.query("fixed-income", { account: { date, address } })).value
     ?.notes;
-  const market = terms ?? { date, units: "0", lend_rate: "0" };
   const exchange = {
-    ...provideTerm(network, market, { address, bounded, held: BigInt(notes ?? 0) }, now),
+    ...provideTerm(network, terms ?? { date }, { address, bounded, held: BigInt(notes ?? 0) }, now),
     ...useBadDebt(terms),
   };
   return (
@@ -193,17 +203,35 @@ const RISKS = { low: t("Low"), medium: t("Medium"), high: t("High") };
 function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
   const { network } = useApp();
   const minute = Math.floor(useNow() / 60) * 60;
-  const priced = usePriced(terms.terms);
+  const accepted = useCollateral(terms.terms);
+  const all = accepted.value ?? [];
+  const balances = useAnswers(all.map(({ asset }) => balance(address, asset)));
   const [risk, setRisk] = useChoice("risk", RISKS, "medium");
 
-  if (priced === undefined) return <div className="wait page-wait" role="status" aria-label={t("Loading")} />;
-  const exchange = borrow(
-    network,
-    priced.filter((each) => each.open),
-    { date: terms.date, rate: terms.borrow_rate, now: minute, borrower: address, share: SHARES[risk] },
-  );
-  if (exchange.pays.length === 0)
-    return <p className="slip">{t("No asset is accepted as collateral yet.")}</p>;
+  if (accepted.value === undefined || balances.some(({ value, error }) => (value ?? error) === undefined))
+    return (
+      <Answer of={accepted.value ? {} : accepted} height="24rem">
+        {() => null}
+      </Answer>
+    );
+  if (all.length === 0) return <p className="slip">{t("No asset is accepted as collateral yet.")}</p>;
+  // The form starts with the first asset, so that is the one of which the account holds most.
+  const offered = all
+    .map((each, at) => ({
+      ...each,
+      held: dollarValue(each.prices, { asset: each.asset, amount: balances[at]?.value ?? 0n }),
+    }))
+    .filter(({ held }) => held !== undefined)
+    .sort((a, b) => Number(b.held) - Number(a.held));
+  if (offered.length === 0)
+    return <p className="slip">{t("Nobody can borrow until the collateral has a price.")}</p>;
+  const exchange = borrow(network, offered, {
+    date: terms.date,
+    rate: terms.borrow_rate,
+    now: minute,
+    borrower: address,
+    share: SHARES[risk],
+  });
   return (
     <ExchangeForm
       exchange={exchange}
@@ -214,6 +242,8 @@ function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
           <Tabs name={t("Risk of liquidation")} of={RISKS} chosen={risk} choose={setRisk} />
         </div>
       }
-    />
+    >
+      <PriceNotes assets={all.map(({ asset }) => asset)} />
+    </ExchangeForm>
   );
 }

@@ -1,6 +1,6 @@
-import type { AssetId } from "mars-sdk";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
+import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
 import Portfolio from "./portfolio";
 
@@ -32,17 +32,16 @@ const income = {
   },
   collateral: { collateral: [{ asset: btc, level: "gold", open: true }] },
   account: { notes: "50000000", units: "0", received: "0" },
-  loan: { asset: btc, loan: { collateral: "1000000", debt: "450000000" } },
+  loan: {
+    asset: btc,
+    due: "450000000",
+    late_after: NOW + 2 * 86_400,
+    loan: { collateral: "1000000", debt: "450000000" },
+  },
 };
-const oracle = (prices: Record<string, string>) => ({
-  prices: ({ assets }: { assets: AssetId[] }) => ({
-    prices: assets
-      .map((id) => prices[network.assetOf(id).symbol])
-      .map((median) => ({ price: median && { median } })),
-  }),
-});
+const oracle = (BTC: object) => oracleOf({ USDC: inspection("0.8"), XMS: inspection("0.25"), MARS: {}, BTC });
 const answers: Answers = {
-  oracle: oracle({ USDC: "0.8", XMS: "0.25", BTC: "60000" }),
+  oracle: oracle(inspection("60000")),
   bank: { uusdc: 10_000_000n, umars: 5n },
   usdm: { balance: { balance: "100000000" } },
   xms: { balance: { balance: "0" } },
@@ -56,23 +55,50 @@ const answers: Answers = {
   sale: { account: { amount: "0" } },
   "fixed-income": income,
 };
-const shown = (changed: Answers = {}) =>
-  textOf(<Portfolio />, { answers: { ...answers, ...changed }, now: NOW, address: "mars1you" });
+const shown = (changed: Answers = {}, now = NOW) =>
+  textOf(<Portfolio />, { answers: { ...answers, ...changed }, now, address: "mars1you" });
 
 test("the total counts every position at its price in dollars, less debts", () => {
-  // Wallet 88, staking 12, liquidity 161, notes 40, collateral 600, debt -360, vesting 3, queue 16.
-  expect(shown()).toContain("Your portfolio is worth $560.00");
-  expect(shown()).toContain("-450 USDM -$360.00");
-  expect(shown()).toContain("for lack of a current price: MARS.");
+  // Wallet 108, staking 12, liquidity 181, notes 50, collateral 600, debt -450, vesting 3, queue 20.
+  expect(shown({ bank: { uusdc: 10_000_000n } })).toContain("Your portfolio is worth $524.00");
+  expect(shown()).toContain("-450 USDM -$450.00");
+  expect(shown()).toMatch(/is worth at least \$524\.00.*unknown: MARS\./);
 });
 
 test("what can cost money comes first", () => {
-  expect(shown()).toMatch(/BTC can be liquidated below \$56,250\.00.*loan is due.*ready to withdraw/);
+  expect(shown()).toMatch(/Health 1\.06.*liquidated if BTC falls by 6\.24 %.*loan is due.*ready to withdraw/);
 });
 
-test("there is no total while a debt is unknown or has no price", () => {
+test.each([
+  ["current", inspection("45000")],
+  ["held", { ...inspection("45000"), held: "up" }],
+  ["late", inspection("45000", "no_price", 130)],
+  ["paused", inspection("45000", "paused")],
+])("a %s price below the liquidation price warns, and values the collateral", (_, price) => {
+  expect(shown({ oracle: oracle(price) })).toMatch(
+    /Health 0\.80 BTC [a-z ]+ below your liquidation price.*\$56,250\.00.*0\.01 BTC \$450\.00/,
+  );
+});
+
+test.each([
+  ["late", inspection("90000", "no_price", 130)],
+  ["paused", inspection("90000", "paused")],
+  ["missing", {}],
+  ["failing", new Error("out of gas")],
+])("a loan is never safe at a %s price", (_, price) => {
+  expect(shown({ oracle: oracle(price) })).toMatch(/may be at risk.*BTC liquidation price \$56,250\.00/);
+});
+
+test("an overdue loan says so in place of its health, and its late fees count", () => {
+  const late = { ...income, loan: { ...income.loan, due: "452000000" } };
+  const text = shown({ "fixed-income": late, oracle: oracle(inspection("90000")) }, NOW + 4 * 86_400);
+  expect(text).toMatch(/Overdue This loan was due.*whatever its health.*452\.00 USDM.*\$56,500\.00/);
+  expect(text).not.toContain("Health 1");
+});
+
+test("there is no total while a debt is unknown, or its collateral has no price", () => {
   const failing = (error: string) => shown({ "fixed-income": { ...income, loan: new Error(error) } });
-  expect(failing("not_found: there is no such loan")).toContain("is worth $320.00");
-  expect(failing("The node cannot be reached")).not.toContain("is worth");
-  expect(shown({ oracle: oracle({ BTC: "60000" }) })).not.toContain("is worth");
+  expect(failing("not_found: there is no such loan")).toContain("is worth at least $374.00");
+  expect(failing("The node cannot be reached")).toMatch(/^ Portfolio .*Your loans This could not be loaded/);
+  expect(shown({ oracle: oracle({}) })).toMatch(/^ Portfolio .*Health unknown/);
 });

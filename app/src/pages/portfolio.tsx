@@ -1,13 +1,19 @@
-import { bankBalances, type Prices } from "mars-sdk";
+import { bankBalances, type Prices, totalValue } from "mars-sdk";
+import { lazy, Suspense } from "react";
 import { Link } from "wouter";
+import { formatRounded } from "../actions/preview";
+import { accountSearches } from "../chain/history";
 import { Connect } from "../features/account/connect";
 import { Funding } from "../features/account/funding";
 import UnseenTokens from "../features/account/unseen-tokens";
+import { History } from "../features/activity/history";
 import { Answer } from "../features/figures/answer";
+import { PriceNotes } from "../features/figures/price-notes";
+import { YourLoans } from "../features/loans/your-loans";
 import { Outbox } from "../features/transfers/outbox";
-import { Unpriced } from "../features/treasury/unpriced";
+import { UsdmNotice } from "../features/treasury/usdm-card";
 import { t } from "../i18n";
-import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
+import { formatDollars, UNKNOWN } from "../money/amount";
 import { dollarValue } from "../money/dollars";
 import type { Holding } from "../portfolio/holdings";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
@@ -17,10 +23,12 @@ import { AssetMark } from "../ui/marks";
 import { Row } from "../ui/row";
 import { SheetButton } from "../ui/sheet-button";
 
+const Receive = lazy(() => import("../features/account/receive"));
+
 export default function Portfolio() {
   useTitle(t("Portfolio"));
   const address = useAccount()?.address;
-  if (address !== undefined) return <Yours address={address} />;
+  if (address !== undefined) return <Yours key={address} address={address} />;
   return (
     <div className="stack narrow">
       <h1>{t("Portfolio")}</h1>
@@ -36,41 +44,49 @@ function Yours({ address }: { address: string }) {
   const hasUnlisted = [...coins].some(
     ([native]) => native.startsWith("ibc/") && !network.knownAsset({ native }),
   );
-  const priced = usePrices();
-  const prices = priced.value;
-  const sections = usePortfolio(address, prices);
+  const prices = usePrices().value;
+  const sections = usePortfolio(address);
   const all = sections.flatMap(({ holdings }) => holdings.value ?? []);
-  const amounts = all.flatMap((holding) => holding.amounts);
-  const unpriced = amounts.filter(({ asset }) => prices?.has(asset.key) === false);
-  const counted = amounts.filter((each) => !unpriced.includes(each));
+  const assets = new Map(all.flatMap(({ amounts }) => amounts).map(({ asset }) => [asset.key, asset]));
   const complete = sections.every(({ holdings }) => holdings.value !== undefined);
-  // A sum that leaves out a section or a debt, or that counts nothing, would mislead.
-  const telling = complete && counted.length > 0 && unpriced.every(({ amount }) => amount > 0n);
-  const total = prices && telling ? dollarValue(counted, prices) : undefined;
+  const total = prices && complete ? worth(sections, prices) : undefined;
   return (
     <>
       <div className="lead">
         <h1>
-          {total === undefined
-            ? t("Portfolio")
-            : t("Your portfolio is worth {amount}", { amount: formatDollars(total) })}
+          {total === undefined ? t("Portfolio") : t("Your portfolio is worth {amount}", { amount: total })}
         </h1>
-        <div className="row">
+        <div className="row even">
           <Link href="/send" className="button quiet">
             {t("Send")}
           </Link>
-          <Link href="/swap?pay=USDM&get=USDC" className="button quiet">
-            {t("Sell USDM")}
-          </Link>
-          <SheetButton name={t("Add funds")}>
-            <Funding />
+          <SheetButton name={t("Receive")}>
+            <Suspense>
+              <Receive address={address} />
+            </Suspense>
           </SheetButton>
+          {network.has("payments") && (
+            <Link href="/pay" className="button quiet">
+              {t("Pay")}
+            </Link>
+          )}
         </div>
       </div>
+      {network.has("fixed-income") && <YourLoans address={address} />}
+      <UsdmNotice />
       <div className="beside portfolio">
         <div className="slip stack">
-          <Attention holdings={all} complete={complete && prices !== undefined} />
+          <Attention holdings={all} />
+          <PriceNotes assets={[...assets.values()]} />
           {prices && total !== undefined && <Breakdown sections={sections} prices={prices} />}
+          <div className="row even">
+            <SheetButton name={t("Add funds")}>
+              <Funding />
+            </SheetButton>
+            <Link href="/swap?pay=USDM&get=USDC" className="button quiet">
+              {t("Sell USDM")}
+            </Link>
+          </div>
         </div>
         <div className="limits">
           {network.has("gateway") && <Outbox />}
@@ -82,7 +98,11 @@ function Yours({ address }: { address: string }) {
               )}
             </p>
           )}
-          {complete && all.length === 0 && !hasUnlisted && <p>{t("This account holds nothing yet.")}</p>}
+          {complete && all.length === 0 && !hasUnlisted && (
+            <p>
+              {t("This account holds nothing yet.")} <Link href="/mint">{t("Get USDM")}</Link>
+            </p>
+          )}
           {sections.map(
             ({ name, holdings }) =>
               (holdings.value?.length !== 0 || holdings.error !== undefined) && (
@@ -100,52 +120,54 @@ function Yours({ address }: { address: string }) {
                 </section>
               ),
           )}
-          <Answer of={priced} height="3rem">
-            {() => (
-              <p className="dim small">
-                <Unpriced assets={unpriced.map(({ asset }) => asset.id)} />{" "}
-                {t(
-                  "Values use oracle prices and the market price of USDM. Notes and debts count at face value. Membership tokens, unclaimed airdrops, trading rewards and funds on other chains are not included.",
-                )}
-              </p>
+
+          <p className="dim small">
+            {t(
+              "Values use the last reported prices, and $1 for USDM. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on other chains are not included.",
             )}
-          </Answer>
+          </p>
+          <section className="slip">
+            <h2>{t("Your history")}</h2>
+            <History queries={accountSearches(network, address)} pageSize={5} />
+          </section>
         </div>
       </div>
     </>
   );
 }
 
+/** The sum of these sections. It is undefined where it would count a debt without the collateral behind it. */
+function worth(sections: Section[], prices: Prices): string | undefined {
+  const parts = sections.map(({ holdings: { value = [] } }) => value.flatMap(({ amounts }) => amounts));
+  const lopsided = parts.some(
+    (part) => part.some(({ amount }) => amount < 0n) && dollarValue(part, prices) === undefined,
+  );
+  const { value, unpriced } = totalValue(prices, parts.flat());
+  if (value === undefined || lopsided) return undefined;
+  const amount = formatDollars(value);
+  return unpriced.length > 0 ? t("at least {amount}", { amount }) : amount;
+}
+
 /** The parts of the total. */
 const Breakdown = ({ sections, prices }: { sections: Section[]; prices: Prices }) => (
   <dl className="facts-list">
-    {sections.map(({ name, holdings: { value = [] } }) => {
-      const counted = value.flatMap(({ amounts }) => amounts).filter(({ asset }) => prices.has(asset.key));
-      return (
-        counted.length > 0 && (
-          <Row key={name} name={name} value={formatDollars(dollarValue(counted, prices))} />
-        )
-      );
-    })}
+    {sections
+      .filter(({ holdings }) => holdings.value?.length)
+      .map((section) => (
+        <Row key={section.name} name={section.name} value={worth([section], prices) ?? UNKNOWN} />
+      ))}
   </dl>
 );
 
-function Attention({ holdings, complete }: { holdings: Holding[]; complete: boolean }) {
-  const urgentFirst = holdings.toSorted((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false));
-  const notes = [
-    ...new Map(urgentFirst.flatMap((each) => (each.attention ? [[each.attention, each] as const] : []))),
-  ];
-  return (
-    <section className="stack">
-      <h2>{t("Needs attention")}</h2>
-      {notes.map(([text, { href, urgent }]) => (
-        <p key={text} className={urgent ? "note bad" : "note"}>
-          <Link href={href}>{text}</Link>
-        </p>
-      ))}
-      {notes.length === 0 && <p className="dim">{complete ? t("Nothing at the moment.") : UNKNOWN}</p>}
-    </section>
+function Attention({ holdings }: { holdings: Holding[] }) {
+  const notes = new Map(
+    holdings.flatMap(({ attention, href }) => (attention ? [[attention, href] as const] : [])),
   );
+  return [...notes].map(([text, href]) => (
+    <p key={text} className="note">
+      <Link href={href}>{text}</Link>
+    </p>
+  ));
 }
 
 const Line = ({ of: { name, href, amounts }, prices }: { of: Holding; prices: Prices | undefined }) => (
@@ -158,11 +180,7 @@ const Line = ({ of: { name, href, amounts }, prices }: { of: Holding; prices: Pr
       </span>
       <span className="row-text">
         <b>{name}</b>
-        <span className="dim">
-          {amounts
-            .map(({ asset, amount }) => `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`)
-            .join(" + ")}
-        </span>
+        <span className="dim">{amounts.map(formatRounded).join(" + ")}</span>
       </span>
       <b>{formatDollars(prices && dollarValue(amounts, prices))}</b>
     </Link>

@@ -4,6 +4,7 @@ import { useMemo } from "react";
 import { Link } from "wouter";
 import { xmsClaim } from "../actions/claim";
 import type { Terms } from "../actions/exchange";
+import { formatRounded } from "../actions/preview";
 import { stake, unstake } from "../actions/stake";
 import { Delegate } from "../features/dao/delegate";
 import { Answer, together } from "../features/figures/answer";
@@ -12,7 +13,8 @@ import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { ExchangeForm } from "../features/forms/exchange";
 import { rich, t } from "../i18n";
 import { format, formatExact, formatYield, percent } from "../money/amount";
-import { formatTime } from "../money/time";
+import { formatDuration, formatTime } from "../money/time";
+import { useDelegated } from "../portfolio/use-delegated";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 import { useWay } from "../state/use-choice";
 import { Row } from "../ui/row";
@@ -31,12 +33,17 @@ export default function Stake() {
   const pool = network.query("staking", { pool: {} });
   const answer = together(useAnswer(apr), useAnswer(pool));
   const rate = answer.value?.[0].emission_apr_360_days_bps;
+  const { duration = 0, elapsed = 0 } = answer.value?.[1].emission ?? {};
+  const left = formatDuration(duration - elapsed);
   return (
     <>
       <div className="lead">
         <h1>
           {rate && BigInt(rate) > 0n && BigInt(rate) <= HEADLINE_RATE
-            ? t("Staked XMS earns {percent} a year", { percent: percent(BigInt(rate)) })
+            ? t("Staked XMS earns {percent} a year for the next {duration}", {
+                percent: percent(BigInt(rate)),
+                duration: left,
+              })
             : t("Stake XMS to earn and to vote")}
         </h1>
         <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={choose} />
@@ -45,6 +52,7 @@ export default function Stake() {
         <Form way={way} />
         <section className="limits">
           <Yours />
+          <WithValidators />
           <Answer of={answer}>
             {([, { staked, emission, buy_back }]) => (
               <section>
@@ -52,6 +60,9 @@ export default function Stake() {
                 <dl className="facts-list">
                   {rate && <Row name={t("Yearly rate")} value={formatYield(BigInt(rate))} />}
                   <Row name={t("Emission")} value={t("{amount} XMS a day", { amount: aDay(emission) })} />
+                  {elapsed < duration && (
+                    <Row name={t("Emission ends")} value={t("in {duration}", { duration: left })} />
+                  )}
                   <Row
                     name={t("Buybacks from fees")}
                     value={t("{amount} XMS a day", { amount: aDay(buy_back) })}
@@ -161,6 +172,30 @@ function Yours() {
           </div>
         )}
       </Answer>
+    </section>
+  );
+}
+
+function WithValidators() {
+  const answer = useDelegated(useAccount()?.address);
+  if (!answer.value?.length && answer.error === undefined) return null;
+  return (
+    <section>
+      <h2>{t("With validators")}</h2>
+      <Answer of={answer}>
+        {(holdings) => (
+          <dl className="facts-list">
+            {holdings.map(({ name, amounts }) => (
+              <Row key={name} name={name} value={amounts.map(formatRounded).join()} />
+            ))}
+          </dl>
+        )}
+      </Answer>
+      <p className="dim">
+        {t(
+          "This XMS secures the chain, and is separate from your stake here. Manage it and its rewards in your wallet.",
+        )}
+      </p>
     </section>
   );
 }

@@ -4,8 +4,6 @@ import type { Asset, AssetAmount, Network } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import type { StakerResponse } from "mars-sdk/schema/staking";
 import type { AccountResponse as Vesting } from "mars-sdk/schema/vesting";
-import type { Priced } from "../actions/loan-health";
-import { dollars, salePrice } from "../actions/loan-health";
 import { share } from "../actions/raise";
 import { t } from "../i18n";
 import { max } from "../money/amount";
@@ -17,14 +15,9 @@ export type Holding = {
   href: string;
   /** Negative for a debt. */
   amounts: AssetAmount[];
-  /** What the account could do now. If it is `urgent`, waiting can cost money. */
+  /** What the account could do now. */
   attention?: string | false;
-  urgent?: boolean;
 };
-
-/** A loan needs attention this many seconds before its date, or this many percent above its liquidation price. */
-const DUE_SOON = 7 * 86_400;
-const MARGIN = 20n;
 
 export const some = (asset: Asset, amount: bigint | string): AssetAmount[] =>
   BigInt(amount) === 0n ? [] : [{ asset, amount: BigInt(amount) }];
@@ -78,39 +71,26 @@ export function lent(usdm: Asset, { date: market, notes, units, received }: Lent
   ];
 }
 
-/** `priced` is undefined if the collateral has no current price. */
 export function borrowed(
   network: Network,
   maturity: number,
   { asset, loan, due }: LoanResponse,
-  priced: Priced | undefined,
   now: number,
 ): Holding[] {
   const collateral = network.assetOf(asset);
   const { symbol } = collateral;
   const date = formatDate(maturity, now);
-  const sale = priced ? salePrice(priced, loan) : 0n;
-  const close = priced !== undefined && priced.price * 100n < sale * (100n + MARGIN);
-  const common = { href: "/notes", urgent: true };
+  const href = "/notes";
   return [
     {
-      ...common,
       name: t("{symbol} locked for {date}", { symbol, date }),
+      href,
       amounts: some(collateral, loan.collateral),
-      attention:
-        close &&
-        t("Your {symbol} can be liquidated below {price}. Add collateral, or repay.", {
-          symbol,
-          price: dollars(sale),
-        }),
     },
     {
-      ...common,
       name: t("Owed on {date} against {symbol}", { date, symbol }),
-      amounts: some(network.asset("USDM"), -BigInt(now < maturity ? loan.debt : due)),
-      attention:
-        now > maturity - DUE_SOON &&
-        t("Your loan is due on {date}. Repay it, or roll it over to a later maturity.", { date }),
+      href,
+      amounts: some(network.asset("USDM"), -BigInt(due)),
     },
   ];
 }

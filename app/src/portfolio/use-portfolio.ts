@@ -1,12 +1,12 @@
-import { allDates, allPools, assetKey, balance, claimsOf, mapQuery, type Prices } from "mars-sdk";
+import { allPools, balance, claimsOf, mapQuery } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
-import { termsOf } from "../actions/loan-health";
 import { mapAnswer, together } from "../features/figures/answer";
-import { useNotes } from "../features/loans/use-notes";
+import { useLoans, useNotes } from "../features/loans/use-notes";
 import { useLiquidity } from "../features/pools/use-liquidity";
 import { t } from "../i18n";
 import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../state/hooks";
 import { borrowed, type Holding, lent, some, staked, vesting } from "./holdings";
+import { useDelegated } from "./use-delegated";
 
 export type Section = { name: string; holdings: Answered<Holding[]> };
 
@@ -14,7 +14,7 @@ const joined = (answers: Answered<Holding[]>[]) =>
   mapAnswer(together(...answers), (all) => all.flat().filter(({ amounts }) => amounts.length > 0));
 
 /** Everything that belongs to the connected account, in sections that load and fail separately. */
-export function usePortfolio(address: string, prices: Prices | undefined): Section[] {
+export function usePortfolio(address: string): Section[] {
   const { network } = useApp();
   const now = useNow();
   const [usdm, xms] = [network.asset("USDM"), network.asset("XMS")];
@@ -50,9 +50,9 @@ export function usePortfolio(address: string, prices: Prices | undefined): Secti
   );
   return [
     { name: t("In your wallet"), holdings: joined(wallet) },
-    { name: t("Staking"), holdings: joined(stakes) },
+    { name: t("Staking"), holdings: joined([...stakes, useDelegated(address)]) },
     { name: t("Liquidity"), holdings: joined([usePools()]) },
-    { name: t("Lending and loans"), holdings: joined([useLending(address, prices)]) },
+    { name: t("Lending and loans"), holdings: joined([useLending(address)]) },
     { name: t("Vesting"), holdings: joined(grants) },
     { name: t("Redemptions"), holdings: joined([queued]) },
     { name: t("Deposits"), holdings: joined([useDeposit("genesis", address), useDeposit("sale", address)]) },
@@ -79,28 +79,12 @@ function usePools(): Answered<Holding[]> {
   ]);
 }
 
-function useLending(address: string, prices: Prices | undefined): Answered<Holding[]> {
+function useLending(address: string): Answered<Holding[]> {
   const { network } = useApp();
   const now = useNow();
-  const deployed = network.has("fixed-income");
-  const dates = useAnswer(deployed ? allDates(network) : undefined);
-  const accepted = useAnswer(deployed ? network.query("fixed-income", { collateral: {} }) : undefined);
-  const notes = useNotes(dates.value?.dates ?? [], address);
-  if (!deployed) return { value: [] };
-  return mapAnswer(together(notes, accepted, dates), ([mine, { collateral }]) => [
-    ...mine.lent.flatMap((each) => lent(network.asset("USDM"), each, now)),
-    ...mine.owed.flatMap(({ date, loan }) => {
-      const asset = network.assetOf(loan.asset);
-      const entry = collateral.find((each) => assetKey(each.asset) === asset.key);
-      const [terms, price] = [entry && termsOf(date.terms, entry), prices?.get(asset.key)?.usd];
-      return borrowed(
-        network,
-        date.date,
-        loan,
-        entry && terms && price ? { asset, terms, price, open: entry.open } : undefined,
-        now,
-      );
-    }),
+  return mapAnswer(together(useNotes(address), useLoans(address)), ([notes, loans]) => [
+    ...notes.flatMap((each) => lent(network.asset("USDM"), each, now)),
+    ...loans.flatMap(({ market, owed }) => borrowed(network, market.date, owed, now)),
   ]);
 }
 

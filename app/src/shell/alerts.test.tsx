@@ -1,15 +1,18 @@
 import type { Querier } from "mars-sdk";
 import type { ProposalSummary } from "mars-sdk/schema/governance";
 import { expect, test } from "vitest";
+import type { ChainProposal } from "../chain/modules";
 import { readPauses } from "../chain/pauses";
 import { network } from "../test/network";
 import { textOf } from "../test/render";
 import Alerts, { Banner } from "./alerts";
+import LaunchNotice from "./launch-notice";
 
 const now = Date.UTC(2027, 0, 10, 12) / 1_000;
-const banner = (proposal: object, clocks = {}) =>
+const banner = (proposal: object, clocks = {}, votes: ChainProposal[] = []) =>
   textOf(
     <Banner
+      votes={votes}
       proposals={[{ proposal: 3, title: "New code", eta: now + 7 * 86_400, ...proposal } as ProposalSummary]}
       pauses={[]}
       incomplete={false}
@@ -24,6 +27,30 @@ test("a queued heavy proposal is announced, and no other", () => {
   );
   expect(banner({ heavy: false, status: "queued" })).toBe("");
   expect(banner({ heavy: true, status: "executed" })).toBe("");
+});
+
+test("a vote of the chain on the protocol's contracts cannot be buried under others", () => {
+  const vote = (id: number, ...contracts: string[]) => ({
+    id,
+    title: "Routine",
+    ends: now + 86_400,
+    contracts,
+  });
+  expect(banner({}, {}, [vote(1), vote(2), vote(3, "treasury")])).toMatch(
+    /^ The chain is voting on proposal 3.*11 Jan.*contracts: treasury.*More votes: 1.*The exit is open/,
+  );
+});
+
+test("the launch is announced only while it takes deposits", () => {
+  const notice = (changed: object, start = now) => {
+    const event = { status: "open", funded: true, end: now + 86_400, ...changed };
+    const genesis = { event, config: { terms: { start, asset: { native: "uusdc" } } } };
+    return textOf(<LaunchNotice />, { answers: { genesis }, now });
+  };
+  expect(notice({})).toMatch(/The launch is open until 11 Jan.*Deposit USDC/);
+  expect(notice({}, now + 1)).toBe("");
+  for (const shut of [{ end: now }, { funded: false }, { status: "cancelled" }])
+    expect(notice(shut)).toBe("");
 });
 
 test("a recovery timer is announced with its earliest end", () => {

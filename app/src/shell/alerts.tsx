@@ -1,14 +1,21 @@
 import { allProposals } from "mars-sdk";
 import type { ProposalSummary } from "mars-sdk/schema/governance";
 import type { RecoveryResponse } from "mars-sdk/schema/treasury";
-import { Link } from "wouter";
+import { lazy, Suspense } from "react";
+import { Link, useLocation } from "wouter";
+import { type ChainProposal, chainProposals } from "../chain/modules";
 import type { Paused } from "../chain/pauses";
 import { ALERTS_EVERY, PauseLines, Unchecked, usePauses } from "../features/treasury/pauses";
-import { rich, t } from "../i18n";
+import { listOf, rich, t } from "../i18n";
 import { formatDollars } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAnswer, useApp, useLoad, useNow } from "../state/hooks";
 
+const LaunchNotice = lazy(() => import("./launch-notice"));
+
+const HOME_PAGES = ["/", "/overview", "/portfolio"];
+/** A chain's vote takes days, and a proposal can carry a whole contract. In milliseconds. */
+const VOTES_EVERY = 60_000;
 /** How long a condition must hold to start a recovery, in seconds. */
 const RECOVERY_AFTER = 86_400;
 const CONDITIONS = [
@@ -18,6 +25,7 @@ const CONDITIONS = [
 ] as const;
 /** More pauses than this would push the page off a phone's screen. */
 const LISTED = 4;
+const LISTED_VOTES = 2;
 
 /** Tells holders above every page what could change the value of their USDM. */
 export default function Alerts() {
@@ -27,26 +35,44 @@ export default function Alerts() {
     network.has("governance") ? () => live.query(allProposals(network)) : undefined,
     { every: ALERTS_EVERY },
   );
+  const votes = useLoad(
+    ["chain proposals"],
+    () =>
+      live.query(chainProposals(network.file.mars.contracts)).catch((error: Error) => {
+        // Not every chain has a governance module.
+        if (/unknown query path/.test(error.message)) return [];
+        throw error;
+      }),
+    { every: VOTES_EVERY },
+  );
+  const [at] = useLocation();
   const pauses = usePauses();
   const recovery = useAnswer(network.query("treasury", { recovery: {} }));
   return (
-    <Banner
-      proposals={proposals.value?.proposals ?? []}
-      pauses={pauses.value?.found ?? []}
-      incomplete={pauses.value?.incomplete || [proposals, recovery].some(({ error }) => error !== undefined)}
-      recovery={recovery.value}
-    />
+    <>
+      <Banner
+        votes={votes.value ?? []}
+        proposals={proposals.value?.proposals ?? []}
+        pauses={pauses.value?.found ?? []}
+        incomplete={
+          pauses.value?.incomplete || [proposals, votes, recovery].some(({ error }) => error !== undefined)
+        }
+        recovery={recovery.value}
+      />
+      <Suspense>{network.has("genesis") && HOME_PAGES.includes(at) && <LaunchNotice />}</Suspense>
+    </>
   );
 }
 
 type Props = {
+  votes: ChainProposal[];
   proposals: ProposalSummary[];
   pauses: Paused[];
   recovery: RecoveryResponse | undefined;
   incomplete: boolean;
 };
 
-export function Banner({ proposals, pauses, recovery, incomplete }: Props) {
+export function Banner({ votes, proposals, pauses, recovery, incomplete }: Props) {
   const now = useNow();
   const queued = proposals.filter(
     ({ heavy, status }) => heavy && (status === "queued" || status === "ready"),
@@ -55,7 +81,23 @@ export function Banner({ proposals, pauses, recovery, incomplete }: Props) {
     const clock = !recovery?.running && recovery?.clocks[name];
     return clock ? { words, time: formatTime(Math.max(now, clock.since + RECOVERY_AFTER), now) } : [];
   });
-  const noticed = Boolean(recovery?.running) || queued.length + timers.length + pauses.length > 0;
+  const voting = votes
+    .toSorted((a, b) => b.contracts.length - a.contracts.length)
+    .map(({ id, title, ends, contracts }) => (
+      <p key={id}>
+        {rich(
+          "<b>The chain is voting on proposal {id},</b> “<bdi>{title}</bdi>”. If it passes, it takes effect on {time}.",
+          { id, title, time: formatTime(ends, now) },
+        )}{" "}
+        {contracts.length > 0 ? (
+          <b>{t("It concerns these contracts: {names}.", { names: listOf(contracts) })}</b>
+        ) : (
+          t("Such a vote can change any contract.")
+        )}
+      </p>
+    ));
+  const noticed =
+    Boolean(recovery?.running) || votes.length + queued.length + timers.length + pauses.length > 0;
   if (!noticed && !incomplete) return null;
   return (
     <section className="band" role="status" aria-label={t("Notice to holders")}>
@@ -70,7 +112,7 @@ export function Banner({ proposals, pauses, recovery, incomplete }: Props) {
           })}
         </p>
       ))}
-      {queued.map(({ proposal, title, eta, expires }) => (
+      {queued.map(({ proposal, title, status, eta, expires }) => (
         <p key={proposal}>
           {rich("<b>A major change is queued:</b> <link>proposal {proposal}, “<bdi>{title}</bdi>”</link>.", {
             proposal,
@@ -79,9 +121,18 @@ export function Banner({ proposals, pauses, recovery, incomplete }: Props) {
           })}{" "}
           {eta != null && eta > now
             ? t("Anyone can execute it from {time}.", { time: formatTime(eta, now) })
-            : t("Anyone can execute it until {time}.", { time: formatTime(expires, now) })}
+            : status === "queued"
+              ? t("Anyone can execute it once the chain has made enough blocks.")
+              : t("Anyone can execute it until {time}.", { time: formatTime(expires, now) })}
         </p>
       ))}
+      {voting.slice(0, LISTED_VOTES)}
+      {votes.length > LISTED_VOTES && (
+        <details>
+          <summary>{t("More votes: {count}", { count: votes.length - LISTED_VOTES })}</summary>
+          {voting.slice(LISTED_VOTES)}
+        </details>
+      )}
       <PauseLines of={pauses.slice(0, LISTED)} />
       {pauses.length > LISTED && (
         <details>

@@ -1,20 +1,24 @@
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { borrowable, providerRate } from "../../actions/note-pool";
 import { discounted } from "../../actions/notes";
 import { t } from "../../i18n";
-import { format, min, percent, UNKNOWN } from "../../money/amount";
+import { format, formatShare, percent, UNKNOWN } from "../../money/amount";
 import { formatDate, formatDuration } from "../../money/time";
-import { useNow } from "../../state/hooks";
+import { useAnswer, useApp, useNow } from "../../state/hooks";
 
 type Props = {
   /** The maturities to list. One that is not among `markets` has not been opened. */
   dates: number[];
   markets: DateResponse[];
+  /** Shows what providers earn, in place of what lenders do. */
+  providing: boolean;
   chosen: number | undefined;
   choose: (date: number) => void;
 };
 
 /** Each maturity with its rates and liquidity. */
-export function Markets({ dates, markets, chosen, choose }: Props) {
+export function Markets({ dates, markets, providing, chosen, choose }: Props) {
+  const accepted = useAnswer(useApp().network.query("fixed-income", { collateral: {} })).value?.collateral;
   const now = useNow();
   return (
     <fieldset className="markets" aria-label={t("Maturity")}>
@@ -32,13 +36,23 @@ export function Markets({ dates, markets, chosen, choose }: Props) {
                 <Side
                   name={t("Borrow APR")}
                   rate={t("from {percent}", { percent: percent(BigInt(market.borrow_rate)) })}
-                  available={min(BigInt(market.cash), BigInt(market.room))}
+                  available={accepted && borrowable(market, accepted, now)}
                 />
-                <Side
-                  name={t("Lend APR")}
-                  rate={percent(BigInt(market.lend_rate))}
-                  available={discounted(BigInt(market.notes), market.lend_rate, date - now)}
-                />
+                {providing ? (
+                  <Cell
+                    name={t("Provider APR")}
+                    value={percent(providerRate(market))}
+                    note={t("{percent} lent out", {
+                      percent: formatShare(BigInt(market.notes), BigInt(market.notes) + BigInt(market.cash)),
+                    })}
+                  />
+                ) : (
+                  <Side
+                    name={t("Lend APR")}
+                    rate={percent(BigInt(market.lend_rate))}
+                    available={discounted(BigInt(market.notes), market.lend_rate, date - now)}
+                  />
+                )}
               </>
             ) : (
               <span className="badge">{market ? t("Closed") : t("Not open yet")}</span>
@@ -51,11 +65,13 @@ export function Markets({ dates, markets, chosen, choose }: Props) {
 }
 
 /** A rate at which nobody can trade is not shown. */
-const Side = ({ name, rate, available }: { name: string; rate: string; available: bigint }) => (
+const Side = ({ name, rate, available }: { name: string; rate: string; available: bigint | undefined }) => (
   <Cell
     name={name}
-    value={available > 0n ? rate : UNKNOWN}
-    note={t("{amount} USDM available", { amount: format(available, 6, 0) })}
+    value={available ? rate : UNKNOWN}
+    note={t("{amount} USDM available", {
+      amount: available === undefined ? UNKNOWN : format(available, 6, 0),
+    })}
   />
 );
 

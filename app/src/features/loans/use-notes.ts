@@ -1,12 +1,20 @@
-import { mapQuery } from "mars-sdk";
-import type { DateResponse } from "mars-sdk/schema/fixed-income";
+// An account's positions in the fixed-income contract, if the network has one.
+
+import { allDates, mapQuery } from "mars-sdk";
 import { useAnswers, useApp } from "../../state/hooks";
 import { mapAnswer, together } from "../figures/answer";
 
-/** What the account lent, provided and owes on these dates. */
-export function useNotes(dates: DateResponse[], address: string) {
+function useMarkets() {
   const { network } = useApp();
-  const used = dates.filter((each) => each.units !== "0" || each.issued !== "0");
+  const found = useAnswers(network.has("fixed-income") ? [allDates(network)] : []);
+  return mapAnswer(together(...found), (all) => all.flatMap(({ dates }) => dates));
+}
+
+/** What the account lent and provided. */
+export function useNotes(address: string) {
+  const { network } = useApp();
+  const markets = useMarkets();
+  const used = (markets.value ?? []).filter((each) => each.units !== "0" || each.issued !== "0");
   const lent = useAnswers(
     used.map((date) =>
       mapQuery(
@@ -18,23 +26,29 @@ export function useNotes(dates: DateResponse[], address: string) {
       ),
     ),
   );
-  const accepted = useAnswers(dates.length > 0 ? [network.query("fixed-income", { collateral: {} })] : []);
-  const assets = accepted[0]?.value?.collateral ?? [];
+  return mapAnswer(together(together(...lent), markets), ([all]) => all.flat());
+}
+
+/** What the account owes and has locked. */
+export function useLoans(borrower: string) {
+  const { network } = useApp();
+  const markets = useMarkets();
+  const accepted = useAnswers(
+    markets.value?.length ? [network.query("fixed-income", { collateral: {} })] : [],
+  );
+  const entries = accepted[0]?.value?.collateral ?? [];
   // Collateral can stay locked after all notes of its date are gone.
   const loans = useAnswers(
-    dates.flatMap((date) =>
-      assets.map(({ asset }) =>
+    (markets.value ?? []).flatMap((market) =>
+      entries.map((entry) =>
         mapQuery(
-          network.query("fixed-income", { loan: { date: date.date, asset, borrower: address } }),
-          (loan) => [{ date, loan }],
+          network.query("fixed-income", { loan: { date: market.date, asset: entry.asset, borrower } }),
+          (owed) => ({ market, entry, owed }),
         ),
       ),
     ),
   );
   // Only the contract's own word means that there is no loan.
-  const owed = loans.filter(({ error }) => !/not_found/.test(error ?? ""));
-  return mapAnswer(together(together(...lent), together(...owed), ...accepted), ([lent, owed]) => ({
-    lent: lent.flat(),
-    owed: owed.flat(),
-  }));
+  const existing = loans.filter(({ error }) => !/not_found/.test(error ?? ""));
+  return mapAnswer(together(together(...existing), markets, ...accepted), ([all]) => all);
 }

@@ -4,7 +4,7 @@ import { claimTerms } from "../../actions/claim";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
 import { useAccount, useAnswer, useApp } from "../../state/hooks";
-import { ActionButton, ActionStatus } from "../forms/action-button";
+import { ActionButton, ActionStatus } from "../forms/lazy-action";
 
 /** Results of the gateway that could not be delivered to another chain, and came back. */
 export function Outbox() {

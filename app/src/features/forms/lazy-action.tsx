@@ -1,0 +1,17 @@
+// For pages that rarely show a button that signs, so that they load without the code of the forms.
+
+import { type ComponentProps, lazy, Suspense } from "react";
+import { useProgress } from "../../state/hooks";
+
+const Button = lazy(async () => ({ default: (await import("./action-button")).ActionButton }));
+const Status = lazy(async () => ({ default: (await import("./action-button")).ActionStatus }));
+
+export const ActionButton = (props: ComponentProps<typeof Button>) => (
+  <Suspense>
+    <Button {...props} />
+  </Suspense>
+);
+
+export const ActionStatus = ({ place }: { place: string }) => (
+  <Suspense>{useProgress(place) && <Status place={place} />}</Suspense>
+);

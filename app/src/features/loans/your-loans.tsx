@@ -1,0 +1,68 @@
+import "../../ui/look/loans.css";
+
+import { collateralTerms } from "mars-sdk";
+import { lazy, Suspense, useState } from "react";
+import { t } from "../../i18n";
+import { useApp, useNow } from "../../state/hooks";
+import { usePrices } from "../../state/use-prices";
+import { Sheet } from "../../ui/sheet";
+import { Answer } from "../figures/answer";
+import { ActionStatus } from "../forms/lazy-action";
+import { Liquidations } from "./liquidations";
+import { ACTIONS, type Action, alertsOf, LoanCard, type Position } from "./loan-card";
+import { useLoans } from "./use-notes";
+
+const LoanForm = lazy(() => import("./loan-form"));
+
+const PLACE = "loans";
+const keyOf = ({ market, collateral }: Position): string => `${market.date} ${collateral.asset.key}`;
+
+/** The account's loans, those in danger first. Shows nothing to an account that has none. */
+export function YourLoans({ address }: { address: string }) {
+  const { network } = useApp();
+  const now = useNow();
+  const loans = useLoans(address);
+  const prices = usePrices((loans.value ?? []).map(({ owed }) => network.assetOf(owed.asset))).value;
+  const isUrgent = (each: Position) => Number(alertsOf(each, now).some(({ urgent }) => urgent));
+  const positions = (loans.value ?? [])
+    .flatMap(({ market, entry, owed }): Position[] => {
+      const [asset, terms] = [network.assetOf(owed.asset), collateralTerms(market.terms, entry)];
+      return terms && prices ? [{ market, owed, collateral: { asset, terms, prices, current: owed } }] : [];
+    })
+    .sort((a, b) => isUrgent(b) - isUrgent(a));
+  const [open, setOpen] = useState<{ key: string; action: Action }>();
+  const chosen = positions.find((each) => keyOf(each) === open?.key);
+  // The loan was closed, and a new one with the same key must not reopen its form.
+  if (open && !chosen) setOpen(undefined);
+  return (
+    <div className="stack loans">
+      {(positions.length > 0 || loans.error !== undefined) && (
+        <section className="stack">
+          <h2>{t("Your loans")}</h2>
+          <Answer of={loans}>
+            {() => (
+              <ul className="stack">
+                {positions.map((each) => (
+                  <LoanCard
+                    key={keyOf(each)}
+                    of={each}
+                    act={(action) => setOpen({ key: keyOf(each), action })}
+                  />
+                ))}
+              </ul>
+            )}
+          </Answer>
+        </section>
+      )}
+      <Liquidations borrower={address} />
+      {!open && <ActionStatus place={PLACE} />}
+      {open && chosen && (
+        <Sheet title={ACTIONS[open.action]} close={() => setOpen(undefined)}>
+          <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
+            <LoanForm of={chosen} action={open.action} place={PLACE} />
+          </Suspense>
+        </Sheet>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+import { Link } from "wouter";
+import { stageOf } from "../actions/raise";
+import { rich, t } from "../i18n";
+import { formatTime } from "../money/time";
+import { useAnswer, useApp, useNow } from "../state/hooks";
+
+/** Announces the launch while it takes deposits. */
+export default function LaunchNotice() {
+  const { network } = useApp();
+  const now = useNow();
+  const event = useAnswer(network.query("genesis", { event: {} })).value;
+  const terms = useAnswer(network.query("genesis", { config: {} })).value?.terms;
+  if (!event || !terms || stageOf(event, terms.start, now) !== "open") return null;
+  return (
+    <section className="band news" role="status" aria-label={t("Launch")}>
+      {rich(
+        "<b>The launch is open</b> until {time}. <link>Deposit {symbol} for USDM and an XMS bonus.</link>",
+        {
+          time: formatTime(event.end, now),
+          symbol: network.assetOf(terms.asset).symbol,
+          link: <Link href="/launch" />,
+        },
+      )}
+    </section>
+  );
+}
