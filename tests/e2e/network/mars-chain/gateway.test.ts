@@ -86,7 +86,7 @@ describe("the gateway", () => {
     const { link } = await newInvoice((await chain.now()) + 600);
     const { amount, memo } = await result<{ amount: string; memo: string }>("query", "gateway", "pay-memo", link, "USDC", "--owner", user.owner);
     const paid = await relayed(await user.order(BigInt(amount), "uusdc", memo));
-    assert.deepEqual(["net", "refund_to"].map((key) => attribute(paid, "wasm-mars_paid", key)), [amount, user.owner]);
+    assert.deepEqual(["usdm", "refund_to"].map((key) => attribute(paid, "wasm-mars_payment", key)), [amount, user.owner]);
     await isRefunded(user, /duplicate/, BigInt(amount), "uusdc", memo);
     const { action } = await newInvoice((await chain.now()) - 1);
     await isRefunded(user, /deadline/, BigInt(amount), "uusdc", user.memo({ action, forward: undefined }));
