@@ -1,5 +1,7 @@
+import { toCsv } from "mars-sdk";
 import { type ReactNode, useState } from "react";
 import { t } from "../i18n";
+import { saveFile } from "./save-file";
 
 export type Column<T> = {
   name: string;
@@ -21,12 +23,6 @@ type Props<T> = {
   all?: () => Promise<T[]>;
 };
 
-/** A cell of a CSV file. The apostrophe keeps spreadsheets from running it as a formula. */
-export function csvCell(text: string): string {
-  const cell = text.replace(/^[=+\-@\t\r]/, "'$&");
-  return /[",;\n\r]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
-}
-
 /** A table that can be saved as CSV. */
 export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
   const [error, setError] = useState<string>();
@@ -38,12 +34,11 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
       columns.map((column) => column.name),
       ...saved.map((row) => columns.map(({ text }) => text(row))),
     ];
-    const csv = lines.map((cells) => cells.map(csvCell).join(",")).join("\n");
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(new Blob([`${csv}\n`], { type: "text/csv" }));
-    link.download = `${name.toLowerCase().replaceAll(" ", "-")}.csv`;
-    link.click();
-    URL.revokeObjectURL(link.href);
+    saveFile({
+      name: `${name.toLowerCase().replaceAll(" ", "-")}.csv`,
+      type: "text/csv",
+      text: toCsv(lines),
+    });
   };
   return (
     <div className="table">

@@ -199,6 +199,15 @@ impl Chain {
         })
     }
 
+    /// The time of the block set by [`Chain::at`], or else of the latest, in seconds since 1970.
+    pub async fn block_time(&self) -> Result<u64> {
+        if self.height.is_none() {
+            return Ok(self.status().await?.block_time);
+        }
+        let time = self.block(self.height).await?.block.header.time;
+        Ok(u64::try_from(time.unix_timestamp()).unwrap_or(0))
+    }
+
     /// The name of the application that the node runs, such as `WasmApp` for stock wasmd.
     pub async fn app_name(&self) -> Result<String> {
         self.app_info("/response/data").await

@@ -11,6 +11,7 @@ import { SheetButton } from "../../ui/sheet-button";
 import { type Column, Table } from "../../ui/table";
 import { Answer, together } from "../figures/answer";
 import { ExchangeForm } from "../forms/exchange";
+import { StatementForm } from "./statement-form";
 
 const PAGE = 100;
 
@@ -103,6 +104,7 @@ export function MerchantPayments({
   if (payments === 0) return <p className="dim">{t("Payments appear here, and can be saved as a table.")}</p>;
   return (
     <>
+      <StatementForm merchant={merchant} />
       <Table
         name={t("Payments")}
         columns={columns}

@@ -8,6 +8,7 @@ import { useAccount, useAnswer, useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { ActionButton } from "../forms/action-button";
 import { ShopName, ShopWarnings } from "./shop";
+import { StatementForm } from "./statement-form";
 
 const STORED = "mars.till";
 const KEY = "mars.till-key";
@@ -68,6 +69,7 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
         <summary>{t("The shop belongs to another wallet")}</summary>
         <ByNumber merchants={merchants} {...choice} />
       </details>
+      <StatementForm />
     </div>
   );
 }

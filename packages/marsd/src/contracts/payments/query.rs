@@ -1,13 +1,16 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::list;
-use mars_types::payments::{InvoiceResponse, MerchantsResponse, PaymentsResponse, QueryMsg};
+use mars_client::list::{self, PAGE};
+use mars_types::payments::{MerchantsResponse, PaymentResponse, PaymentsResponse, QueryMsg};
 
+use super::details::payment_of;
 use super::show::{merchants, payments};
+use super::statement::Statement;
+use crate::context::Context;
 use crate::context::names::PAYMENTS;
-use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
+use crate::input::page::Limit;
 use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
@@ -28,10 +31,11 @@ pub enum Payments {
         /// Only payments after this one
         #[arg(long, value_name = "N")]
         start_after: Option<u64>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
+    /// Export a period's payments and refunds as CSV, or as JSON with --output json
+    Statement(Statement),
     #[command(flatten)]
     Contract(ContractQuery),
 }
@@ -45,15 +49,22 @@ impl Payments {
                 Ok(Output::new(json_of(&answer)?, merchants(context, &answer.merchants)?))
             }
             Self::Invoice { merchant, id } => {
-                let query = QueryMsg::Invoice { merchant, id };
-                let answer: InvoiceResponse = ask(context, chain, PAYMENTS, &query).await?;
+                let answer = payment_of(context, chain, merchant, &id).await?;
                 Ok(Output::new(json_of(&answer)?, payments(context, answer.payment.as_slice())?))
             }
             Self::List { merchant, start_after, limit } => {
-                let query = QueryMsg::Payments { merchant, start_after, limit };
-                let answer: PaymentsResponse = ask(context, chain, PAYMENTS, &query).await?;
-                Ok(Output::new(json_of(&answer)?, payments(context, &answer.payments)?))
+                let contract = &context.network()?.contract(PAYMENTS)?.address;
+                let after = |last: Option<&PaymentResponse>| QueryMsg::Payments {
+                    merchant,
+                    start_after: last.map(|last| last.payment).or(start_after),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, contract, after, |page: PaymentsResponse| page.payments).await?;
+                let answer = PaymentsResponse { payments: entries };
+                Ok(Output::new(json_of(&answer)?, payments(context, &answer.payments)?).with_more(more))
             }
+            Self::Statement(statement) => statement.run(context, chain).await,
             Self::Contract(query) => query.run(context, chain, PAYMENTS).await,
         }
     }

@@ -1,0 +1,75 @@
+//! Calendar days in a shop's time zone.
+
+use std::str::FromStr;
+
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+
+#[derive(Debug, thiserror::Error)]
+pub enum InvalidPeriod {
+    #[error("{0:?} is not a period like 2026, 2026-01, 2026-01-31 or 2026-01..2026-03")]
+    Format(String),
+    #[error("the period ends on {to}, before it starts on {from}")]
+    Reversed { from: Date, to: Date },
+    #[error("{0:?} is not a time zone like America/Mexico_City or UTC")]
+    Zone(String),
+}
+
+/// The first and the last day.
+#[derive(Debug, Clone, Copy)]
+pub struct Period {
+    pub from: Date,
+    pub to: Date,
+}
+
+impl FromStr for Period {
+    type Err = InvalidPeriod;
+
+    fn from_str(text: &str) -> Result<Self, InvalidPeriod> {
+        let (first, last) = text.split_once("..").unwrap_or((text, text));
+        let (Some(Self { from, .. }), Some(Self { to, .. })) = (days_of(first), days_of(last)) else {
+            return Err(InvalidPeriod::Format(text.into()));
+        };
+        if to < from { Err(InvalidPeriod::Reversed { from, to }) } else { Ok(Self { from, to }) }
+    }
+}
+
+/// Reads a year, a month or a day.
+fn days_of(text: &str) -> Option<Period> {
+    let mut parts = text.trim().split('-');
+    let year = number(parts.next()?, 4).filter(|year: &i16| *year >= 1000)?;
+    let rest: Vec<i8> = parts.map(|part| number(part, 2)).collect::<Option<_>>()?;
+    let period = match *rest.as_slice() {
+        [] => Date::new(year, 1, 1).map(|from| Period { from, to: from.last_of_year() }),
+        [month] => Date::new(year, month, 1).map(|from| Period { from, to: from.last_of_month() }),
+        [month, day] => Date::new(year, month, day).map(|from| Period { from, to: from }),
+        _ => return None,
+    };
+    period.ok()
+}
+
+fn number<T: FromStr>(text: &str, max_digits: usize) -> Option<T> {
+    text.parse().ok().filter(|_| text.len() <= max_digits && !text.starts_with('+'))
+}
+
+/// An IANA time zone.
+#[derive(Debug, Clone)]
+pub struct Zone {
+    /// As typed, because libraries disagree on the canonical names.
+    pub name: String,
+    pub rules: TimeZone,
+}
+
+impl FromStr for Zone {
+    type Err = InvalidPeriod;
+
+    fn from_str(text: &str) -> Result<Self, InvalidPeriod> {
+        let name = text.trim();
+        // An abbreviation such as EST can mean several zones, or ignore daylight saving time.
+        let is_full_name = name.contains('/') || name.eq_ignore_ascii_case("UTC");
+        match TimeZone::get(name) {
+            Ok(rules) if is_full_name && !rules.is_unknown() => Ok(Self { name: name.into(), rules }),
+            _ => Err(InvalidPeriod::Zone(name.into())),
+        }
+    }
+}
