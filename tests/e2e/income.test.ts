@@ -2,24 +2,16 @@
 // shop that runs examples/shop.
 
 import assert from "node:assert/strict";
-import { type ChildProcess, spawn } from "node:child_process";
 import { after, describe, test } from "node:test";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import * as chain from "./chain.ts";
 import { exit, failure, marsd, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
+import { type Order, ShopServer } from "./shop-server.ts";
 import { createDrop } from "./stage.ts";
 
 const trader = chain.address("trader");
 const usdm = (holder: string) => chain.tokens(holder, protocol.usdm);
-
-interface Receipt {
-  receipt: Record<string, string>;
-}
 
 /** Sends the same message 100 times, which fills a page of a query. */
 async function fillPage(contractAddress: string, msg: object): Promise<void> {
@@ -93,69 +85,39 @@ describe("membership", () => {
 });
 
 describe("payments", () => {
-  const folder = mkdtempSync(join(tmpdir(), "mars-shop-"));
-  const script = fileURLToPath(new URL("examples/shop/server.mjs", chain.repository));
-  let shop: ChildProcess | undefined;
-
-  /** Starts the shop, and returns the first line that it prints. */
-  function start(...options: string[]): Promise<string> {
-    const child = spawn(process.execPath, [script, "--folder", folder, "--network", chain.networkFile, "--port", "0", ...options]);
-    shop = child;
-    return new Promise((resolve, reject) => {
-      child.stdout.setEncoding("utf8").once("data", (text: string) => resolve(text.split("\n")[0] ?? ""));
-      child.on("error", reject);
-    });
-  }
-  async function stop(): Promise<void> {
-    const child = shop;
-    shop = undefined;
-    if (child === undefined || child.exitCode !== null) return;
-    const closed = new Promise((resolve) => child.once("close", resolve));
-    child.kill();
-    await closed;
-  }
-  after(async () => {
-    await stop();
-    rmSync(folder, { recursive: true, force: true });
-  });
-
-  const order = async (shop: string, amount: string): Promise<{ id: string; link: string }> =>
-    (await fetch(`${shop}/orders?usdm=${amount}`, { method: "POST" })).json() as Promise<{ id: string; link: string }>;
-  const booked = async (shop: string, id: string) =>
-    (await (await fetch(`${shop}/orders/${id}`)).json()) as { paid: boolean; received?: string; refunded?: string };
-  const isPaid = (shop: string, id: string) => chain.eventually(`order ${id} to be paid`, 30, async () => (await booked(shop, id)).paid);
+  const shop = new ShopServer();
+  after(() => shop.kill());
+  const isPaid = (order: Order) => chain.eventually(`order ${order.id} to be paid`, 30, async () => (await shop.booked(order)).paid);
 
   test("a shop is paid in USDM for BTC, and knows it after a restart", async () => {
-    const till = /--till (\w+)/.exec(await start())?.[1] ?? "";
-    await stop();
-    const { receipt } = await result<Receipt>("tx", "payments", "open", "Mars Cafe", "--till", till, "--till", "staker", "--from", "minter");
-    const merchant = receipt["merchant"] ?? "";
+    await shop.register("--till", "staker");
+    const { merchant } = shop;
 
-    let address = await start("--merchant", merchant);
-    const [coffee, cake] = [await order(address, "4.5"), await order(address, "12")];
+    await shop.start();
+    const [coffee, cake] = [await shop.order({ usdm: "4.5" }), await shop.order({ usdm: "12" })];
     const [before, sats] = [await usdm(chain.address("minter")), await chain.coins(trader, "sats")];
     await output("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader");
     assert.equal(await usdm(chain.address("minter")), before + 4_500_000n);
     const spent = sats - (await chain.coins(trader, "sats"));
     assert(spent > 7_000n && spent < 8_000n, `${spent} sats for $4.50`);
-    await isPaid(address, coffee.id);
+    await isPaid(coffee);
 
-    await stop();
+    await shop.kill();
     await output("tx", "payments", "pay", cake.link, "--with", "0.001BTC", "--from", "trader");
-    address = await start("--merchant", merchant);
-    await isPaid(address, cake.id);
+    await shop.start();
+    await isPaid(cake);
 
     const refunded = await usdm(trader);
     await output("tx", "payments", "refund", merchant, coffee.id, "4.5USDM", "--from", "minter");
     assert.equal(await usdm(trader), refunded + 4_500_000n);
-    await chain.eventually("the shop to book the refund", 30, async () => (await booked(address, coffee.id)).refunded === "4500000");
+    await chain.eventually("the shop to book the refund", 30, async () => (await shop.booked(coffee)).refunded === "4500000");
 
     // The merchant's other till signs the id of an order for a cent.
-    const dinner = await order(address, "5000");
+    const dinner = await shop.order({ usdm: "5000" });
     const cheap = await output("invoice", "0.01USDM", "--merchant", merchant, "--id", dinner.id, "--till", "staker", "--quiet");
     await output("tx", "payments", "pay", cheap.trim(), "--with", "0.001BTC", "--from", "trader");
-    await chain.eventually("the shop to see the cent", 30, async () => (await booked(address, dinner.id)).received === "10000");
-    assert.equal((await booked(address, dinner.id)).paid, false);
+    await chain.eventually("the shop to see the cent", 30, async () => (await shop.booked(dinner)).received === "10000");
+    assert.equal((await shop.booked(dinner)).paid, false);
     assert.equal((await refused("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader")).code, "duplicate");
 
     // The till hears of an invoice that nobody could pay.

@@ -41,7 +41,9 @@ impl Dist {
         files.insert("bin/marsd".into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
-        for folder in ["deploy", "docs", "examples", "schema", "sdk/dist"] {
+        // The shop server signs its notifications with this library, which has no dependencies.
+        let webhooks = "sdk/node_modules/standardwebhooks";
+        for folder in ["deploy", "docs", "examples", "schema", "sdk/dist", webhooks] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
         for name in
