@@ -53,6 +53,7 @@ test.each([
   ["mars-sdk Mars.stake.parameter 1: can no longer be string", "dist/mars.d.ts", " | string;", ";"],
   ["mars-sdk Mars.mint.parameter 2.tolerance: now required", "dist/mars.d.ts", "tolerance?", "tolerance"],
   ["mars-sdk Quote.pays: now optional", "dist/mars.d.ts", "pays:", "pays?:"],
+  ["mars-sdk Quote.pays: removed", "dist/mars.d.ts", "pays:", "fee: bigint } & { paid:"],
   ["mars-sdk Quote.calls: can now be null", "dist/mars.d.ts", "calls: Calls", "calls: Calls | null"],
   [
     "mars-sdk Unreachable: its struct has other parts",
@@ -80,6 +81,7 @@ test.each([
   ["a method", "dist/mars.d.ts", "now()", "height(): number; now()"],
   ["an optional parameter", "dist/mars.d.ts", "now()", "now(height?: number)"],
   ["a field of a result", "dist/mars.d.ts", "pays:", "fee: bigint; pays:"],
+  ["a part of an intersection", "dist/mars.d.ts", "pays:", "fee: bigint } & { pays:"],
   ["an error code", "dist/schema/treasury.d.ts", "type RefusalCode =", 'type RefusalCode = "later" |'],
   ["a query", "dist/schema/outbox.d.ts", "type QueryMsg =", "type QueryMsg = { later: { id: number } } |"],
   ["an answer", "dist/schema/outbox.d.ts", "config: ConfigResponse;", "config: ConfigResponse; later: Coin;"],

@@ -1,6 +1,6 @@
 // Finds the changes that break a program written for a release. docs/reference/compatibility.md has the rules.
 
-import { readExports } from "./declarations.mjs";
+import { readExports, resolve } from "./declarations.mjs";
 
 /** Programs construct these types, although no function takes them by name. */
 const MESSAGES = / (\w+Msg|Memo)$/;
@@ -17,7 +17,6 @@ export function breaks(releasedFiles, currentFiles) {
 }
 
 const within = (place, found) => found.map((each) => place + each);
-const resolve = (type) => (type.kind === "alias" ? resolve(type.target()) : type);
 
 function members(type) {
   const { kind, parts } = resolve(type);

@@ -11,6 +11,22 @@ const parsed = new Map();
 
 const type = (kind, parts = []) => ({ kind, parts });
 
+function alias(find) {
+  let target;
+  return { kind: "alias", target: () => (target ??= find()) };
+}
+
+export const resolve = (of) => (of.kind === "alias" ? resolve(of.target()) : of);
+
+/** Merges the plain structs of an intersection, because programs cannot tell which of them has a field. */
+function intersect(types) {
+  const parts = types.map(resolve).flatMap((each) => (each.kind === "intersection" ? each.parts : [each]));
+  const isPlain = ({ kind, isClass }) => kind === "struct" && !isClass;
+  const fields = new Map(parts.filter(isPlain).flatMap((each) => [...each.fields]));
+  const [merged, others] = [{ ...type("struct"), fields }, parts.filter((each) => !isPlain(each))];
+  return others.length === 0 ? merged : type("intersection", [merged, ...others]);
+}
+
 /** The exports by import path and name, like `mars-sdk/signing Sender`. `files` has the text of each file. */
 export function readExports(files) {
   const modules = new Map();
@@ -55,9 +71,8 @@ function readModule(path, text, load) {
   for (const statement of statements) {
     const node = statement.declaration ?? statement;
     for (const each of node.declarations ?? (node.id ? [node] : [])) {
-      let target;
-      const alias = { kind: "alias", target: () => (target ??= read(each, named)) };
-      declared.set(each.id.name, { type: alias, isValue: !/^TS(TypeAlias|Interface)/.test(each.type) });
+      const isValue = !/^TS(TypeAlias|Interface)/.test(each.type);
+      declared.set(each.id.name, { type: alias(() => read(each, named)), isValue });
       if (node !== statement) exported.push(each.id.name);
     }
   }
@@ -133,7 +148,7 @@ function read(node, named) {
     case "TSUnionType":
       return type("union", node.types.map(of));
     case "TSIntersectionType":
-      return type("intersection", node.types.map(of));
+      return alias(() => intersect(node.types.map(of)));
     case "TSArrayType":
       return type("array", [of(node.elementType)]);
     case "TSTupleType":
