@@ -37,6 +37,18 @@ export function prefersCoins({ file, feeCoins }: Network, balances: Map<string, 
   return feeCoins.every(({ denom }) => Object.values(coins).includes(denom) || !balances.get(denom));
 }
 
+/** Counts as held the USDM that the first message is sure to mint, because the others can spend it. */
+export function withMinted(network: Network, [first, next]: Message[], holding: Holding): Holding {
+  if (!first || !next || !("contract" in first) || network.contractAt(holding.token) !== "usdm")
+    return holding;
+  const { send }: { send?: { contract: string; msg: string } } = first.msg;
+  if (network.contractAt((send ?? first).contract) !== "treasury") return holding;
+  const { mint } = send ? JSON.parse(atob(send.msg)) : first.msg;
+  return mint?.min_out && !mint.recipient
+    ? { ...holding, tokens: holding.tokens + BigInt(mint.min_out) }
+    : holding;
+}
+
 /** None if the sender has chosen a form, which must not be undone. */
 function convertible(messages: Message[], holdings: Holding[]): Holding[] {
   const names = holdings.flatMap(({ token }) =>
@@ -95,7 +107,7 @@ export const funded = (messages: Message[], holdings: Holding[]): Message[] =>
 
 /**
  * Like `funded`, but transfers to people become bank sends, and the sender ends up with coins. `events`, from a
- * simulation, show who is paid in tokens: those people get enough coins for their own fees.
+ * simulation, show whether the sender is paid in tokens.
  */
 export const inCoins = (
   messages: Message[],
@@ -108,16 +120,32 @@ export const inCoins = (
     keepingCoins,
     messages.map((message) => pairs.reduce(asBankSend, message)),
   );
-  const after = pairs.flatMap(({ token, tokens, paysFees }) => {
-    const paid = recipientsOf(events, token);
+  const after = pairs.flatMap(({ token, tokens }): Call[] => {
     const remains =
-      paid.delete(sender) || (tokens > 0n && !all.some((each) => "to_coins" in spending(each, token)));
-    const people = paysFees ? [...paid].filter(isKeyAddress).slice(0, MAX_TOP_UPS) : [];
-    const topUps = people.map((account) => ({ top_up: { account } }));
-    return [...(remains ? [{ to_coins: {} }] : []), ...topUps].map((msg): Call => ({ contract: token, msg }));
+      recipientsOf(events, token).has(sender) ||
+      (tokens > 0n && !all.some((each) => "to_coins" in spending(each, token)));
+    return remains ? [{ contract: token, msg: { to_coins: {} } }] : [];
   });
   return [...all, ...after];
 };
+
+/** The calls that give the people whom `events` pay in tokens enough coins for their own fees, if they keep coins. */
+export async function topUps(
+  messages: Message[],
+  holdings: Holding[],
+  sender: string,
+  events: Event[],
+  keepsCoins: (account: string) => Promise<boolean>,
+): Promise<Call[]> {
+  const calls: Call[] = [];
+  for (const { token } of convertible(messages, holdings).filter(({ paysFees }) => paysFees)) {
+    const people = [...recipientsOf(events, token)].filter((each) => each !== sender && isKeyAddress(each));
+    for (const account of people.slice(0, MAX_TOP_UPS)) {
+      if (await keepsCoins(account)) calls.push({ contract: token, msg: { top_up: { account } } });
+    }
+  }
+  return calls;
+}
 
 function asBankSend(message: Message, { token, denom }: Holding): Message {
   const { recipient = "", amount = "" } = spending(message, token).transfer ?? {};

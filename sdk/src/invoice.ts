@@ -1,6 +1,7 @@
 // Invoices and the links that carry them. What follows `#` never reaches the host of the page.
 
-import { fromBase64, fromHex, toBase64, toHex } from "./wire.js";
+import { fromBase64Url, signText, toBase64Url } from "./checkout/signature.js";
+import { fromHex, toHex } from "./wire.js";
 
 export type Invoice = {
   merchant: number;
@@ -18,11 +19,9 @@ export type SignedInvoice = {
   invoice: Invoice;
   /** 64 bytes in hexadecimal digits. */
   signature: string;
+  /** The details as the link carries them, unverified. `invoiceDetails` reads them. */
+  attachment?: string;
 };
-
-const fromBase64Url = (text: string) => fromBase64(text.replaceAll("-", "+").replaceAll("_", "/"));
-const toBase64Url = (bytes: Uint8Array) =>
-  toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
 
 export const isPaymentLink = (link: string) => link.includes("#pay=1&");
 
@@ -41,17 +40,16 @@ export function parseLink(link: string): SignedInvoice | undefined {
     contract: of("c"),
     invoice: { merchant: Number(of("m")), id: of("i"), usdm: of("u"), expiry: Number(of("x")) },
     signature: toHex(fromBase64Url(of("s"))),
+    ...(fields.has("d") && { attachment: of("d") }),
   };
 }
 
 /** The keys of a till sign invoices, and can do nothing else. */
-const library = () => import("@cosmjs/crypto");
-
 export const newKey = () => toHex(crypto.getRandomValues(new Uint8Array(32)));
 
 /** The compressed public key, in hexadecimal digits. */
 export async function publicKey(key: string): Promise<string> {
-  const { Secp256k1 } = await library();
+  const { Secp256k1 } = await import("@cosmjs/crypto");
   return toHex(Secp256k1.compressPubkey(Secp256k1.makeKeypair(fromHex(key)).pubkey));
 }
 
@@ -62,12 +60,13 @@ export const invoiceText = ({ chainId, contract, invoice }: Omit<SignedInvoice, 
   );
 
 /** The link that shows an invoice on `page`. Rejects an invoice that a link cannot carry. */
-export function paymentLink(page: string, { chainId, contract, invoice, signature }: SignedInvoice): string {
+export function paymentLink(page: string, signed: SignedInvoice): string {
+  const { chainId, contract, invoice, signature, attachment } = signed;
   const { merchant, id, usdm, expiry } = invoice;
   const link = `${page}#pay=1&n=${chainId}&c=${contract}&m=${merchant}&i=${id}&u=${usdm}&x=${expiry}&s=${toBase64Url(fromHex(signature))}`;
   if (parseLink(link)?.invoice.id !== id)
     throw new RangeError(`Not a valid invoice: ${JSON.stringify(invoice)}`);
-  return link;
+  return attachment === undefined ? link : `${link}&d=${attachment}`;
 }
 
 /** A link on `page` with the invoice, signed for one chain and one contract. */
@@ -78,11 +77,6 @@ export async function signedLink(
   contract: string,
   invoice: Invoice,
 ): Promise<string> {
-  const { Secp256k1, sha256 } = await library();
   const unsigned = { chainId, contract, invoice };
-  const made = Secp256k1.createSignature(
-    sha256(new TextEncoder().encode(invoiceText(unsigned))),
-    fromHex(key),
-  );
-  return paymentLink(page, { ...unsigned, signature: toHex([...made.r(32), ...made.s(32)]) });
+  return paymentLink(page, { ...unsigned, signature: toHex(await signText(invoiceText(unsigned), key)) });
 }

@@ -5,20 +5,29 @@ import {
   allPools,
   balance,
   gatewayFeatures,
+  type InvoiceDetails,
+  type Network,
+  NoRoute,
+  type PaymentQuote,
   parseLink,
   payCall,
+  quotePayment,
+  type Refusal,
+  Refused,
   type SignedInvoice,
 } from "mars-sdk";
 import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
 import { Link } from "wouter";
+import type { Outcome } from "../actions/exchange";
 import { explain } from "../actions/explain";
+import { detailFacts } from "../actions/invoice-details";
 import { lossWarning } from "../actions/loss";
 import { invoiceAmount, invoicePlace } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import { settles } from "../actions/till";
-import { outcomeOf, pooledAssets, throughPools } from "../actions/trade";
+import { outcomeOf, pooledAssets, WAY_NAMES } from "../actions/trade";
 import { useUnfunded } from "../features/account/account-gate";
 import { Connect } from "../features/account/connect";
 import { GetAsset } from "../features/account/get-asset";
@@ -29,13 +38,14 @@ import { AmountField, BalanceAfter } from "../features/forms/amount-field";
 import { Facts } from "../features/forms/facts";
 import { useRehearsal } from "../features/forms/network-fee";
 import { busy } from "../features/forms/transaction-status";
-import { useTrade } from "../features/forms/use-trade";
+import { useQuote } from "../features/forms/use-trade";
 import { useConsent, Warning } from "../features/forms/warning";
 import { ForeignPayment, ForeignStatus, type PaymentProps } from "../features/payments/foreign-payment";
+import { DetailList, useDetails } from "../features/payments/invoice-details";
 import { ShopName, ShopWarnings } from "../features/payments/shop";
 import { OnChain } from "../features/transfers/other-chains";
 import { rich, t } from "../i18n";
-import { formatExact, formatPlain } from "../money/amount";
+import { formatExact } from "../money/amount";
 import { type Foreign, isForeign } from "../money/located";
 import { formatCountdown, formatTime } from "../money/time";
 import {
@@ -111,13 +121,14 @@ function Payment({ signed }: { signed: SignedInvoice }) {
   const { merchant, id, expiry } = signed.invoice;
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
   const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
+  const verified = useDetails(signed, seller.value?.details.keys);
   return (
     <Answer
-      of={together(seller, invoice)}
+      of={together(seller, invoice, verified)}
       height="30rem"
       missing={<h1>{t("The shop in this link does not exist")}</h1>}
     >
-      {([shop, { payment }]) => (
+      {([shop, { payment }, details]) => (
         <article className="payment stack">
           <div>
             <p>
@@ -134,6 +145,17 @@ function Payment({ signed }: { signed: SignedInvoice }) {
                   : t("Invoice {id}, expired", { id })}
             </p>
           </div>
+          {details === null ? (
+            <p className="note bad" role="alert">
+              {payment
+                ? t("The details in this link cannot be verified, so they are hidden.")
+                : t(
+                    "This link was changed or cut short, or the shop has removed its till. Ask the shop for a new one.",
+                  )}
+            </p>
+          ) : (
+            (!payment || settles(payment, signed.invoice)) && <DetailList of={details} />
+          )}
           <p className="dim">
             {rich(
               "The money goes to <address>{payout}</address>. Shop names are not unique, so check the address if you do not know the shop.",
@@ -153,9 +175,15 @@ function Payment({ signed }: { signed: SignedInvoice }) {
             <Paid payment={payment} />
           ) : (
             now <= expiry &&
+            details &&
             !lossWarning(network, shop.details.payout) && (
-              <Checkout signed={signed} shop={shop} foreign={foreign} />
+              <Checkout signed={signed} shop={shop} details={details} foreign={foreign} />
             )
+          )}
+          {details?.returnUrl && (payment || now > expiry) && (
+            <a className="button main return" href={details.returnUrl} rel="noreferrer">
+              {t("Return to {host}", { host: new URL(details.returnUrl).host })}
+            </a>
           )}
           <ActionStatus place={invoicePlace(signed.invoice)} />
           {[...byChannel].map(([channel, asset]) => (
@@ -192,10 +220,12 @@ function Paid({ payment }: { payment: PaymentResponse }) {
 function Checkout({
   signed,
   shop,
+  details,
   foreign,
 }: {
   signed: SignedInvoice;
   shop: MerchantResponse;
+  details: InvoiceDetails;
   foreign: Foreign[];
 }) {
   const { network } = useApp();
@@ -210,6 +240,7 @@ function Checkout({
   const asset = assets.find((each) => each.key === key) ?? ((isNewcomer && foreign[0]) || usdm);
   const facts = [
     { name: t("Invoice"), value: invoiceAmount(signed.invoice) },
+    ...detailFacts({ price: details.price }),
     { name: t("Shop {merchant}", { merchant: shop.merchant }), value: shop.details.name },
     { name: t("Goes to"), value: shop.details.payout },
   ];
@@ -222,6 +253,27 @@ function Checkout({
   );
 }
 
+type Quoted = { quote?: PaymentQuote; refusal?: Refusal; noRoute?: boolean };
+
+async function quoteOrRefusal(quoting: Promise<PaymentQuote>): Promise<Quoted> {
+  try {
+    return { quote: await quoting };
+  } catch (error) {
+    if (error instanceof Refused) return { refusal: error.refusal };
+    if (error instanceof NoRoute) return { noRoute: true };
+    throw error;
+  }
+}
+
+function paymentOutcome(network: Network, quote: PaymentQuote): Outcome {
+  const outcome = outcomeOf(network, quote, "get");
+  if (quote.way !== "mint") return outcome;
+  const change =
+    quote.change.amount > 0n ? [{ name: t("Your change"), value: formatAmount(quote.change) }] : [];
+  const most = { name: t("Maximum paid"), value: formatAmount(quote.maxPaid) };
+  return { ...outcome, facts: [{ name: t("Route"), value: WAY_NAMES.mint }, most, ...change] };
+}
+
 function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
   const { link, network } = useApp();
   const account = useAccount();
@@ -230,38 +282,34 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
   const slippage = readTolerance(tolerance);
   const amount = BigInt(signed.invoice.usdm);
-  const quoted = useTrade(
-    asset === usdm ? undefined : { pay: asset, get: usdm, amount, exact: "get", tolerance: slippage.points },
+  const quoted = useQuote<Quoted>(
+    [signed, asset.key, slippage.points],
+    asset === usdm
+      ? undefined
+      : (chain) =>
+          quoteOrRefusal(quotePayment(chain, network, signed, asset, { tolerance: slippage.points })),
   );
-  const pooled = quoted.value?.quotes.every(({ pays }) => pays.asset.key === asset.key)
-    ? throughPools(quoted.value, { side: "get", tolerance: slippage.points })
-    : undefined;
-  const quote = pooled?.quote;
-  // The most that it may cost. What is not needed comes back.
-  const cost =
-    asset === usdm ? { route: [], amount } : quote && { route: quote.route, amount: quote.maxPaid.amount };
+  // The last quote stays while the next one loads, but it must not outlast a change of asset.
+  const quote = quoted.value?.quote?.pays.asset.key === asset.key ? quoted.value.quote : undefined;
+  /** The most that the payment may cost. */
+  const cost = asset === usdm ? { asset, amount } : quote?.maxPaid;
+  const { invoice, signature } = signed;
   const verdict = useAnswer(
-    cost && {
-      ...network.query("payments", {
-        simulate_pay: {
-          invoice: signed.invoice,
-          signature: signed.signature,
-          asset: asset.id,
-          amount: cost.amount.toString(),
-          route: cost.route,
-        },
-      }),
-    },
+    network.query("payments", {
+      simulate_pay: { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] },
+    }),
   );
-  const swap = quote && outcomeOf(network, quote, "get");
-  const expected = swap?.pays[0]?.amount ?? cost?.amount;
+  const trade = quote && paymentOutcome(network, quote);
+  const expected = (quote?.pays ?? cost)?.amount;
   const stale = (cost !== undefined && verdict.value === undefined) || quoted.stale === true;
   const failure = verdict.error ?? quoted.error;
-  const unpayable = pooled !== undefined && !quote && !pooled.refusal;
-  const [agreed, agree] = useConsent(swap?.warning);
+  const unpayable = quoted.value?.noRoute && !quoted.stale;
+  const [agreed, agree] = useConsent(trade?.warning);
   const had = useAnswer(account && balance(account.address, asset)).value;
-  const calls = (deadline: number) => (cost ? [payCall(network, asset, signed, cost, deadline)] : []);
-  const refusal = pooled?.refusal ?? verdict.value?.refusal;
+  const calls =
+    quote?.calls ??
+    ((deadline: number) => (cost ? [payCall(network, usdm, signed, { route: [], amount }, deadline)] : []));
+  const refusal = verdict.value?.refusal ?? quoted.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
     ? {
@@ -269,7 +317,7 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
         advice: t("Pay with another asset."),
       }
     : refusal
-      ? explain(refusal, now)
+      ? explain(refusal, now, "payments")
       : failure !== undefined
         ? { problem: t("There is no quote for this."), advice: failure }
         : undefined;
@@ -306,24 +354,17 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
             })}
           </p>
         )}
-        {swap && (
+        {trade && (
           <>
             <Facts
-              of={swap}
+              of={trade}
               tolerance={tolerance}
               set={(text) => {
                 setTolerance(text);
                 agree(false);
               }}
             />
-            {swap.warning && quoted.value?.best?.way === "mint" && (
-              <p className="note">
-                {rich("It is cheaper to <link>mint the USDM first</link>.", {
-                  link: <Link href={`/mint?pay=${asset.symbol}&get=${formatPlain(amount, 6)}USDM`} />,
-                })}
-              </p>
-            )}
-            <Warning of={swap} verb={t("Pay")} agreed={agreed} agree={agree} />
+            <Warning of={trade} verb={t("Pay")} agreed={agreed} agree={agree} />
           </>
         )}
       </div>
@@ -341,7 +382,7 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
             words !== undefined ||
             !verdict.value?.receipt ||
             stale ||
-            (swap !== undefined && slippage.problem !== undefined) ||
+            (trade !== undefined && slippage.problem !== undefined) ||
             !agreed
           }
           consented={agreed}
@@ -352,8 +393,8 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
               : {
                   pays: [{ asset, amount: expected }],
                   gets: [],
-                  facts: [...facts, ...(swap?.facts ?? [])],
-                  warning: swap?.warning,
+                  facts: [...facts, ...(trade?.facts ?? [])],
+                  warning: trade?.warning,
                 }
           }
         >

@@ -1,13 +1,15 @@
 import "../ui/look/payments.css";
 
-import { type Invoice, nextTime, parseLink, signedLink } from "mars-sdk";
+import { type Invoice, type InvoiceDetails, parseLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { type FormEvent, useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { lossWarning } from "../actions/loss";
 import { invoiceAmount } from "../actions/pay-invoice";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
 import { Answer } from "../features/figures/answer";
+import { Charge } from "../features/payments/charge";
 import { HiddenInvoice } from "../features/payments/hidden-invoice";
+import { DetailList } from "../features/payments/invoice-details";
 import { MerchantPayments } from "../features/payments/merchant-payments";
 import { ShopWarnings } from "../features/payments/shop";
 import { ShopRow } from "../features/payments/shop-row";
@@ -15,18 +17,12 @@ import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/paym
 import { rich, t } from "../i18n";
 import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
-import { parseTyped } from "../money/typed";
 import { useAnswer, useApp, useNextTime, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
 import { useStored } from "../state/use-stored";
 import { CopyButton } from "../ui/copy-button";
 import { Qr } from "../ui/qr";
 import { Row } from "../ui/row";
-
-/** Time to pay an invoice, seconds. */
-const VALID_FOR = 15 * 60;
-/** The smallest invoice, uusdm. */
-const MINIMUM = 10_000n;
 
 export default function Page() {
   useTitle(t("Till"));
@@ -48,7 +44,7 @@ export default function Page() {
   return <Open till={till} store={open} />;
 }
 
-type Asked = { invoice: Invoice; link: string };
+type Asked = { invoice: Invoice; link: string; details?: InvoiceDetails };
 
 function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
   const { network } = useApp();
@@ -183,70 +179,9 @@ function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
   );
 }
 
-type ChargeProps = { name: string; till: Till; ask: (asked: Asked) => void };
-
-function Charge({ name, till, ask }: ChargeProps) {
-  const { live, network } = useApp();
-  const [text, type] = useState("");
-  const [error, setError] = useState<string>();
-  const amount = parseTyped(text, 6);
-  const valid = typeof amount === "bigint" && amount >= MINIMUM;
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
-    if (!valid) return;
-    const now = await nextTime(live.rpc, network);
-    const part = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
-    const id = `${now.toString(36)}-${part.toString(36)}`.toUpperCase();
-    const invoice = { merchant: till.merchant, id, usdm: amount.toString(), expiry: now + VALID_FOR };
-    const page = `${location.origin}/`;
-    const contract = network.address("payments");
-    ask({ invoice, link: await signedLink(page, till.key, network.file.chain_id, contract, invoice) });
-  };
-  return (
-    <form
-      className="slip stack"
-      onSubmit={(event) => void submit(event).catch(({ message }) => setError(message))}
-    >
-      <h1>
-        <bdi>{name}</bdi>
-      </h1>
-      <div className="field">
-        <label className="label" htmlFor="charge">
-          {t("Amount in USDM")}
-        </label>
-        <div className="amount">
-          <input
-            id="charge"
-            inputMode="decimal"
-            autoComplete="off"
-            placeholder={format(0n, 6)}
-            value={text}
-            onChange={(event) => type(event.target.value)}
-          />
-        </div>
-      </div>
-      {text !== "" && !valid && (
-        <p className="note bad">
-          {typeof amount === "string"
-            ? amount
-            : t("The minimum invoice is {amount} USDM.", { amount: format(MINIMUM, 6) })}
-        </p>
-      )}
-      {error !== undefined && (
-        <p className="note bad" role="alert">
-          <b>{t("No invoice was made.")}</b> {error}
-        </p>
-      )}
-      <button type="submit" className="button main" disabled={!valid}>
-        {t("Charge")}
-      </button>
-    </form>
-  );
-}
-
 type WaitingProps = { asked: Asked; hide: () => void; done: () => void };
 
-function Waiting({ asked: { invoice, link }, hide, done }: WaitingProps) {
+function Waiting({ asked: { invoice, link, details = {} }, hide, done }: WaitingProps) {
   const { network } = useApp();
   const now = useNextTime();
   const { merchant, id, expiry } = invoice;
@@ -259,6 +194,7 @@ function Waiting({ asked: { invoice, link }, hide, done }: WaitingProps) {
   return (
     <section className="slip stack">
       <h1>{paid ? t("{amount} paid", { amount }) : amount}</h1>
+      <DetailList of={details} />
       {paid ? (
         <p className="note good" role="status">
           {rich("<b>The money is at the address below.</b> Invoice {id}.", { id })}

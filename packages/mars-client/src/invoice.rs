@@ -4,6 +4,8 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use mars_types::payments::Invoice;
 
+const START: &str = "#pay=1&";
+
 /// A signed invoice, with the chain and contract on which to pay it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SignedInvoice {
@@ -37,12 +39,10 @@ impl SignedInvoice {
 
     /// Reads a link, which may have white space around it. The chain decides whether the signature is right.
     pub fn parse(link: &str) -> Result<Self, LinkError> {
-        let (_, fields) = link.trim().split_once("#pay=1&").ok_or(LinkError::Kind)?;
-        let field = |name: &'static str, key: &str| {
-            let found =
-                fields.split('&').filter_map(|field| field.split_once('=')).find(|(found, _)| *found == key);
-            found.map(|(_, value)| value).ok_or(LinkError::Field(name))
-        };
+        if !link.contains(START) {
+            return Err(LinkError::Kind);
+        }
+        let field = |name: &'static str, key: &str| link_field(link, key).ok_or(LinkError::Field(name));
         let signature = URL_SAFE_NO_PAD.decode(field("signature", "s")?).ok();
         let invoice = Invoice {
             merchant: field("merchant", "m")?.parse().map_err(|_| LinkError::Field("merchant"))?,
@@ -58,6 +58,12 @@ impl SignedInvoice {
             signature: signature.filter(|bytes| bytes.len() == 64).ok_or(LinkError::Field("signature"))?,
         })
     }
+}
+
+/// The first value of a key in a payment link.
+pub(crate) fn link_field<'a>(link: &'a str, key: &str) -> Option<&'a str> {
+    let (_, fields) = link.trim().split_once(START)?;
+    fields.split('&').find_map(|field| field.strip_prefix(key)?.strip_prefix('='))
 }
 
 #[cfg(test)]

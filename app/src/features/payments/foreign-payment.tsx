@@ -68,7 +68,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
 
   const short = had !== undefined && paid !== undefined && had < paid.amount;
   const words = refusal
-    ? explain(refusal, now)
+    ? explain(refusal, now, "payments")
     : short
       ? {
           problem: t("You have {amount}.", { amount: formatAmount({ asset, amount: had }) }),

@@ -10,6 +10,7 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
 };
 use cosmwasm_std::{Uint128, from_json};
 use mars_types::token::{ExecuteMsg, TOP_UP};
+use mars_types::treasury::Cw20HookMsg;
 use prost::Message;
 
 use super::{Coins, Holding, Pair};
@@ -85,6 +86,19 @@ pub fn spending(coins: Coins<'_>, messages: &[Any]) -> BTreeMap<String, Uint128>
         *sum = sum.saturating_add(amount.parse().unwrap_or_default());
     }
     sums
+}
+
+/// The tokens that the first message is sure to mint for the sender, and that the others can therefore spend.
+pub fn minted_first(coins: Coins<'_>, pair: Pair<'_>, messages: &[Any]) -> Option<Uint128> {
+    let call = unpack::<MsgExecuteContract>(messages.first()?)?;
+    let (contract, msg) = match from_json(&call.msg) {
+        Ok(ExecuteMsg::Send { contract, msg, .. }) => (contract, msg.to_vec()),
+        _ => (call.contract, call.msg),
+    };
+    let Ok(Cw20HookMsg::Mint { min_out, recipient: None, .. }) = from_json(msg) else { return None };
+    let is =
+        |name: &str, address: &str| coins.network.contract(name).is_ok_and(|known| known.address == address);
+    (is("treasury", &contract) && is("usdm", pair.token)).then_some(min_out)
 }
 
 /// Whether the sender has chosen a form, which must not be undone.

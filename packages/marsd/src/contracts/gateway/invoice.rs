@@ -5,6 +5,7 @@ use cosmwasm_std::{Decimal, HexBinary, Uint128};
 use mars_client::Error;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
+use mars_client::checkout::Details;
 use mars_client::invoice::SignedInvoice;
 use mars_client::network::Asset;
 use mars_types::Simulation;
@@ -18,6 +19,7 @@ use super::show::memo;
 use crate::context::assets::amount_text;
 use crate::context::names::{PAYMENTS, TREASURY};
 use crate::context::{Context, ask};
+use crate::contracts::payments::details::with_details;
 use crate::contracts::payments::shop_name;
 use crate::failure::{Failure, Outcome};
 use crate::input::percent::{Percent, SLIPPAGE, slippage};
@@ -44,7 +46,8 @@ pub struct PayMemo {
 
 impl PayMemo {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let SignedInvoice { invoice, signature, .. } = self.invoice(context, chain).await?;
+        let signed = self.invoice(context, chain).await?;
+        let SignedInvoice { invoice, signature, .. } = signed.clone();
         let (signature, usdm) = (HexBinary::from(signature), quote::usdm(context)?);
         let query = QueryMsg::SimulatePay {
             invoice: invoice.clone(),
@@ -58,6 +61,7 @@ impl PayMemo {
         self.gift.payee(context, payout.as_str())?;
         let shop: MerchantResponse =
             ask(context, chain, PAYMENTS, &QueryMsg::Merchant { merchant: invoice.merchant }).await?;
+        let details = Details::verify(&self.link, &signed, &shop.details.keys)?;
 
         let asset = context.asset(&self.asset)?;
         let (amount, change) = match asset.base == usdm.base {
@@ -78,7 +82,7 @@ impl PayMemo {
         memo(
             context,
             Order { action: Action::Pay { invoice, signature }, deadline, owner, forward: None },
-            &terms,
+            &with_details(terms, &details),
         )
     }
 

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use mars_client::Error;
+use mars_client::checkout::Details;
 use mars_client::invoice::SignedInvoice;
 use mars_client::moment::Moment;
 use mars_types::payments::{self, PayReceipt, QueryMsg};
@@ -13,26 +14,38 @@ use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
 use serde_json::json;
 
-use crate::context::assets::of_token;
+use super::details::with_details;
+use super::price::PriceArgs;
 use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
+use crate::output::table::fields;
+use crate::output::units::token;
 use crate::submit::gifts::refused_payee;
 
 #[derive(Debug, Args)]
 pub struct Invoice {
-    /// Amount due, like 12.5USDM
-    pub amount: String,
+    #[command(flatten)]
+    pub price: PriceArgs,
     /// Merchant id; marsd query payments merchants lists them
     #[arg(long, value_name = "N")]
     pub merchant: u32,
-    /// Unique invoice id; each id can be paid only once
+    /// Unique invoice id; each id can be paid only once. A local price or any other detail adds ._d to it
     #[arg(long)]
     pub id: String,
     /// Name of the till key that signs the invoice
     #[arg(long, value_name = "KEY")]
     pub till: String,
+    /// What the buyer pays for, in up to 140 characters
+    #[arg(long, value_name = "TEXT")]
+    pub description: Option<String>,
+    /// Your order number, in up to 64 characters; unlike the id, it stays off the chain
+    #[arg(long, value_name = "TEXT")]
+    pub reference: Option<String>,
+    /// The https page of your shop that the buyer returns to
+    #[arg(long, value_name = "URL")]
+    pub return_url: Option<String>,
     /// When the invoice expires: a duration from now, or a Unix timestamp
     #[arg(long, value_name = "TIME", default_value = "15m")]
     pub expires: Moment,
@@ -54,20 +67,22 @@ impl Invoice {
         }
         let chain = context.chain()?;
         let status = context.checked_status(&chain).await?;
+        let (usdm, price) = self.price.due(context).await?;
         let invoice = payments::Invoice {
             merchant: self.merchant,
             id: self.id,
-            usdm: of_token(context, &self.amount, "usdm")?.value,
+            usdm,
             expiry: self.expires.after(context.now().await?),
         };
         invoice.check().map_err(|error| Failure::usage(error.to_string()))?;
         let contract = context.network()?.contract(PAYMENTS)?.address.clone();
         let till = context.open(&context.key(&self.till)?)?;
-        let signature = till.sign(invoice.signed_text(&status.chain_id, &contract).as_bytes());
-        let signed = SignedInvoice { chain_id: status.chain_id, contract, invoice, signature };
-        assert_payable(context, &signed, &self.till).await?;
-        let link = signed.link(&self.page);
-        // The link is short enough for any level of error correction, and the lowest gives the smallest code.
+        let Self { description, reference, return_url, .. } = self;
+        let details = Details { description, reference, return_url, price };
+        let issued = details.issue(&till, &status.chain_id, &contract, invoice)?;
+        assert_payable(context, &issued.signed, &self.till).await?;
+        let link = issued.link(&self.page);
+        // The lowest level of error correction gives the smallest code.
         let code = QrCode::with_error_correction_level(&link, EcLevel::L);
         let code =
             code.map_err(|error| Error::Usage(format!("{link} does not fit into a QR code: {error}")))?;
@@ -78,8 +93,11 @@ impl Invoice {
         }
         // Terminals mostly show light text on a dark background.
         let shown = code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();
-        Ok(Output::new(json!({"link": link, "invoice": signed.invoice}), format!("{link}\n\n{shown}"))
-            .with_brief(link))
+        let invoice = &issued.signed.invoice;
+        let table = fields([("invoice", invoice.id.clone()), ("amount", token(context, "usdm", usdm)?)]);
+        let output =
+            Output::new(json!({"link": link, "invoice": invoice}), format!("{link}\n\n{shown}\n{table}"));
+        Ok(with_details(output, &issued.details).with_brief(link))
     }
 }
 

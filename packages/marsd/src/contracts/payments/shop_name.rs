@@ -12,8 +12,17 @@ pub fn normalized(name: &str) -> String {
 /// The name in quotes, followed by a warning if it could be mistaken for another. Put it last in its line, after a
 /// word of ours: right-to-left text takes the numbers that follow it along.
 pub fn shown(name: &str) -> String {
+    let quoted = quoted(name);
+    match suspicion(name) {
+        Some(reason) => format!("{quoted}\nwarning: this name {reason}: \"{}\"", name.escape_default()),
+        None => quoted,
+    }
+}
+
+/// A shop's text in quotes that it cannot leave.
+pub fn quoted(text: &str) -> String {
     let mut quoted = String::new();
-    for c in name.chars() {
+    for c in text.chars() {
         match c {
             '\'' => quoted.push(c),
             c if is_combining_mark(c) && !quoted.is_empty() => quoted.push(c),
@@ -21,10 +30,7 @@ pub fn shown(name: &str) -> String {
             c => quoted.extend(c.escape_debug()),
         }
     }
-    match suspicion(name) {
-        Some(reason) => format!("\"{quoted}\"\nwarning: this name {reason}: \"{}\"", name.escape_default()),
-        None => format!("\"{quoted}\""),
-    }
+    format!("\"{quoted}\"")
 }
 
 /// Whether a character looks like our closing quote or the border of a table.

@@ -1,8 +1,8 @@
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
 use mars_client::chain::Included;
+use mars_client::checkout::{Funding, Payment};
+use mars_types::events;
 use mars_types::payments::{Invoice, MerchantResponse, PaymentResponse};
-use mars_types::{AssetUnchecked, events};
 use serde_json::json;
 
 use super::shop_name;
@@ -47,26 +47,33 @@ pub fn payments(context: &Context, payments: &[PaymentResponse]) -> Result<Table
     Ok(list(&[">payment", "invoice", ">paid", ">refunded", "time"], rows))
 }
 
-/// The payment preview. `cost` is the simulated cost; `max` is sent, and the remainder is refunded.
+/// The payment preview. `cost` is the simulated cost, without the margin for slippage.
 pub fn payment_expected(
     context: &Context,
     shop: &MerchantResponse,
     invoice: &Invoice,
     cost: Uint128,
-    max: &Amount,
+    payment: &Payment,
 ) -> Result<Output, Failure> {
     let (name, payout) = (&shop.details.name, &shop.details.payout);
-    let asset = AssetUnchecked::from(&max.asset);
+    let Payment { funding, asset, amount: max, .. } = payment;
+    let (costs, sent) = (context.show_amount(asset, cost), context.show_amount(asset, *max));
+    let (way, limit) = match funding {
+        Funding::Usdm => (None, ("at most", sent)),
+        Funding::Swap(_) => (Some("swap"), ("at most", sent)),
+        Funding::Mint if *max == cost => (Some("mint"), ("mints with", sent)),
+        Funding::Mint => (Some("mint"), ("mints with", format!("{sent}; the change is in USDM"))),
+    };
     let table = fields([
         ("shop", shop_name::shown(name)),
         ("merchant", shop.merchant.to_string()),
         ("payout", payout.to_string()),
         ("invoice", invoice.id.clone()),
         ("amount", token(context, "usdm", invoice.usdm)?),
-        ("costs", context.show_amount(&asset, cost)),
-        ("at most", context.show_amount(&asset, max.value)),
+        ("costs", costs),
+        limit,
     ]);
     let json = json!({"merchant": shop.merchant, "name": name, "payout": payout, "invoice": invoice.id,
-        "usdm": invoice.usdm, "asset": asset, "cost": cost, "max_cost": max.value});
+        "usdm": invoice.usdm, "asset": asset, "cost": cost, "max_cost": max, "way": way});
     Ok(Output::new(json, table))
 }

@@ -1,27 +1,21 @@
 //! Invoice payments and merchant management.
 
-use clap::{Args, Subcommand};
+use clap::Subcommand;
 use cosmwasm_std::HexBinary;
-use mars_client::amount::Amount;
-use mars_client::invoice::SignedInvoice;
-use mars_client::keyring::Backend;
-use mars_client::message;
-use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::route::Goal;
-use mars_types::payments::{Cw20HookMsg, ExecuteMsg, MerchantResponse, PayReceipt, QueryMsg, Switch};
-use mars_types::{AssetUnchecked, Bps, Simulation, events};
+use mars_client::coins::Lookup;
+use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
+use mars_types::{Bps, events};
 
+use super::details::payment_of;
+use super::pay::Pay;
 use super::shop_name::normalized;
-use super::show::{merchant_set, payment_expected};
-use crate::account::balance::Funds;
+use super::show::merchant_set;
+use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::context::names::PAYMENTS;
-use crate::context::{Context, ask};
 use crate::contracts::standard::roles::Roles;
-use crate::contracts::swap::pools::{check_impact, quote};
 use crate::failure::{Failure, Outcome};
-use crate::input::percent::{Percent, SLIPPAGE, slippage};
-use crate::input::terms::{Gift, ImpactArgs};
+use crate::input::terms::Gift;
 use crate::output::event::show_income;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, execute, send_token, submit, submit_to_contract};
@@ -107,35 +101,23 @@ pub enum Payments {
     Roles(Roles),
 }
 
-#[derive(Debug, Args)]
-pub struct Pay {
-    /// Payment link from the merchant
-    pub link: String,
-    /// Maximum to pay in another asset, like 0.001BTC [default: exactly the amount in USDM]
-    #[arg(long, value_name = "AMOUNT")]
-    pub with: Option<String>,
-    /// Refund recipient: an address, a key name or a contract name [default: the sender]
-    #[arg(long, value_name = "ACCOUNT")]
-    pub refund_to: Option<String>,
-    #[command(flatten)]
-    pub gift: Gift,
-    /// Slippage tolerance when paying in another asset, in percent
-    #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
-    pub slippage: Percent,
-    #[command(flatten)]
-    pub impact: ImpactArgs,
-    #[command(flatten)]
-    pub tx: TxArgs,
-}
-
 impl Payments {
     pub async fn run(self, context: &Context) -> Outcome {
         let switch = Switch::Pay;
         let (msg, tx) = match self {
-            Self::Pay(args) => return pay(context, args).await,
+            Self::Pay(args) => return args.run(context).await,
             Self::Refund { merchant, invoice, amount, tx } => {
-                let (usdm, hook) =
-                    (of_token(context, &amount, "usdm")?, Cw20HookMsg::Refund { merchant, invoice });
+                let usdm = of_token(context, &amount, "usdm")?;
+                let payment = match tx.flags.lookup() {
+                    Lookup::Nothing => None,
+                    // The transaction reports whatever is wrong.
+                    _ => payment_of(context, &context.chain()?, merchant, &invoice)
+                        .await
+                        .ok()
+                        .and_then(|found| found.payment),
+                };
+                let invoice = payment.map_or(invoice, |payment| payment.invoice);
+                let hook = Cw20HookMsg::Refund { merchant, invoice };
                 let token = usdm.asset.cw20_address().unwrap_or_default();
                 let contract = &context.network()?.contract(PAYMENTS)?.address;
                 let messages = vec![send_token(context, &tx, token, contract, usdm.value, &hook)?];
@@ -190,66 +172,4 @@ fn keys(context: &Context, tills: &[String]) -> Result<Vec<HexBinary>, Failure> 
         _ => Ok(context.key(till)?.public.to_bytes().into()),
     };
     tills.iter().map(key).collect()
-}
-
-/// Pays an invoice. For assets other than USDM, it sends the simulated cost plus slippage, and never more
-/// than `--with`.
-async fn pay(context: &Context, args: Pay) -> Outcome {
-    let signed = SignedInvoice::parse(&args.link).map_err(|error| Failure::usage(error.to_string()))?;
-    let refund_to = args.refund_to.map(|account| args.gift.payee(context, &account)).transpose()?;
-    let contract = &context.network()?.contract(PAYMENTS)?.address;
-    let chain = context.chain()?;
-    let chain_id = context.checked_status(&chain).await?.chain_id;
-    if (&signed.contract, &signed.chain_id) != (contract, &chain_id) {
-        return Err(Failure::usage("the link is for another network"));
-    }
-    let (invoice, signature) = (signed.invoice, HexBinary::from(signed.signature));
-    let usdm = context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))?;
-    let usdm = Amount { value: invoice.usdm, asset: usdm };
-    let (mut offer, swap) = match &args.with {
-        None => (usdm, None),
-        Some(with) => {
-            let offer = context.amount(with)?;
-            let (from, to) = (AssetUnchecked::from(&offer.asset), AssetUnchecked::from(&usdm.asset));
-            (offer, Some(quote(context, &chain, &from, &to, Goal::Buy(usdm.value.u128())).await?))
-        }
-    };
-    let route = swap.as_ref().map(|swap| swap.route.clone()).unwrap_or_default();
-    let query = QueryMsg::SimulatePay {
-        invoice: invoice.clone(),
-        signature: signature.clone(),
-        asset: AssetUnchecked::from(&offer.asset),
-        amount: offer.value,
-        route: route.clone(),
-    };
-    let simulation: Simulation<PayReceipt> = ask(context, &chain, PAYMENTS, &query).await?;
-    let cost = simulation.result().map_err(Failure::would_refuse)?.cost;
-    if let Some(swap) = &swap {
-        check_impact(context, swap.price_impact, args.impact.max_impact)?;
-        let funds = Funds::query(context, &args.tx, &(&offer.asset).into()).await?;
-        offer.value = funds.affordable(cost, offer.value.min(args.slippage.above(cost)));
-    }
-    let query = QueryMsg::Merchant { merchant: invoice.merchant };
-    let shop: MerchantResponse = ask(context, &chain, PAYMENTS, &query).await?;
-    args.gift.payee(context, shop.details.payout.as_str())?;
-    let expected = payment_expected(context, &shop, &invoice, cost, &offer)?;
-    // A dry run and the request for confirmation show it anyway.
-    if !args.tx.flags.dry_run && (args.tx.flags.yes || context.keyring()?.backend() == Backend::Test) {
-        context.say(expected.text());
-    }
-
-    let (tx, deadline) = (&args.tx, invoice.expiry);
-    let message = match offer.asset.cw20_address() {
-        Some(token) => {
-            let hook = Cw20HookMsg::Pay { invoice, signature, route, deadline, refund_to };
-            send_token(context, tx, token, contract, offer.value, &hook)?
-        }
-        None => {
-            let msg = ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to };
-            let coin = Coin { denom: offer.asset.base.clone(), amount: offer.value.to_string() };
-            message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![coin])?
-        }
-    };
-    let receipt = Box::new(show_income::<events::Paid>);
-    submit(context, chain, tx, Draft { messages: vec![message], expected: Some(expected), receipt }).await
 }

@@ -1,0 +1,84 @@
+// A till that prices in its own currency, and the page that its buyers see.
+
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { violations } from "./accessibility";
+import { pick, press, sees, sign, type } from "./act";
+import { staged } from "./stage";
+
+const stage = staged();
+
+async function tillIn(currency: string): Promise<Page> {
+  const till = await stage().open("/till", { width: 360 });
+  await type(till, "Name of a new shop", "Mars Cafe");
+  await press(till, "Open the shop");
+  await till.getByLabel("Currency").selectOption(currency);
+  await sees(till, `There is no rate for ${currency} yet.`);
+  return till;
+}
+
+const canCharge = (till: Page) => till.getByRole("button", { name: "Charge" }).isEnabled();
+
+test("a buyer sees the price in pesos, mints to pay, and is led back to the shop", async () => {
+  const till = await tillIn("MXN");
+  await till.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await type(till, "Price in MXN", "1.710");
+  expect(await canCharge(till)).toBe(false);
+  await type(till, "MXN per USDM", "17,1");
+  await sees(till, "Write 1710 or 1.71.");
+  await type(till, "Price in MXN", "1.710,00");
+  await sees(till, "1,710.00 MXN = 100.00 USDM");
+  await till.getByText("Order details").click();
+  await type(till, "Description", "<b>Tacos</b>");
+  await type(till, "Order reference", "mesa 4");
+  await type(till, "Return link", "javascript:alert(1)");
+  await press(till, "Charge");
+  await sees(till, "must start with https://");
+  expect(await violations(till)).toEqual([]);
+  await type(till, "Return link", "https://café.example/orders/4");
+  await press(till, "Charge");
+  await press(till, "Copy the link");
+  await sees(till, "Copied");
+  const link = await till.evaluate(() => navigator.clipboard.readText());
+
+  const stripped = link.slice(stage().url.length, link.indexOf("&d="));
+  const buyer = await stage().open(stripped, { wallet: { account: "trader" }, width: 360 });
+  await sees(buyer, "This link was changed or cut short");
+  expect(await buyer.getByRole("button", { name: /^Pay/ }).count()).toBe(0);
+  await buyer.goto(link);
+  await sees(buyer, "<b>Tacos</b>");
+  await pick(buyer, "You pay", "USDC");
+  await sees(buyer, "Mint at the treasury");
+  await sign(buyer, "Pay 100.00 USDM");
+  const back = buyer.getByRole("link", { name: "Return to xn--caf-dma.example" });
+  expect(await back.getAttribute("href")).toBe("https://xn--caf-dma.example/orders/4");
+  expect(await violations(buyer)).toEqual([]);
+  await till.reload();
+  await sees(till, "100.00 USDM paid");
+  for (const page of [buyer, till]) for (const text of ["1,710.00 MXN", "mesa 4"]) await sees(page, text);
+});
+
+test("a till does not charge at an old rate, whether typed or from a source", async () => {
+  const { chain, url } = stage();
+  const [file, source] = [await chain.network(), `${url}/rates.json`];
+  await chain.writeNetwork({ ...file, mars: { ...file.mars, rate_sources: [source] } });
+  const till = await tillIn("JPY");
+  const today = Math.floor(Date.now() / 1000);
+  await till.route(source, (route) =>
+    route.fulfill({ json: { base: "USD", timestamp: today, rates: { JPY: 150 } } }),
+  );
+  await type(till, "JPY per USDM", "120");
+  await till.getByLabel("Rate source").selectOption(source);
+  await type(till, "Price in JPY", "６００");
+  await sees(till, "600 JPY = 4.00 USDM");
+
+  await till.clock.setSystemTime((today + 5 * 86_400) * 1000);
+  await till.reload();
+  await type(till, "Price in JPY", "600");
+  for (const remedy of ["Type my own rate", "Keep it for another day"]) {
+    await sees(till, remedy);
+    expect(await canCharge(till)).toBe(false);
+    await press(till, remedy);
+  }
+  await sees(till, "600 JPY = 5.00 USDM");
+});

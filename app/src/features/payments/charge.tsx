@@ -1,0 +1,148 @@
+import {
+  type IssuedInvoice,
+  isCurrentRate,
+  issueInvoice,
+  type LocalPrice,
+  localPrice,
+  nextTime,
+  type Rate,
+  usdmOf,
+} from "mars-sdk";
+import { type FormEvent, useId, useState } from "react";
+import { attempt, chargeProblem, formatLocal } from "../../actions/invoice-details";
+import { invoiceAmount } from "../../actions/pay-invoice";
+import type { Till } from "../../actions/till";
+import { t } from "../../i18n";
+import { format } from "../../money/amount";
+import { parseTyped } from "../../money/typed";
+import { useApp } from "../../state/hooks";
+import { deviceStore } from "../../state/storage";
+import { useStored } from "../../state/use-stored";
+import { PricingFields, usePricing } from "./pricing";
+import { keepsSales, storeSale } from "./sales";
+
+/** Time to pay an invoice, seconds. */
+const VALID_FOR = 15 * 60;
+/** The smallest invoice, uusdm. */
+const MINIMUM = 10_000n;
+
+/** Reads a local price, or USDM if there is no rate. */
+function readDue(text: string, rate: Rate | undefined): { usdm: string; price?: LocalPrice } {
+  if (rate) {
+    const price = localPrice(text, rate);
+    return { usdm: `${usdmOf(price)}`, price };
+  }
+  const usdm = parseTyped(text, 6);
+  if (typeof usdm === "string") throw new RangeError(usdm);
+  if (usdm < MINIMUM)
+    throw new RangeError(t("The minimum invoice is {amount} USDM.", { amount: format(MINIMUM, 6) }));
+  return { usdm: `${usdm}` };
+}
+
+type Props = { name: string; till: Till; ask: (issued: IssuedInvoice) => void };
+
+/** The till's form for a new invoice. */
+export function Charge({ name, till: { merchant, key }, ask }: Props) {
+  const { live, network } = useApp();
+  const [text, type] = useState("");
+  const [description, setDescription] = useState("");
+  const [reference, setReference] = useState("");
+  const [returnUrl = "", setReturnUrl] = useStored<string>(
+    deviceStore,
+    `return-link.${merchant}`,
+    (stored) => typeof stored === "string",
+  );
+  const [error, setError] = useState<string>();
+  const pricing = usePricing(merchant);
+  const { settings, rate } = pricing;
+  const lacksRate = settings !== undefined && !(rate && isCurrentRate(rate));
+  const { value: due, problem } = attempt(() => (text === "" || lacksRate ? undefined : readDue(text, rate)));
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (!due) return;
+    // The rate may have lapsed while the form was open.
+    const { usdm, price } = readDue(text, rate);
+    const now = await nextTime(live.rpc, network);
+    const part = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+    const id = `${now.toString(36)}-${part.toString(36)}`.toUpperCase();
+    const issued = await issueInvoice(`${location.origin}/`, key, {
+      chainId: network.file.chain_id,
+      contract: network.address("payments"),
+      invoice: { merchant, id, usdm, expiry: now + VALID_FOR },
+      details: { description, reference, returnUrl, price },
+    });
+    storeSale(network, issued);
+    ask(issued);
+  };
+  return (
+    <form
+      className="slip stack"
+      onSubmit={(event) => void submit(event).catch((error) => setError(chargeProblem(error)))}
+    >
+      <h1>
+        <bdi>{name}</bdi>
+      </h1>
+      <div className="field">
+        <label className="label" htmlFor="charge">
+          {settings ? t("Price in {currency}", { currency: settings.currency }) : t("Amount in USDM")}
+        </label>
+        <div className="amount">
+          <input
+            id="charge"
+            inputMode="decimal"
+            autoComplete="off"
+            placeholder="0"
+            value={text}
+            onChange={(event) => type(event.target.value)}
+          />
+        </div>
+      </div>
+      {due?.price && (
+        <p role="status">
+          {formatLocal(due.price)} = <b>{invoiceAmount(due)}</b>
+        </p>
+      )}
+      {problem && <p className="note bad">{problem}</p>}
+      {error !== undefined && (
+        <p className="note bad" role="alert">
+          <b>{t("No invoice was made.")}</b> {error}
+        </p>
+      )}
+      <button type="submit" className="button main" disabled={!due}>
+        {t("Charge")}
+      </button>
+      <PricingFields {...pricing} />
+      <details>
+        <summary>{t("Order details")}</summary>
+        <div className="input">
+          <TextField label={t("Description")} value={description} set={setDescription} />
+          <TextField label={t("Order reference")} value={reference} set={setReference} />
+          <TextField label={t("Return link")} value={returnUrl} set={setReturnUrl} />
+        </div>
+      </details>
+      {!keepsSales(network, merchant) && (
+        <p className="note bad">
+          {t(
+            "This browser cannot store more prices and references. Export a statement before you close the page.",
+          )}
+        </p>
+      )}
+    </form>
+  );
+}
+
+function TextField({ label, value, set }: { label: string; value: string; set: (text: string) => void }) {
+  const id = useId();
+  return (
+    <>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        dir="auto"
+        autoComplete="off"
+        value={value}
+        onChange={(event) => set(event.target.value)}
+      />
+    </>
+  );
+}

@@ -1,0 +1,14 @@
+//! A shop's checkout: prices in its own currency, the signed details of an invoice, and the buyer's payment.
+
+mod details;
+mod error;
+mod number;
+mod payment;
+mod price;
+mod rate;
+
+pub use self::details::{DETAILS_MARK, Details, Issued};
+pub use self::error::CheckoutError;
+pub use self::payment::{Funding, Payment, cheaper_mint};
+pub use self::price::{Currency, LocalPrice};
+pub use self::rate::Rate;

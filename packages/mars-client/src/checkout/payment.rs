@@ -1,0 +1,77 @@
+//! Pays an invoice with USDM, or with an asset that is minted into USDM or swapped for it.
+
+use cosmrs::Any;
+use cosmwasm_std::Uint128;
+use mars_types::AssetUnchecked;
+use mars_types::payments::Cw20HookMsg;
+use mars_types::swap::Hop;
+use mars_types::treasury::{MintReceipt, MintRequirement, QueryMsg};
+
+use crate::chain::Chain;
+use crate::invoice::SignedInvoice;
+use crate::network::Network;
+use crate::route::Goal;
+use crate::trade::{Order, quote_swap};
+use crate::{Result, message};
+
+/// Where the USDM for an invoice comes from.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Funding {
+    /// The buyer's balance.
+    Usdm,
+    /// The treasury takes the whole amount, and the buyer keeps any USDM beyond the invoice.
+    Mint,
+    /// The payments contract swaps by this route, and returns what it does not need.
+    Swap(Vec<Hop>),
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Payment {
+    pub funding: Funding,
+    pub asset: AssetUnchecked,
+    /// What the buyer sends, in base units.
+    pub amount: Uint128,
+    /// Defaults to the sender.
+    pub refund_to: Option<String>,
+}
+
+/// The smallest mint of `usdm`, unless the treasury refuses it or a swap costs less. As in a trade, XMS is only swapped.
+pub async fn cheaper_mint(
+    chain: &Chain,
+    network: &Network,
+    asset: &AssetUnchecked,
+    usdm: Uint128,
+) -> Result<Option<MintReceipt>> {
+    let token = |name| network.contract(name).map(|contract| AssetUnchecked::cw20(&contract.address));
+    if [token("usdm")?, token("xms")?].contains(asset) {
+        return Ok(None);
+    }
+    let query = QueryMsg::RequiredForMint { asset: asset.clone(), usdm };
+    let required: MintRequirement = chain.smart(&network.contract("treasury")?.address, &query).await?;
+    let Ok(mint) = required.simulation.result() else { return Ok(None) };
+    let swap = quote_swap(chain, network, asset, &token("usdm")?, Goal::Buy(usdm.u128())).await?;
+    let swap = swap.and_then(|swap| swap.simulation.receipt);
+    Ok(swap.is_none_or(|swap| mint.amount <= swap.offer.amount).then_some(mint))
+}
+
+impl Payment {
+    /// The messages of one transaction. Pass them through [`Coins::prepare`](crate::coins::Coins::prepare).
+    pub fn messages(self, network: &Network, sender: &str, signed: &SignedInvoice) -> Result<Vec<Any>> {
+        let Self { funding, asset, amount, refund_to } = self;
+        let (due, deadline) = (signed.invoice.usdm, signed.invoice.expiry);
+        let contract = &network.contract("payments")?.address;
+        let pay = |asset: &AssetUnchecked, amount: Uint128, route: Vec<Hop>| {
+            let (invoice, signature) = (signed.invoice.clone(), signed.signature.clone().into());
+            let msg = Cw20HookMsg::Pay { invoice, signature, route, deadline, refund_to };
+            message::pay(sender, contract, asset, amount, &msg)
+        };
+        Ok(match funding {
+            Funding::Usdm => vec![pay(&asset, amount, vec![])?],
+            Funding::Swap(route) => vec![pay(&asset, amount, route)?],
+            Funding::Mint => vec![
+                Order::new(network, sender, deadline).mint(&asset, amount, due)?,
+                pay(&AssetUnchecked::cw20(&network.contract("usdm")?.address), due, vec![])?,
+            ],
+        })
+    }
+}

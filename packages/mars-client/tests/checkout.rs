@@ -1,0 +1,72 @@
+//! The checkout's shared vectors, which the TypeScript package must pass too.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing)]
+
+use mars_client::checkout::{CheckoutError, Details, LocalPrice, Rate};
+use mars_client::invoice::SignedInvoice;
+use mars_client::keyring::Key;
+use mars_types::payments::Invoice;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+fn vectors<T: DeserializeOwned>(section: &str) -> T {
+    let all: Value = serde_json::from_str(include_str!("../../../tests/vectors/checkout.json")).unwrap();
+    serde_json::from_value(all[section].clone()).unwrap()
+}
+
+fn till() -> Key {
+    Key::from_hex(&vectors::<String>("key")).unwrap()
+}
+
+/// A result, or its error's variant in snake case.
+fn outcome(result: Result<String, CheckoutError>) -> String {
+    result.unwrap_or_else(|error| {
+        let mut name = String::new();
+        for letter in format!("{error:?}").chars().take_while(char::is_ascii_alphabetic) {
+            name.extend((letter.is_uppercase() && !name.is_empty()).then_some('_'));
+            name.push(letter.to_ascii_lowercase());
+        }
+        name
+    })
+}
+
+#[test]
+fn prices() {
+    for [typed, currency, rate, expected] in vectors::<Vec<[String; 4]>>("prices") {
+        let read = || {
+            let price = LocalPrice::new(&typed, &Rate::typed(&rate, currency.parse()?)?)?;
+            Ok(format!("{} / {} = {}", price.amount, price.rate, price.usdm()?))
+        };
+        assert_eq!(outcome(read()), expected, "{typed} {currency} at {rate}");
+    }
+}
+
+#[test]
+fn sources() {
+    for (response, expected) in vectors::<Vec<(Value, String)>>("sources") {
+        let rate = Rate::read(&response, "MXN".parse().unwrap(), vectors("now"));
+        assert_eq!(outcome(rate.map(|rate| rate.value)), expected, "{response}");
+    }
+}
+
+#[test]
+fn issued_links() {
+    for (id, details, expected) in vectors::<Vec<(String, Details, String)>>("issued") {
+        let invoice = Invoice { merchant: 1, id, usdm: 5_000_000u128.into(), expiry: vectors("now") };
+        let issued = details.clone().issue(&till(), "mars-1", "mars1payments", invoice);
+        assert_eq!(outcome(issued.map(|issued| issued.link(""))), expected, "{details:?}");
+    }
+}
+
+#[test]
+fn verified_links() {
+    let keys = [vec![2; 33].into(), till().public().to_bytes().into()];
+    for [name, link, expected] in vectors::<Vec<[String; 3]>>("verified") {
+        let texts = Details::verify(&link, &SignedInvoice::parse(&link).unwrap(), &keys).map(|details| {
+            let Details { description, reference, return_url, price } = details;
+            [description, reference, return_url, price.map(|price| price.amount)]
+                .map(Option::unwrap_or_default)
+                .join("|")
+        });
+        assert_eq!(outcome(texts), expected, "{name}");
+    }
+}

@@ -1,0 +1,63 @@
+//! The amount of an invoice, in USDM or in the shop's own currency.
+
+use std::time::UNIX_EPOCH;
+
+use clap::Args;
+use cosmwasm_std::Uint128;
+use mars_client::checkout::{Currency, LocalPrice, Rate};
+use unicode_normalization::UnicodeNormalization;
+
+use crate::context::Context;
+use crate::context::assets::of_token;
+use crate::failure::Failure;
+use crate::output::figures::utc;
+
+#[derive(Debug, Args)]
+pub struct PriceArgs {
+    /// Amount due, like 12.5USDM, or a price in your currency, like 85.50MXN or 600JPY
+    amount: String,
+    /// Units of your currency per USDM, like 17.1
+    #[arg(long, conflicts_with = "rate_source")]
+    rate: Option<String>,
+    /// Take the rate from this JSON service; it must be at most 4 days old
+    #[arg(long, value_name = "URL")]
+    rate_source: Option<String>,
+}
+
+impl PriceArgs {
+    /// The uusdm that the buyer owes, and the local price if there is one.
+    pub async fn due(&self, context: &Context) -> Result<(Uint128, Option<LocalPrice>), Failure> {
+        let (number, currency) = split(&self.amount);
+        let rate = match (currency, &self.rate, &self.rate_source) {
+            (None, None, None) => return Ok((of_token(context, &self.amount, "usdm")?.value, None)),
+            (None, ..) => {
+                return Err(Failure::usage(format!(
+                    "a rate needs a price with its ISO 4217 currency code, like 85.50MXN, but the amount is {:?}",
+                    self.amount
+                )));
+            }
+            (Some(currency), None, None) => {
+                return Err(Failure::usage(format!(
+                    "there is no rate for {currency}; give the {currency} per USDM with --rate, or name a --rate-source"
+                )));
+            }
+            (Some(currency), Some(typed), _) => {
+                Rate::typed(typed, currency).map_err(|error| Failure::usage(format!("--rate {error}")))?
+            }
+            (Some(currency), None, Some(url)) => {
+                Rate::fetch(url, currency, UNIX_EPOCH.elapsed().map_err(Failure::internal)?.as_secs()).await?
+            }
+        };
+        if let Some(time) = rate.time {
+            context.say(format!("the source's rate is dated {}", utc(time)));
+        }
+        let price = LocalPrice::new(number, &rate)?;
+        Ok((price.usdm()?, Some(price)))
+    }
+}
+
+/// The number in a price, and the currency whose code comes before or after it.
+fn split(price: &str) -> (&str, Option<Currency>) {
+    let code: String = price.chars().filter(|c| c.is_alphabetic()).nfkc().collect();
+    (price.trim().trim_matches(char::is_alphabetic), code.parse().ok())
+}

@@ -1,0 +1,59 @@
+// Prices in a shop's own currency. The buyer always owes USDM.
+
+import { formatUnits, parseUnits } from "../amount.js";
+import { CURRENCIES } from "../schema/currencies.js";
+import { CheckoutError } from "./error.js";
+import { readNumber } from "./number.js";
+import { isCurrentRate, type Rate } from "./rate.js";
+
+/** Such as `{ currency: "MXN", amount: "85.50", rate: "17.1" }`. The rate is in units of the currency per USDM. */
+export type LocalPrice = { currency: string; amount: string; rate: string };
+
+const CENT = 10_000n;
+const MAX_CENTS = 100_000_000_000n;
+
+/** The ISO 4217 codes in which a shop can price. */
+export const currencyCodes = (): string[] => CURRENCIES.flatMap(({ codes }) => codes.split(" ")).sort();
+
+/** Reads an amount as the users of the rate's currency type it. Throws `CheckoutError`, also for an old rate. */
+export function localPrice(typed: string, rate: Rate, now?: number): LocalPrice {
+  const currency = rate.currency.toUpperCase();
+  const notation = CURRENCIES.find(({ codes }) => codes.split(" ").includes(currency));
+  if (notation === undefined) {
+    throw new CheckoutError("currency", `${JSON.stringify(rate.currency)} is not a currency code like MXN.`);
+  }
+  if (!isCurrentRate(rate, now)) {
+    const dated = new Date((rate.time ?? 0) * 1000).toJSON();
+    throw new CheckoutError(
+      "old_rate",
+      `The rate of ${rate.value} ${currency} is not current: it is dated ${dated}.`,
+    );
+  }
+  const { decimals } = notation;
+  const [whole = "", part = ""] = formatUnits(readNumber(typed, notation), decimals).split(".");
+  const amount = decimals === 0 ? whole : `${whole}.${part.padEnd(decimals, "0")}`;
+  const price = { currency, amount, rate: rate.value };
+  usdmOf(price);
+  return price;
+}
+
+/** What the buyer owes, in uusdm: the price at its rate, to the nearest cent. Throws if no invoice can ask for that. */
+export function usdmOf({ currency, amount, rate }: LocalPrice): bigint {
+  const [local, perUsdm] = [millionths(amount), millionths(rate)];
+  const cents = (local * 200n + perUsdm) / (2n * perUsdm);
+  if (cents < 1n || cents > MAX_CENTS) {
+    throw new CheckoutError(
+      "range",
+      `${amount} ${currency} at ${rate} is not between 0.01 and 1,000,000,000 USDM.`,
+    );
+  }
+  return cents * CENT;
+}
+
+function millionths(plain: string): bigint {
+  if (/^\d{1,15}(\.\d{1,6})?$/.test(plain) && /[1-9]/.test(plain)) return parseUnits(plain, 6);
+  throw new CheckoutError(
+    "number",
+    `${JSON.stringify(plain)} is not a positive number with up to 6 decimals.`,
+  );
+}
