@@ -1,12 +1,13 @@
 // Lists that contracts return in pages, read to their end.
 
-import type { Network } from "./network.js";
-import type { Query } from "./query.js";
+import type { ContractName, Network } from "./network.js";
+import { contractQuery, type Query } from "./query.js";
 import type { CampaignsResponse } from "./schema/airdrop.js";
 import type { OwedResponse } from "./schema/bridge.js";
 import type { DatesResponse, LoansResponse } from "./schema/fixed-income.js";
 import type { ProposalsResponse } from "./schema/governance.js";
 import type { TokensResponse } from "./schema/membership.js";
+import type { SourcesResponse } from "./schema/oracle.js";
 import type { MerchantsResponse, PaymentsResponse } from "./schema/payments.js";
 import type { PoolsResponse } from "./schema/swap.js";
 import type { ClaimsResponse } from "./schema/treasury.js";
@@ -38,6 +39,30 @@ export const allPools = (network: Network): Query<PoolsResponse> =>
   paged<"pools", PoolsResponse>("pools", 30, (limit, last) =>
     network.query("swap", { pools: { limit, ...from(last?.pool) } }),
   );
+
+type Pauses<S> = {
+  pauses: { switch: S; paused: boolean; state: { pause?: { until?: number | null } | null } }[];
+};
+
+/** The pause switches of a contract. Those of the oracle are in `allSources`. */
+export function allPauses<S extends string | object>(
+  network: Network,
+  contract: ContractName,
+): Query<Pauses<S>> {
+  const page = (pauses: object) => contractQuery<Pauses<S>>(network.address(contract), { pauses });
+  if (contract === "airdrop") {
+    return paged<"pauses", Pauses<S>>("pauses", 100, (limit, last) => page({ limit, ...from(last?.switch) }));
+  }
+  if (contract !== "swap") return page({});
+  // The contract's limit counts pools, and each has two switches.
+  return paged<"pauses", Pauses<S>>("pauses", 60, (limit, last) =>
+    page({ limit: Math.ceil(limit / 2), ...from(last && Object.values(last.switch)[0]) }),
+  );
+}
+
+/** The oracle has at most 40 assets, which fit on one page. */
+export const allSources = (network: Network): Query<SourcesResponse> =>
+  network.query("oracle", { sources: { limit: 40 } });
 
 export const allCampaigns = (network: Network): Query<CampaignsResponse> =>
   paged<"campaigns", CampaignsResponse>("campaigns", 100, (limit, last) =>

@@ -1,5 +1,5 @@
 import type { ContractName, Network, Querier } from "mars-sdk";
-import { contractQuery } from "mars-sdk";
+import { allPauses, allSources } from "mars-sdk";
 import { t } from "../i18n";
 
 /** `until` is absent if only the MarsDAO can end the pause. */
@@ -25,7 +25,7 @@ const STOPS: Record<string, (of: string) => string> = {
   "bridge home": (of) => t("inbound transfers over {of}", { of }),
 };
 
-const UNPAGED = [
+const CONTRACTS = [
   "treasury",
   "staking",
   "fixed-income",
@@ -37,9 +37,9 @@ const UNPAGED = [
   "genesis",
   "sale",
   "vesting",
+  "swap",
+  "airdrop",
 ] as const;
-/** Each pool has two switches. */
-const POOLS = 30;
 
 function stopped(network: Network, contract: string, named: string | object): string {
   const [kind = "", what = ""] = typeof named === "string" ? [named] : (Object.entries(named)[0] ?? []);
@@ -52,23 +52,8 @@ function stopped(network: Network, contract: string, named: string | object): st
 
 /** Everything that is paused in any contract at the time `now`. */
 export async function readPauses(chain: Querier, network: Network, now: number): Promise<PauseList> {
-  type Entry = {
-    switch: string | object;
-    paused: boolean;
-    state: { pause?: { until?: number | null } | null };
-  };
-  const switches = async (contract: ContractName, page: object = {}): Promise<Entry[]> => {
-    if (!network.has(contract)) return [];
-    return (
-      await chain.query(contractQuery<{ pauses: Entry[] }>(network.address(contract), { pauses: page }))
-    ).pauses;
-  };
-  const pools = async (after: number): Promise<Entry[]> => {
-    const page = await switches("swap", { start_after: after, limit: POOLS });
-    return page.length < 2 * POOLS ? page : [...page, ...(await pools(after + POOLS))];
-  };
-  const running = async (contract: string, entries: Promise<Entry[]>): Promise<Paused[]> =>
-    (await entries)
+  const running = async (contract: ContractName): Promise<Paused[]> =>
+    (await chain.query(allPauses(network, contract))).pauses
       .filter(({ paused }) => paused)
       .map((entry) => ({
         what: stopped(network, contract, entry.switch),
@@ -76,7 +61,7 @@ export async function readPauses(chain: Querier, network: Network, now: number):
       }));
   const prices = async (): Promise<Paused[]> => {
     if (!network.has("oracle")) return [];
-    const { sources } = await chain.query(network.query("oracle", { sources: { limit: 40 } }));
+    const { sources } = await chain.query(allSources(network));
     return sources.flatMap(({ asset, switch: { pause } }) =>
       pause && (pause.until == null || pause.until > now)
         ? {
@@ -87,10 +72,8 @@ export async function readPauses(chain: Querier, network: Network, now: number):
     );
   };
   const all = await Promise.allSettled([
-    ...UNPAGED.map((contract) => running(contract, switches(contract))),
+    ...CONTRACTS.filter((contract) => network.has(contract)).map(running),
     prices(),
-    running("swap", pools(0)),
-    running("airdrop", switches("airdrop", { limit: 100 })),
   ]);
   return {
     found: all.flatMap((each) => (each.status === "fulfilled" ? each.value : [])),

@@ -90,8 +90,11 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
             }
         }
         Venue::Contract { proposals, .. } => {
-            let newest = QueryMsg::Decisions { start_before: None, limit: PAGE };
-            let DecisionsResponse { decisions } = chain.smart(delegator, &newest).await?;
+            let before = |last: Option<&DecisionResponse>| QueryMsg::Decisions {
+                start_before: last.map(|last| last.proposal),
+                limit: PAGE,
+            };
+            let decisions = chain.list(delegator, before, |page: DecisionsResponse| page.decisions).await?;
             for DecisionResponse { proposal, option, cast, .. } in decisions {
                 let query = json!({"proposal": {"proposal_id": proposal}});
                 let found: Value = match chain.smart(proposals.as_str(), &query).await {

@@ -31,10 +31,21 @@ impl Chain {
         &self,
         contract: &str,
         after: impl Fn(Option<&T>) -> Q,
-        mut entries: impl FnMut(R) -> Vec<T>,
+        entries: impl FnMut(R) -> Vec<T>,
     ) -> Result<Vec<T>> {
-        let (mut all, mut longest) = (Vec::new(), u64::MAX);
-        loop {
+        self.list_up_to(contract, after, entries, usize::MAX).await
+    }
+
+    /// Like [`Chain::list`], but returns only the first `count` entries.
+    pub async fn list_up_to<Q: Serialize, R: DeserializeOwned, T>(
+        &self,
+        contract: &str,
+        after: impl Fn(Option<&T>) -> Q,
+        mut entries: impl FnMut(R) -> Vec<T>,
+        count: usize,
+    ) -> Result<Vec<T>> {
+        let (mut all, mut longest) = (Vec::new(), u64::try_from(count).unwrap_or(u64::MAX));
+        while all.len() < count {
             let mut query = serde_json::to_value(after(all.last()))
                 .map_err(|error| Error::Internal(error.to_string()))?;
             let limit = lower_limit(&mut query, longest).unwrap_or_default();
@@ -46,10 +57,12 @@ impl Chain {
                 response => entries(response?),
             };
             if page.is_empty() {
-                return Ok(all);
+                break;
             }
             all.extend(page);
         }
+        all.truncate(count);
+        Ok(all)
     }
 }
 
@@ -72,14 +85,11 @@ pub async fn proposals(
         start_before: Some(last.map_or(ids.end, |last| last.proposal)),
         limit: PAGE,
     };
-    let mut left = limit;
     let entries = |ProposalsResponse { mut proposals }| {
         proposals.retain(|summary| ids.contains(&summary.proposal));
-        proposals.truncate(left);
-        left = left.saturating_sub(proposals.len());
         proposals
     };
-    chain.list(contract, before, entries).await
+    chain.list_up_to(contract, before, entries, limit).await
 }
 
 /// Queries all pools of a swap contract.
@@ -179,11 +189,6 @@ pub async fn loans(
         });
         fixed_income::QueryMsg::Loans { date, start_after, limit: PAGE }
     };
-    let mut left = limit.and_then(|limit| usize::try_from(limit).ok()).unwrap_or(usize::MAX);
-    let entries = |LoansResponse { mut loans }| {
-        loans.truncate(left);
-        left = left.saturating_sub(loans.len());
-        loans
-    };
-    chain.list(contract, after, entries).await
+    let count = limit.and_then(|limit| usize::try_from(limit).ok()).unwrap_or(usize::MAX);
+    chain.list_up_to(contract, after, |page: LoansResponse| page.loans, count).await
 }

@@ -1,10 +1,7 @@
-import { assetKey } from "mars-sdk";
+import { allSources, assetKey } from "mars-sdk";
 import { t } from "../../i18n";
 import { afterMessage, type Backing, type Risk, risksOf } from "../../proposal/backing";
 import { useAnswer, useApp } from "../../state/hooks";
-
-/** The oracle has no more. */
-const MAX_SOURCES = 40;
 
 const WORDS: Record<Risk, string> = {
   "fixed price": t(
@@ -19,7 +16,7 @@ const WORDS: Record<Risk, string> = {
 export function UnsafeBacking({ messages }: { messages: unknown[] }) {
   const { network } = useApp();
   const assets = useAnswer(network.query("treasury", { assets: {} })).value?.assets;
-  const sources = useAnswer(network.query("oracle", { sources: { limit: MAX_SOURCES } })).value?.sources;
+  const sources = useAnswer(allSources(network)).value?.sources;
   const params = useAnswer(network.query("treasury", { config: {} })).value?.params;
   if (!assets || !sources || !params) return null;
   const before: Backing = {

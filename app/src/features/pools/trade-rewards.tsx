@@ -1,11 +1,12 @@
 import type { DayResponse } from "mars-sdk/schema/incentives";
+import { useState } from "react";
 import { rewardClaim } from "../../actions/claim";
 
 import { explain } from "../../actions/explain";
 import { rich, t } from "../../i18n";
 import { dateLocale } from "../../i18n/language";
 import { format } from "../../money/amount";
-import { useAccount, useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
+import { useAccount, useAnswers, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
 import { Answer, together } from "../figures/answer";
 import { ActionButton, ActionStatus } from "../forms/action-button";
 
@@ -21,12 +22,15 @@ export function TradeRewards() {
   const { network } = useApp();
   const account = useAccount()?.address;
   const today = Math.floor(useNow() / DAY);
-  const past = Array.from({ length: MAX_DAYS }, (_, at) => today - 1 - at);
-  const ask = (days: number[]) =>
+  const [pages, setPages] = useState(1);
+  const past = Array.from({ length: pages }, (_, page) =>
+    Array.from({ length: MAX_DAYS }, (_, at) => today - 1 - page * MAX_DAYS - at),
+  );
+  const answers = useSteadyAnswers(
     account === undefined || today === 0
-      ? undefined
-      : network.query("incentives", { days: { account, days } });
-  const answer = together(useAnswer(ask([today])), useAnswer(ask(past)));
+      ? []
+      : [[today], ...past].map((days) => network.query("incentives", { days: { account, days } })),
+  );
   return (
     <section className="stack">
       <h2>{t("Trades")}</h2>
@@ -34,15 +38,18 @@ export function TradeRewards() {
       {account === undefined ? (
         <p className="dim">{t("Connect a wallet to see what your trades earned.")}</p>
       ) : (
-        <Answer of={answer}>
-          {([{ days: now }, { days }]) => (
+        <Answer of={answers.length > 0 ? together(...answers) : {}}>
+          {([now, ...earlier]) => (
             <>
               <p className="dim">
                 {t("Eligible fees today: {amount}. You can claim the rewards tomorrow.", {
-                  amount: dollars(now[0]?.own_fees ?? "0"),
+                  amount: dollars(now?.days[0]?.own_fees ?? "0"),
                 })}
               </p>
-              <Days account={account} days={days.filter((day) => day.own_fees !== "0")} />
+              <Days account={account} past={earlier.flatMap(({ days }) => days)} />
+              <button type="button" className="button quiet" onClick={() => setPages(pages + 1)}>
+                {t("Show older")}
+              </button>
             </>
           )}
         </Answer>
@@ -52,9 +59,10 @@ export function TradeRewards() {
   );
 }
 
-function Days({ account, days }: { account: string; days: DayResponse[] }) {
+function Days({ account, past }: { account: string; past: DayResponse[] }) {
   const { network } = useApp();
   const now = useNow();
+  const days = past.filter((day) => day.own_fees !== "0");
   const open = days.filter((day) => !day.claimed);
   // Day by day, because one that gives nothing would refuse the claim of all.
   const claims = useAnswers(
@@ -63,7 +71,11 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
     ),
   );
   if (days.length === 0)
-    return <div className="empty">{t("No trades that earn rewards in the last 31 days.")}</div>;
+    return (
+      <div className="empty">
+        {t("No trades that earn rewards in the last {count} days.", { count: past.length })}
+      </div>
+    );
 
   const rewards = new Map(open.map(({ day }, at) => [day, claims[at]?.value]));
   const earned = (day: DayResponse) => {
@@ -77,7 +89,10 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
     if (receipt) return `${format(BigInt(receipt.amount), 6)} XMS`;
     return refusal ? explain(refusal, now).problem : "…";
   };
-  const ready = open.filter(({ day }) => rewards.get(day)?.receipt).map(({ day }) => day);
+  const ready = open
+    .filter(({ day }) => rewards.get(day)?.receipt)
+    .map(({ day }) => day)
+    .slice(0, MAX_DAYS);
   const sum = ready.reduce((all, day) => all + BigInt(rewards.get(day)?.receipt?.amount ?? 0), 0n);
   return (
     <>

@@ -33,6 +33,7 @@ export function Transfers({ channels, to }: { channels: Channel[]; to: string })
           </ul>
         )}
       </Answer>
+      <p className="dim">{t("Only recent transfers are listed. A block explorer has the older ones.")}</p>
     </section>
   );
 }

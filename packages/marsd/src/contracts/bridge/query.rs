@@ -1,6 +1,8 @@
 use clap::Subcommand;
+use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_types::bridge::{LanesResponse, OwedResponse, QueryMsg};
+use mars_client::list::PAGE;
+use mars_types::bridge::{LanesResponse, OwedEntry, OwedResponse, QueryMsg};
 
 use super::show::{lanes, owed};
 use crate::context::assets::bridged;
@@ -36,9 +38,20 @@ impl Bridge {
             Self::Owed { token, page } => {
                 let (_, token) = bridged(context, &token)?;
                 let start_after = page.start_after.map(|owner| context.address(&owner)).transpose()?;
-                let query = QueryMsg::Owed { token: token.clone(), start_after, limit: page.limit };
-                let answer: OwedResponse = ask(context, chain, BRIDGE, &query).await?;
-                Ok(Output::new(json_of(&answer)?, owed(context, &token, &answer)))
+                let contract = &context.network()?.contract(BRIDGE)?.address;
+                let after = |last: Option<&OwedEntry>| QueryMsg::Owed {
+                    token: token.clone(),
+                    start_after: last.map(|last| last.owner.to_string()).or_else(|| start_after.clone()),
+                    limit: PAGE,
+                };
+                let mut total = Uint128::zero();
+                let entries = |response: OwedResponse| {
+                    total = response.total;
+                    response.owed
+                };
+                let (entries, more) = page.limit.list(chain, contract, after, entries).await?;
+                let answer = OwedResponse { total, owed: entries };
+                Ok(Output::new(json_of(&answer)?, owed(context, &token, &answer)).with_more(more))
             }
             Self::Contract(query) => query.run(context, chain, BRIDGE).await,
         }

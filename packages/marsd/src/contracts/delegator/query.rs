@@ -1,12 +1,14 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::delegator::{all, ballots};
-use mars_types::delegator::{ConfigResponse, QueryMsg};
+use mars_client::list::PAGE;
+use mars_types::delegator::{ConfigResponse, DecisionResponse, DecisionsResponse, QueryMsg};
 
 use super::show::{State, decisions, details, overview};
 use super::tx::Name;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
+use crate::input::page::Limit;
 
 #[derive(Debug, Subcommand)]
 pub enum Delegator {
@@ -21,8 +23,8 @@ pub enum Delegator {
         /// Start before this proposal
         #[arg(long, value_name = "PROPOSAL")]
         start_before: Option<u64>,
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
 }
 
@@ -42,7 +44,14 @@ impl Delegator {
             }
             Self::Decisions { name, start_before, limit } => {
                 let address = context.delegator(&name.delegator).await?;
-                decisions(&chain.smart(&address, &QueryMsg::Decisions { start_before, limit }).await?)
+                let after = |last: Option<&DecisionResponse>| QueryMsg::Decisions {
+                    start_before: last.map(|last| last.proposal).or(start_before),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, &address, after, |page: DecisionsResponse| page.decisions).await?;
+                let answer = DecisionsResponse { decisions: entries };
+                Ok(decisions(&answer)?.with_more(more))
             }
         }
     }

@@ -1,9 +1,9 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::list::proposals;
+use mars_client::list::{PAGE, proposals};
 use mars_types::governance::{
-    CirculatingVotesResponse, DEFAULT_LIMIT, ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse,
+    Ballot, CirculatingVotesResponse, ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse,
     Status, Tally, TimelockResponse, VoteResponse, VotesResponse, WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
@@ -16,6 +16,7 @@ use crate::contracts::standard::query::ContractQuery;
 use crate::describe;
 use crate::describe::text::{block_quote, one_line};
 use crate::failure::{Failure, Outcome};
+use crate::input::page::Limit;
 use crate::output::figures::utc;
 use crate::output::table::{fields, list};
 use crate::output::units::token;
@@ -28,9 +29,8 @@ pub enum Gov {
         /// List only proposals with a lower id
         #[arg(long, value_name = "ID")]
         start_before: Option<u64>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show a proposal: its status, votes and messages
     Proposal {
@@ -51,9 +51,8 @@ pub enum Gov {
         /// Start after this address
         #[arg(long, value_name = "ADDRESS")]
         start_after: Option<String>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show the result of each message of an executed proposal
     Receipts {
@@ -80,12 +79,12 @@ impl Gov {
             Self::Proposals { start_before, limit } => {
                 let (dao, ids) =
                     (&context.network()?.contract(DAO)?.address, 1..start_before.unwrap_or(u64::MAX));
-                let limit = limit.unwrap_or(DEFAULT_LIMIT).try_into().unwrap_or(usize::MAX);
-                let answer = ProposalsResponse { proposals: proposals(chain, dao, ids, limit).await? };
+                let (proposals, more) = limit.cut(proposals(chain, dao, ids, limit.to_read()).await?);
+                let answer = ProposalsResponse { proposals };
                 let rows = answer.proposals.iter().map(|proposal| row(context, proposal));
                 let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
                 let table = list(&[">id", "state", "title", ">for", ">against", ">needs", "until"], rows);
-                Ok(Output::new(json_of(&answer)?, table))
+                Ok(Output::new(json_of(&answer)?, table).with_more(more))
             }
             Self::Proposal { proposal } => show_proposal(context, chain, proposal).await,
             Self::Vote { proposal, voter } => {
@@ -98,14 +97,21 @@ impl Gov {
                 Ok(Output::new(json_of(&answer)?, text))
             }
             Self::Votes { proposal, start_after, limit } => {
-                let query = QueryMsg::Votes { proposal, start_after, limit };
-                let answer: VotesResponse = ask(context, chain, DAO, &query).await?;
+                let contract = &context.network()?.contract(DAO)?.address;
+                let after = |last: Option<&Ballot>| QueryMsg::Votes {
+                    proposal,
+                    start_after: last.map(|last| last.voter.to_string()).or_else(|| start_after.clone()),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, contract, after, |page: VotesResponse| page.votes).await?;
+                let answer = VotesResponse { votes: entries };
                 let rows = answer.votes.iter().map(|vote| -> Result<_, Failure> {
                     let power = token(context, "xms", vote.power)?;
                     Ok([vote.voter.to_string(), vote.choice.to_string(), power])
                 });
                 let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
-                Ok(Output::new(json_of(&answer)?, list(&["voter", "vote", ">power"], rows)))
+                Ok(Output::new(json_of(&answer)?, list(&["voter", "vote", ">power"], rows)).with_more(more))
             }
             Self::Receipts { proposal } => {
                 let answer: ReceiptsResponse =

@@ -1,6 +1,9 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_types::incentives::{DaysResponse, PoolsResponse, QueryMsg, StakerResponse, StakersResponse};
+use mars_client::list::PAGE;
+use mars_types::incentives::{
+    DaysResponse, PoolStaker, PoolsResponse, QueryMsg, StakerResponse, StakersResponse,
+};
 
 use super::show::{days, pools, staker, stakers};
 use crate::context::names::INCENTIVES;
@@ -52,9 +55,16 @@ impl Incentives {
                 Ok(Output::new(json_of(&answer)?, staker(context, &answer)?))
             }
             Self::Stakers { pool, page: Page { start_after, limit } } => {
-                let query = QueryMsg::Stakers { pool, start_after, limit };
-                let answer: StakersResponse = ask(context, chain, INCENTIVES, &query).await?;
-                Ok(Output::new(json_of(&answer)?, stakers(context, &answer)?))
+                let contract = &context.network()?.contract(INCENTIVES)?.address;
+                let after = |last: Option<&PoolStaker>| QueryMsg::Stakers {
+                    pool,
+                    start_after: last.map(|last| last.address.to_string()).or_else(|| start_after.clone()),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, contract, after, |page: StakersResponse| page.stakers).await?;
+                let answer = StakersResponse { stakers: entries };
+                Ok(Output::new(json_of(&answer)?, stakers(context, &answer)?).with_more(more))
             }
             Self::Days { days: asked, account } => {
                 let account = account.map(|account| context.address(&account)).transpose()?;

@@ -271,10 +271,12 @@ async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure
     let days: Vec<u32> = response.days.iter().filter(open).map(|day| day.day).collect();
     if days.is_empty() {
         return Err(mars_client::Error::NotFound(format!(
-            "{account} has no trades to claim rewards for in the last {MAX_DAYS} days"
+            "{account} has no trades to claim rewards for in the last {MAX_DAYS} days; \
+             to claim earlier days, give their numbers"
         ))
         .into());
     }
+    context.say(format!("Claiming for the last {MAX_DAYS} days. To claim earlier days, give their numbers."));
     // A day that the budget does not cover must not hold up the others.
     let mut payable = vec![];
     for day in &days {

@@ -2,6 +2,7 @@
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::list::PAGE;
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::{DepositResponse, DepositsResponse};
 use mars_types::{Asset, Simulation, genesis, sale};
@@ -104,9 +105,16 @@ impl Deposits {
                 Ok(Output::new(json_of(&response)?, table))
             }
             Self::Accounts(Page { start_after, limit }) => {
-                let query = json!({"accounts": {"start_after": start_after, "limit": limit}});
-                let response: DepositsResponse = ask(context, chain, contract, &query).await?;
-                Ok(Output::new(json_of(&response)?, deposits(context, asset, &response.accounts)))
+                let address = &context.network()?.contract(contract)?.address;
+                let after = |last: Option<&DepositResponse>| {
+                    let start_after = last.map(|last| last.address.as_str()).or(start_after.as_deref());
+                    json!({"accounts": {"start_after": start_after, "limit": PAGE}})
+                };
+                let (accounts, more) =
+                    limit.list(chain, address, after, |page: DepositsResponse| page.accounts).await?;
+                let response = DepositsResponse { accounts };
+                Ok(Output::new(json_of(&response)?, deposits(context, asset, &response.accounts))
+                    .with_more(more))
             }
         }
     }

@@ -1,5 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::list::PAGE;
 use mars_types::staking::{AprResponse, PoolResponse, QueryMsg, StakerResponse, StakersResponse};
 use mars_types::voting::VotingPowerResponse;
 
@@ -8,6 +9,7 @@ use crate::context::names::STAKING;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
+use crate::input::page::Limit;
 use crate::output::figures::percent;
 use crate::output::table::{fields, list};
 use crate::output::units::token;
@@ -29,9 +31,8 @@ pub enum Staking {
         /// Start after this address
         #[arg(long, value_name = "ADDRESS")]
         start_after: Option<String>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show an account's voting power after a block
     Power {
@@ -68,8 +69,14 @@ impl Staking {
                 Ok(Output::new(json_of(&response)?, staker(context, &response)?))
             }
             Self::Stakers { start_after, limit } => {
-                let query = QueryMsg::Stakers { start_after, limit };
-                let response: StakersResponse = ask(context, chain, STAKING, &query).await?;
+                let contract = &context.network()?.contract(STAKING)?.address;
+                let after = |last: Option<&StakerResponse>| QueryMsg::Stakers {
+                    start_after: last.map(|last| last.address.to_string()).or_else(|| start_after.clone()),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, contract, after, |page: StakersResponse| page.stakers).await?;
+                let response = StakersResponse { stakers: entries };
                 let row = |one: &StakerResponse| -> Result<_, Failure> {
                     Ok([
                         one.address.to_string(),
@@ -79,7 +86,8 @@ impl Staking {
                     ])
                 };
                 let rows: Vec<_> = response.stakers.iter().map(row).collect::<Result<_, _>>()?;
-                Ok(Output::new(json_of(&response)?, list(&["account", ">stake", ">votes", ">owed"], rows)))
+                Ok(Output::new(json_of(&response)?, list(&["account", ">stake", ">votes", ">owed"], rows))
+                    .with_more(more))
             }
             Self::Power { account, after_block } => {
                 let height = match after_block {

@@ -5,7 +5,7 @@ use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::route::Goal;
-use mars_client::trade::{SwapQuote, quote_swap, trusted};
+use mars_client::trade::{SwapQuote, WARN_LOSS, quote_swap, trusted};
 use mars_client::{Error, list};
 use mars_types::swap::PoolResponse;
 use mars_types::{AssetAmount, AssetUnchecked};
@@ -15,7 +15,7 @@ use crate::context::names::SWAP;
 use crate::context::subject::Subject;
 use crate::contracts::trade::advise;
 use crate::failure::Failure;
-use crate::input::percent::{NOTABLE_IMPACT, Percent};
+use crate::input::percent::Percent;
 
 pub async fn pools(context: &Context, chain: &Chain) -> Result<Vec<PoolResponse>, Failure> {
     Ok(list::pools(chain, &context.network()?.contract(SWAP)?.address).await?)
@@ -73,8 +73,12 @@ pub fn check_impact(context: &Context, impact: Option<Decimal>, max: Percent) ->
             ),
         });
     }
-    let notable = if impact > NOTABLE_IMPACT { "warning: " } else { "" };
-    context.say(format!("{notable}price impact: {impact} %"));
+    let text = format!("price impact: {impact} %");
+    if impact.points() > WARN_LOSS {
+        context.warn(text);
+    } else {
+        context.say(text);
+    }
     Ok(())
 }
 

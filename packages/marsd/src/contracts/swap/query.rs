@@ -1,5 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::list::swap_pauses;
 use mars_client::route::Goal;
 use mars_client::trade::SwapQuote;
 use mars_types::AssetUnchecked;
@@ -13,6 +14,7 @@ use crate::context::{Context, ask};
 use crate::contracts::standard::answers::{pauses, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
+use crate::input::page::Limit;
 use crate::output::table::list;
 use crate::output::{Output, json_of};
 
@@ -51,9 +53,8 @@ pub enum Swap {
         /// Start after this pool
         #[arg(long, value_name = "POOL")]
         start_after: Option<u32>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show the owner and any pending ownership transfer
     Ownership,
@@ -97,9 +98,14 @@ impl Swap {
                 Ok(Output::new(json_of(&response)?, list(&columns, rows)))
             }
             Self::Pauses { start_after, limit } => {
-                let query = QueryMsg::Pauses { start_after, limit };
-                let response: PausesResponse<Switch> = ask(context, chain, SWAP, &query).await?;
-                pauses(context, SWAP, &response)
+                let mut all = swap_pauses(chain, &context.network()?.contract(SWAP)?.address).await?;
+                all.retain(|entry| {
+                    let (Switch::Swap(pool) | Switch::Provide(pool)) = entry.switch;
+                    Some(pool) > start_after
+                });
+                // The limit counts pools, and each has two switches.
+                let (pools, more) = limit.cut(all.chunks(2).collect());
+                Ok(pauses(context, SWAP, &PausesResponse { pauses: pools.concat() })?.with_more(more))
             }
             Self::Config => ContractQuery::Config.run(context, chain, SWAP).await,
             Self::Ownership => ContractQuery::Ownership.run(context, chain, SWAP).await,

@@ -1,8 +1,9 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
-use cw20::{AllAllowancesResponse, AllowanceResponse};
+use cw20::{AllAllowancesResponse, AllowanceInfo, AllowanceResponse};
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
+use mars_client::list::PAGE;
 use mars_types::token::{CoinsResponse, QueryMsg};
 use serde::Deserialize;
 use serde_json::json;
@@ -11,6 +12,7 @@ use crate::context::Context;
 use crate::context::assets::token_of;
 use crate::contracts::standard::outdated;
 use crate::failure::Outcome;
+use crate::input::page::Limit;
 use crate::output::table::{fields, list};
 use crate::output::units::expiration;
 use crate::output::{Output, json_of};
@@ -42,9 +44,8 @@ pub enum Token {
         /// Start after this spender
         #[arg(long, value_name = "ACCOUNT")]
         start_after: Option<String>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show a token's bank coin and its backing
     Coins {
@@ -85,13 +86,20 @@ impl Token {
                 let (asset, address) = token_of(context, &token)?;
                 let owner = context.address(&owner)?;
                 let start_after = start_after.map(|spender| context.address(&spender)).transpose()?;
-                let query = QueryMsg::AllAllowances { owner, start_after, limit };
-                let response: AllAllowancesResponse = chain.smart(&address, &query).await?;
+                let after = |last: Option<&AllowanceInfo>| QueryMsg::AllAllowances {
+                    owner: owner.clone(),
+                    start_after: last.map(|last| last.spender.clone()).or_else(|| start_after.clone()),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, &address, after, |page: AllAllowancesResponse| page.allowances).await?;
+                let response = AllAllowancesResponse { allowances: entries };
                 let rows = response.allowances.iter().map(|entry| {
                     let amount = context.show_amount(&(&asset).into(), entry.allowance);
                     [entry.spender.clone(), amount, expiration(entry.expires)]
                 });
-                Ok(Output::new(json_of(&response)?, list(&["spender", ">allowance", "expires"], rows)))
+                Ok(Output::new(json_of(&response)?, list(&["spender", ">allowance", "expires"], rows))
+                    .with_more(more))
             }
             Self::Coins { token } => {
                 let (asset, address) = token_of(context, &token)?;

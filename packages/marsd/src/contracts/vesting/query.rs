@@ -48,8 +48,14 @@ impl Vesting {
                 Ok(Output::new(json_of(&answer)?, account(context, &answer)?))
             }
             Self::Accounts(Page { start_after, limit }) => {
-                let query = QueryMsg::Accounts { start_after, limit };
-                let answer: AccountsResponse = ask(context, chain, VESTING, &query).await?;
+                let contract = &context.network()?.contract(VESTING)?.address;
+                let after = |last: Option<&AccountResponse>| QueryMsg::Accounts {
+                    start_after: last.map(|last| last.address.to_string()).or_else(|| start_after.clone()),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, contract, after, |page: AccountsResponse| page.accounts).await?;
+                let answer = AccountsResponse { accounts: entries };
                 let mut rows = Vec::new();
                 for one in &answer.accounts {
                     let [claimable, locked, power] =
@@ -59,7 +65,8 @@ impl Vesting {
                 Ok(Output::new(
                     json_of(&answer)?,
                     list(&["account", ">claimable", ">locked", ">votes"], rows),
-                ))
+                )
+                .with_more(more))
             }
             Self::Plans => {
                 let answer = all_plans(context, chain).await?;
@@ -79,7 +86,7 @@ impl Vesting {
     }
 }
 
-async fn all_plans(context: &Context, chain: &Chain) -> Result<PlansResponse, Failure> {
+pub async fn all_plans(context: &Context, chain: &Chain) -> Result<PlansResponse, Failure> {
     let after = |last: Option<&PlanResponse>| {
         let start_after =
             last.map(|plan| PlanKey { grantor: plan.grantor.to_string(), name: plan.name.clone() });

@@ -1,14 +1,14 @@
 use clap::{Args, Subcommand};
 use mars_types::events;
 use mars_types::vesting::{
-    ClaimReceipt, Cw20HookMsg, ExecuteMsg, Grant, GrantorRole, GrantorUnchecked, MAX_LIMIT, PlanKey,
-    PlansResponse, QueryMsg,
+    ClaimReceipt, Cw20HookMsg, ExecuteMsg, Grant, GrantorRole, GrantorUnchecked, QueryMsg,
 };
 
+use super::query::all_plans;
 use super::show::{claim_receipt, vested};
+use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::context::names::VESTING;
-use crate::context::{Context, ask};
 use crate::contracts::staking::tx::Delegate;
 use crate::contracts::standard::roles::Ownership;
 use crate::failure::{Failure, Outcome};
@@ -180,14 +180,9 @@ impl Vesting {
 /// The grantor of the only plan with this name, unless that is the sender.
 async fn other_grantor(context: &Context, tx: &TxArgs, name: &str) -> Result<Option<String>, Failure> {
     let (chain, sender) = (context.chain()?, tx.sender(context)?.to_string());
-    let (mut grantors, mut start_after) = (vec![], None);
-    loop {
-        let query = QueryMsg::Plans { start_after, limit: Some(MAX_LIMIT) };
-        let PlansResponse { plans } = ask(context, &chain, VESTING, &query).await?;
-        let Some(last) = plans.last() else { break };
-        start_after = Some(PlanKey { grantor: last.grantor.to_string(), name: last.name.clone() });
-        grantors.extend(plans.iter().filter(|plan| plan.name == name).map(|plan| plan.grantor.to_string()));
-    }
+    let plans = all_plans(context, &chain).await?.plans;
+    let mut grantors: Vec<_> =
+        plans.iter().filter(|plan| plan.name == name).map(|plan| plan.grantor.to_string()).collect();
     Ok(grantors.pop().filter(|grantor| grantors.is_empty() && *grantor != sender))
 }
 
