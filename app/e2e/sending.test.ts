@@ -41,7 +41,7 @@ test("what expires in the wallet is not broadcast", async () => {
   await at(page, "Confirm in your wallet");
   await stage().chain.dev("increaseTime", { seconds: 600 });
   await page.evaluate("window.script.reading = false");
-  await sees(page, "The transaction expired while it was in your wallet.");
+  await sees(page, "The transaction expired before it reached a block.");
 });
 
 test("a visit leaves a locked wallet alone, and no other account signs unseen", async () => {

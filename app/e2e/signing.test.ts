@@ -72,6 +72,19 @@ test("a payment that moves the price must be confirmed", async () => {
 
   const [download] = await Promise.all([till.waitForEvent("download"), press(till, "Save Payments as CSV")]);
   expect(await readFile(await download.path(), "utf8")).toMatch(/,100000,.* BTC,/);
+
+  // A device without a till key saves the same statement as marsd.
+  const accountant = await stage().open("/till", { wallet: { account: "trader" } });
+  await accountant.getByText("Export a statement").click();
+  await type(accountant, "Shop number", "1");
+  await type(accountant, "First day", "2020-01-01");
+  await type(accountant, "Last day", "2099-12-31");
+  await accountant.getByLabel("Time zone").selectOption("Asia/Tokyo");
+  const [saved] = await Promise.all([accountant.waitForEvent("download"), press(accountant, "Save as CSV")]);
+  await sees(accountant, "This period is not over on the chain");
+  const options = ["--period", "2020..2099", "--time-zone", "Asia/Tokyo"];
+  const printed = await stage().chain.marsd("query", "payments", "statement", "1", ...options);
+  expect(await readFile(await saved.path(), "utf8")).toBe(printed);
 });
 
 test("the composer refuses a field that the contract would ignore", async () => {

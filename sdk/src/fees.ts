@@ -67,6 +67,13 @@ export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]>
 export const listedGasPrices = (network: Network): GasPrice[] =>
   network.feeCoins.map(({ denom, average }) => ({ denom, price: atomics(average) }));
 
+/**
+ * A listed price above 0.005 whole coins is in the wrong unit. With fewer than six decimals, a whole coin may be worth
+ * as little as the base unit of another.
+ */
+export const maxListedPrice = (decimals: number): number =>
+  decimals < 6 ? Infinity : 5 * 10 ** (decimals - 3);
+
 /** The most that is offered for gas with this listed price. */
 export const maxBid = ({ denom, price }: GasPrice): GasPrice => ({
   denom,

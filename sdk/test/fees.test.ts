@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/fees.json" with { type: "json" };
+import { maxListedPrice } from "../src/fees.js";
 import { feeFor, feeReserve, gasPrices, Mars, parseUnits } from "../src/index.js";
 import { isRaise } from "../src/signing/bidding.js";
 import { gasLimit } from "../src/signing/gas.js";
@@ -40,6 +41,10 @@ test.each(vectors.fees)("$name", async ({ listed, minimum, market, gas, fee }) =
   );
   const [price] = await gasPrices(mars, mars.network);
   expect(price && `${feeFor(gas, price)}`).toBe(fee);
+});
+
+test.each(vectors.listed_prices)("$name", ({ price, decimals, refused }) => {
+  expect(price > maxListedPrice(decimals)).toBe(refused);
 });
 
 test.each(vectors.raises)("$name", ({ offered, fee, replaces }) => {

@@ -203,7 +203,10 @@ test.each([0, 1])(
     expect(stored.map(({ sequence }) => sequence)).toEqual([1, 1]);
     expect(hash).toBe(stored[winner]?.hash);
     for (const pending of stored.slice(winner))
-      expect(await follow(mars.rpc, pending)).toMatchObject({ hash });
+      expect(await follow(mars.rpc, pending)).toMatchObject({
+        hash,
+        fee: [{ denom: "umars", amount: ["4900", "49000"][winner] }],
+      });
   },
 );
 
@@ -307,4 +310,60 @@ test("the first signature keeps to the gas price that was shown", async () => {
   const shown = await plan(mars, sender.address, payment);
   for (price of ["0.4", "0.032"]) await sender.send(payment, { maxGasPrices: shown.gasPrices });
   expect([Number(shown.fee.amount), ...sent.map(feeOf)]).toEqual([4_900, 4_900, 3_920]);
+});
+
+test("a listed gas price in the wrong unit is refused", async () => {
+  const mars = new Mars({ ...file, fees: { fee_tokens: [{ denom: "umars", average_gas_price: 30_000 }] } });
+  await expect(plan(mars, "mars1me", payment)).rejects.toThrow("umars is 30000, and the limit is 5000");
+});
+
+const atSequence = (sequence: number, height: number) =>
+  abci(message([1, message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([4, sequence])])]), height);
+const [expired, unknown] = [{ name: "NotSent", reason: "expired" }, { name: "OutcomeUnknown" }];
+
+test.each([
+  ["can still be included", atSequence(1, 1_000), atSequence(1, 1_000), unknown],
+  ["has expired", atSequence(1, 1_002), atSequence(1, 1_002), expired],
+  ["expired before its sequence was used", atSequence(2, 9_000), atSequence(1, 1_001), expired],
+  ["only seems expired in an old state", atSequence(1, 1_002), atSequence(2, 1_002), unknown],
+  ["only seems expired to a node that lags", atSequence(1, 1_002), abci("height in the future"), unknown],
+])("a transaction that %s", async (_, newest, pinned, outcome) => {
+  const { sender, sent } = await chain(
+    () => ({ code: 0 }),
+    ({ params }): unknown => {
+      if (sent.length === 0 || !params.path?.endsWith("Account")) return undefined;
+      return params.height ? pinned : newest;
+    },
+  );
+  await expect(sender.send(payment, { signal: AbortSignal.abort() })).rejects.toMatchObject(outcome);
+});
+
+test.each([
+  [1_001, { height: 1_001 }],
+  [1_002, expired],
+])("without old states, the search ends at the last valid block: %i", async (height, outcome) => {
+  const { sender } = await chain((tx, blocks, count) => {
+    if (count === 1) blocks.push(...Array(height - 2).fill("unrelated"), tx);
+    return { code: 0 };
+  });
+  expect(await sender.send(payment).catch((error) => error)).toMatchObject(outcome);
+});
+
+test.each([
+  [{ timeout_height: "1500" }, 1_500n],
+  [{}, 0n],
+])("the timeout is the one that an Amino wallet signed: %o", async (own, expected) => {
+  const { sender, sent } = await chain(includes({ code: 0 }));
+  sender.signer = {
+    getAccounts: () => wallet.getAccounts(),
+    async signAmino(_, { timeout_height, ...document }) {
+      expect(timeout_height).toBe("1001");
+      return {
+        signed: { ...document, ...own },
+        signature: { pub_key: { type: "", value: "" }, signature: "AA==" },
+      };
+    },
+  };
+  await sender.send(payment);
+  expect(sent.map((tx) => decodeTxRaw(fromBase64(tx)).body.timeoutHeight)).toEqual([expected]);
 });

@@ -9,10 +9,12 @@ import { after, before, test } from "node:test";
 
 import { SigningCosmWasmClient, toBinary } from "@cosmjs/cosmwasm";
 import { toBech32 } from "@cosmjs/encoding";
-import { coins, DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
+import { coins, decodeTxRaw, DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
 import { GasPrice } from "@cosmjs/stargate";
 import { GenericAuthorization } from "cosmjs-types/cosmos/authz/v1beta1/authz";
 import { BasicAllowance } from "cosmjs-types/cosmos/feegrant/v1beta1/feegrant";
+import { Mars, send } from "mars-sdk";
+import { Sender } from "mars-sdk/signing";
 
 import * as chain from "./chain.ts";
 import { exit, failure, home, output, result } from "./marsd.ts";
@@ -142,3 +144,21 @@ test("the memo for the gateway has the quote's limit, and passes another memo on
   assert.deepEqual(mars.action, { mint: { min_out: String((BigInt(expected) * 99n) / 100n) } });
   assert.equal((await failure(...words("query gateway sell-memo 5USDM USDC --owner gateway"))).status, exit.rejected);
 });
+
+for (const mode of chain.signModes) {
+  test(`with ${mode} signing, the package's payment expires, shows its fee, and gives only a newcomer a fee coin`, async () => {
+    const { file } = chain.mars.network;
+    const mars = new Mars({ ...file, mars: { ...file.mars, convert: "as_needed" } });
+    const [newcomer, regular] = [await account(`newcomer-${mode}`), await account(`regular-${mode}`)];
+    await chain.fund([regular], coins(1, chain.feeDenom));
+    await output("tx", "treasury", "mint", "11USDC", "--from", "trader");
+    const sender = await Sender.of(mars, await chain.signer("trader", mode));
+    const had = await chain.coins(sender.address, chain.feeDenom);
+    const { fee } = await sender.send([newcomer, regular].map((to) => send(to, mars.network.amount("5 USDM"))), {
+      onSigned: ({ tx, after }) => assert.equal(decodeTxRaw(Buffer.from(tx, "base64")).body.timeoutHeight, BigInt(after + 1_000)),
+    });
+    assert.deepEqual(fee, coins(`${had - (await chain.coins(sender.address, chain.feeDenom))}`, chain.feeDenom));
+    assert.deepEqual(await forms(newcomer), { coins: 1_000_000n, tokens: 4_000_000n });
+    assert.deepEqual(await forms(regular), { coins: 0n, tokens: 5_000_000n });
+  });
+}

@@ -192,6 +192,11 @@ impl Network {
 }
 
 impl FeeToken {
+    /// The fixed minimum, if the file has a valid one.
+    pub(crate) fn min_gas_price(&self) -> Option<GasPrice> {
+        Self { average_gas_price: None, low_gas_price: None, ..self.clone() }.gas_price().ok()
+    }
+
     /// The default price: the average price, otherwise the low price or the fixed minimum.
     pub fn gas_price(&self) -> Result<GasPrice> {
         let number = self

@@ -57,6 +57,14 @@ impl Shared {
             ))
         })?;
         let denom = &config.chain.max_gas_price.denom;
+        if let Ok(base) = Coins::of(&network).in_base_units(config.chain.max_gas_price.clone())
+            && base.denom != *denom
+        {
+            return Err(Error::Config(format!(
+                "max_gas_price is in {denom}, but must be in the base unit, {}",
+                base.denom
+            )));
+        }
         if Coins::of(&network).denom(&(&spend.asset).into()).as_ref() != Some(denom) {
             return Err(Error::Config(format!("max_daily_spend must be in {denom}, like max_gas_price")));
         }

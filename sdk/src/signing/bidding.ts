@@ -145,9 +145,16 @@ async function replacement(
   signer: OfflineSigner,
 ): Promise<Pending> {
   const { sender, sequence, hash, replaces = [] } = pending;
-  const { messages, memo, gas } = termsOf(pending);
+  const { messages, memo, gas, timeoutHeight } = termsOf(pending);
   const account = { ...(await runQuery(chain.rpc, accountOf(sender))).value, sequence };
-  const signed = await sign(chain.network, signer, { account, messages: unpack(messages), memo, gas, fee });
+  const signed = await sign(chain.network, signer, {
+    account,
+    messages: unpack(messages),
+    memo,
+    gas,
+    fee,
+    timeoutHeight,
+  });
   if (signed.sequence !== sequence || !haveSameBody(signed.tx, pending.tx)) {
     throw new Error("The wallet changed more than the fee, so the replacement was not sent.");
   }

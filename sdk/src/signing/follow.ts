@@ -1,9 +1,10 @@
 // Tracks a signed transaction to its outcome. A node error never counts as a failed transaction.
 
 import { sha256 } from "@cosmjs/crypto";
+import { type Coin, decodeTxRaw } from "@cosmjs/proto-signing";
 import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
-import { runQuery } from "../node.js";
+import { latestBlock, runQuery } from "../node.js";
 import type { Rpc } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import type { Event, Transaction, TxResult } from "../transaction.js";
@@ -26,24 +27,38 @@ export type Pending = {
   replaces?: string[];
 };
 
-export type Included = { hash: string; height: number; events: Event[] };
+export type Included = {
+  hash: string;
+  height: number;
+  events: Event[];
+  /** The fee that was paid, in base units. A wallet or a raise can make it differ from the planned one. */
+  fee: Coin[];
+};
+/** `tx` has the signed bytes, in base64. */
+type Found = Transaction & { tx?: string };
+type Outcome = Found | "replaced" | "expired";
 type Checked = { code?: number; codespace?: string; log?: string };
 
 /** In milliseconds: the max polling interval, the interval after the deadline, and the rebroadcast interval. */
 const POLL = 1_000;
 const LATE_POLL = 15_000;
 const RESEND = 5_000;
+const EXPIRED = 30;
 const WRONG_SEQUENCE = 32;
 /**
  * No funds for the fee, already in the mempool, a full mempool, expiry, a wrong sequence. A second copy can meet
  * these after the first has succeeded, if a proxy sends the transaction twice.
  */
-const INCONCLUSIVE = [5, 19, 20, 30, WRONG_SEQUENCE];
+const INCONCLUSIVE = [5, 19, 20, EXPIRED, WRONG_SEQUENCE];
 
 export const hashOf = (tx: string): string => toHex(sha256(fromBase64(tx))).toUpperCase();
 
 const bodyOf = (tx: string): string => toBase64(TxRaw.decode(fromBase64(tx)).bodyBytes);
 export const haveSameBody = (one: string, other: string): boolean => bodyOf(one) === bodyOf(other);
+
+/** The last block that can include a transaction. Those of releases before 0.18.0 have none. */
+const lastBlockOf = (tx: string): number =>
+  Number(decodeTxRaw(fromBase64(tx)).body.timeoutHeight) || Infinity;
 
 export const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
   rpc.call<Checked>("broadcast_tx_sync", { tx }).catch(() => undefined);
@@ -68,7 +83,7 @@ export async function submit(rpc: Rpc, pending: Pending, mayRaise: boolean): Pro
 
 /**
  * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
- * `TransactionFailed`, with `NotSent` if another transaction replaced it, or with `OutcomeUnknown` on `signal`.
+ * `TransactionFailed`, with `NotSent` if it expired or was replaced, or with `OutcomeUnknown` on `signal`.
  * The result can have a hash from `replaces`. Any other version ends in `OutcomeUnknown`, with its `lookalike`.
  */
 export const follow = (rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> =>
@@ -87,11 +102,14 @@ export async function track(
   for (let wait = 50; ; wait *= 1.5) {
     const found = await search.look().catch(() => undefined);
     if (found === "replaced") throw new NotSent(found, "Another transaction of this account took its place.");
+    if (found === "expired")
+      throw new NotSent(found, `The transaction expired after block ${lastBlockOf(latest().tx)}.`);
     if (found?.tx_result.code) throw new TransactionFailed(found.hash, found.tx_result.log);
     if (found) {
-      const { hash, replaces = [] } = latest();
+      const { hash, tx, replaces = [] } = latest();
       if (![hash, ...replaces].includes(found.hash)) throw new OutcomeUnknown(latest(), found.hash);
-      return { hash: found.hash, height: Number(found.height), events: found.tx_result.events ?? [] };
+      const fee = decodeTxRaw(fromBase64(found.tx ?? tx)).authInfo.fee?.amount ?? [];
+      return { hash: found.hash, height: Number(found.height), events: found.tx_result.events ?? [], fee };
     }
     if (signal?.aborted) throw new OutcomeUnknown(latest());
     await meanwhile?.();
@@ -122,7 +140,7 @@ function signersOf(tx: string): string[] {
 
 /**
  * Queries the index, and scans blocks if the sequence was used but the index has no entry. Nodes misreport
- * heights, so absence proves nothing: only another transaction that succeeded with the same sequence does.
+ * heights, so absence proves nothing until the transaction has expired, or another has succeeded with its sequence.
  */
 class Search {
   private readonly rpc: Rpc;
@@ -137,30 +155,44 @@ class Search {
     this.height = latest().after;
   }
 
-  async look(): Promise<Transaction | "replaced" | undefined> {
+  async look(): Promise<Outcome | undefined> {
     const { hash: newest, replaces = [] } = this.latest();
     for (const hash of [newest, ...(this.sequenceUsed ? replaces : [])]) {
       const params = { hash: toBase64(fromHex(hash)), prove: false };
       // Some proxies block the method, so even without a response the blocks are worth a try.
-      const indexed = await this.rpc.call<Transaction>("tx", params).catch(() => undefined);
+      const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
       if (indexed?.tx_result && this.isOutcome(hash, indexed.tx_result)) return { ...indexed, hash };
     }
-    if (this.sequenceUsed) return this.readBlocks();
-    this.sequenceUsed = await isSequenceUsed(this.rpc, this.latest());
-    return undefined;
+    return this.sequenceUsed ? this.readBlocks() : this.readAccount();
+  }
+
+  private async readAccount(): Promise<"expired" | undefined> {
+    const { sender, sequence, tx } = this.latest();
+    const { value, height } = await runQuery(this.rpc, accountOf(sender));
+    this.sequenceUsed = value.sequence > sequence;
+    const [last, newest] = [lastBlockOf(tx), height || (await latestBlock(this.rpc)).height];
+    if (newest <= last) return undefined;
+    // A node that lags cannot answer for a given height. Old states may be pruned, so the newest is preferred.
+    const proof = await runQuery(this.rpc, accountOf(sender), this.sequenceUsed ? last : newest);
+    return proof.value.sequence > sequence ? undefined : "expired";
   }
 
   /** Blocks can hold several versions. All but one fail before they pay their fee, and so have no events. */
   private isOutcome(version: string, { code, codespace, events }: TxResult): boolean {
     if (!code || events?.length) return true;
     const { hash, replaces } = this.latest();
-    return version === hash && replaces === undefined && !(codespace === "sdk" && code === WRONG_SEQUENCE);
+    return (
+      version === hash &&
+      replaces === undefined &&
+      !(codespace === "sdk" && [EXPIRED, WRONG_SEQUENCE].includes(code))
+    );
   }
 
-  private async readBlocks(): Promise<Transaction | "replaced" | undefined> {
+  private async readBlocks(): Promise<Outcome | undefined> {
     const { tx } = this.latest();
     const [signer = ""] = signersOf(tx);
     for (let read = 0; read < BLOCKS; read++, this.height++) {
+      if (signer !== "" && this.height > lastBlockOf(tx)) return "expired";
       const height = String(this.height);
       const { block } = await this.rpc.call<{ block: { data: { txs: string[] | null } } }>("block", {
         height,
@@ -172,7 +204,8 @@ class Search {
       for (const [at, each] of contenders) {
         const [hash, tx_result] = [hashOf(each), txs_results[at]];
         if (tx_result === undefined) return undefined;
-        if (haveSameBody(each, tx) && this.isOutcome(hash, tx_result)) return { hash, height, tx_result };
+        if (haveSameBody(each, tx) && this.isOutcome(hash, tx_result))
+          return { hash, height, tx_result, tx: each };
         if (!tx_result.code) return "replaced";
       }
     }

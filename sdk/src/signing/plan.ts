@@ -4,8 +4,8 @@ import type { Account } from "@cosmjs/stargate";
 
 import { type AssetAmount, showAmount } from "../amount.js";
 import { tokenBalance } from "../balance.js";
-import { coinsNeeded, funded, type Holding, inCoins, prefersCoins } from "../convert.js";
-import { feeFor, type GasPrice, gasPrices, listedGasPrices } from "../fees.js";
+import { coinsNeeded, funded, type Holding, inCoins, prefersCoins, topUps, withMinted } from "../convert.js";
+import { feeFor, type GasPrice, gasPrices, listedGasPrices, maxListedPrice } from "../fees.js";
 import type { Calls, Message } from "../message.js";
 import type { Network } from "../network.js";
 import { nextTime, type Querier, runQuery } from "../node.js";
@@ -55,6 +55,7 @@ export async function plan(
   calls: Calls,
   { memo = "", since = 0, maxGasPrices = [] }: PlanOptions = {},
 ): Promise<Plan> {
+  checkListedPrices(network);
   const [newest, now] = await Promise.all([
     runQuery(rpc, accountOf(sender)).catch((error) => {
       if (!(error instanceof NodeError && /account .*not found/.test(error.message))) throw error;
@@ -72,17 +73,36 @@ export async function plan(
   ]);
   if (current.length === 0) throw new NotSent("rejected", "The network file lists no fee coin.");
   const prices = atMost(current, maxGasPrices);
-  const holdings = tokens.map((each) => ({ ...each, coins: coins.get(each.denom) ?? 0n }));
   const deadline = now + VALID_FOR;
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
+  const holdings = tokens.map((each) =>
+    withMinted(network, wanted, { ...each, coins: coins.get(each.denom) ?? 0n }),
+  );
 
   const convert = (events: Event[]) =>
     prefersCoins(network, coins) ? inCoins(wanted, holdings, sender, events) : funded(wanted, holdings);
   const draft = convert([]);
   const first = await rehearse(rpc, account, draft, memo);
-  const messages = convert(first.events);
-  const { gas: used, events } =
-    messages.length === draft.length ? first : await rehearse(rpc, account, messages, memo);
+  const converted = convert(first.events);
+  const keepsCoins = async (payee: string) =>
+    prefersCoins(
+      network,
+      network.file.mars?.convert === "as_needed" ? await state.query(bankBalances(payee)) : new Map(),
+    );
+  const forPayees = await topUps(wanted, holdings, sender, first.events, keepsCoins);
+  const rehearsed = async (messages: Message[]) => ({
+    messages,
+    ...(messages.length === draft.length ? first : await rehearse(rpc, account, messages, memo)),
+  });
+  const {
+    messages,
+    gas: used,
+    events,
+  } = await rehearsed([...converted, ...forPayees]).catch((error) => {
+    // The bank refuses to pay the chain's modules. A payee with such an address must not block the transaction.
+    if (forPayees.length === 0 || !(error instanceof WouldFail)) throw error;
+    return rehearsed(converted);
+  });
   if (used > MAX_GAS)
     throw new NotSent("rejected", `The node asks for ${used} gas; the limit is ${MAX_GAS}.`);
   const countAssets = async () =>
@@ -104,6 +124,17 @@ export async function plan(
     throw new NotSent("no fee", `Too little is left for the fee of ${fees.map(showAmount).join(" or ")}.`);
   }
   return { messages, account, gas, fee, gasPrices: offered, deadline, height };
+}
+
+function checkListedPrices(network: Network): void {
+  for (const { denom, average, minimum } of network.feeCoins) {
+    const [price, limit] = [Math.max(average, minimum), maxListedPrice(network.assetOfCoin(denom).decimals)];
+    if (price <= limit) continue;
+    throw new NotSent(
+      "rejected",
+      `The network file's gas price of ${denom} is ${price}, and the limit is ${limit}. It must be in base units for one unit of gas, like 0.025.`,
+    );
+  }
 }
 
 const atMost = (prices: GasPrice[], limits: GasPrice[]): GasPrice[] =>

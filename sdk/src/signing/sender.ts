@@ -34,6 +34,8 @@ export type SendOptions = {
 
 /** Time that a transaction needs to reach a block, in seconds. */
 const INCLUSION = 10;
+/** A transaction expires after this many blocks. They leave ten minutes to sign if each takes 0.6 seconds. */
+const VALID_BLOCKS = 1_000;
 /** How often, a second apart, to try again while the node is behind or holds another transaction of the account. */
 const PATIENCE = 120;
 /** A signature that took longer than this many milliseconds is followed by another simulation. */
@@ -116,7 +118,16 @@ export class Sender {
     const { rpc, network } = this.chain;
     const began = Date.now();
     const encoded = messages.map((message) => encode(this.address, message));
-    const signed = await sign(network, this.signer, { account, messages: encoded, memo, gas, fee });
+    // Some nodes report no height with a query.
+    const timeoutHeight = BigInt((height || (await latestBlock(rpc)).height) + VALID_BLOCKS);
+    const signed = await sign(network, this.signer, {
+      account,
+      messages: encoded,
+      memo,
+      gas,
+      fee,
+      timeoutHeight,
+    });
     if (Date.now() - began > FRESH_FOR) {
       // The price may have moved or an invoice expired, and failing in a block would cost the fee.
       await rehearse(rpc, account, messages, memo).catch((error) => {

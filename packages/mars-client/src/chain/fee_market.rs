@@ -63,8 +63,7 @@ impl Chain {
 
     /// Like [`Chain::gas_price`], but never below the minimum that the network file gives for the coin.
     pub async fn gas_price_in(&self, token: &FeeToken) -> Result<GasPrice> {
-        let minimum = FeeToken { average_gas_price: None, low_gas_price: None, ..token.clone() }.gas_price();
-        let minimum = minimum.map_or(Decimal::zero(), |price| price.amount);
+        let minimum = token.min_gas_price().map_or(Decimal::zero(), |price| price.amount);
         Ok(offered(self.market_gas_price(&token.denom).await?, token.gas_price()?, minimum))
     }
 

@@ -6,6 +6,7 @@
 mod fee;
 mod funding;
 mod payouts;
+mod price_limit;
 
 use std::collections::BTreeMap;
 
@@ -171,7 +172,10 @@ impl<'a> Coins<'a> {
         let (chain, sender) = (signer.chain(), granter.unwrap_or(signer.address()).as_ref());
         let mut spending = funding::spending(self, &messages);
         let converts_itself = messages.iter().any(|message| funding::is_conversion(self, message));
-        for pair in self.pairs().filter(|pair| !converts_itself && spending.contains_key(pair.denom)) {
+        for pair in self.pairs().filter(|_| !converts_itself) {
+            let Some(spent) = spending.get_mut(pair.denom) else { continue };
+            let minted = funding::minted_first(self, pair, &messages).unwrap_or_default();
+            *spent = spent.saturating_sub(minted);
             let holding = match lookup {
                 Lookup::Nothing => None,
                 _ => Some(pair.holding(chain, sender).await?),
@@ -180,6 +184,7 @@ impl<'a> Coins<'a> {
                 let has_tokens = holding.is_none_or(|holding| !holding.tokens.is_zero());
                 messages = funding::with_coins(pair, sender, has_tokens, &messages)?;
             } else if let Some(holding) = holding {
+                let holding = Holding { tokens: holding.tokens.saturating_add(minted), ..holding };
                 messages = funding::with_tokens(pair, sender, holding, &messages)?;
             }
         }

@@ -6,9 +6,10 @@ mod delegators;
 pub mod names;
 pub mod subject;
 
+use std::collections::VecDeque;
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use mars_client::chain::{Chain, Status};
 use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
@@ -22,7 +23,7 @@ use self::subject::Subject;
 use crate::cli::Globals;
 use crate::contracts::standard::outdated;
 use crate::failure::Failure;
-use crate::output::{OutputFormat, Style, escape_control, say};
+use crate::output::{OutputFormat, Style, escape_control, say, say_json};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
 
@@ -30,6 +31,9 @@ const DEFAULT_NODE: &str = "http://127.0.0.1:26657";
 
 /// A transaction expires after this many blocks and up to half as many more, so that its outcome becomes certain.
 const VALID_BLOCKS: u32 = 200;
+
+/// Bounds the memory of commands that keep running and never ask.
+const MAX_WITHHELD: usize = 1_000;
 
 /// Address prefix without a network file.
 const DEFAULT_PREFIX: &str = "mars";
@@ -48,6 +52,8 @@ pub struct Context {
     /// asset.
     all_assets: OnceLock<Result<Vec<Asset>, String>>,
     chain: OnceLock<Chain>,
+    /// Messages that `--quiet` or JSON output has suppressed. They are shown if the user is asked to confirm.
+    withheld: Mutex<VecDeque<String>>,
     pub globals: Globals,
     pub subject: Subject,
 }
@@ -80,6 +86,7 @@ impl Context {
             network_path,
             all_assets: OnceLock::new(),
             chain: OnceLock::new(),
+            withheld: Mutex::default(),
             globals,
             subject: Subject::default(),
         })
@@ -245,7 +252,7 @@ impl Context {
         }
     }
 
-    /// Asks for confirmation. Without a terminal, `--yes` is required.
+    /// Asks for confirmation, after showing all that text output would have. Without a terminal, `--yes` is required.
     pub fn confirm(&self, question: &str, yes: bool) -> Result<()> {
         if yes {
             return Ok(());
@@ -255,6 +262,7 @@ impl Context {
                 "{question} Standard input is not a terminal; confirm with --yes"
             )));
         }
+        self.withheld.lock().unwrap_or_else(PoisonError::into_inner).drain(..).for_each(say);
         let mut terminal = io::stderr().lock();
         let asked = write!(terminal, "{} [y/N] ", escape_control(question)).and_then(|()| terminal.flush());
         asked.map_err(|e| Failure::config(format!("the question {question:?} cannot be shown: {e}")))?;
@@ -263,18 +271,30 @@ impl Context {
         if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Declined) }
     }
 
+    /// Prints a warning to standard error, even with `--quiet`. With JSON output it is a line of JSON.
+    pub fn warn(&self, text: impl std::fmt::Display) {
+        match self.globals.output {
+            OutputFormat::Text => say(format_args!("warning: {text}")),
+            OutputFormat::Json => say_json(&serde_json::json!({"warning": text.to_string()})),
+        }
+    }
+
     /// Prints a message for people to standard error, unless `--quiet` or JSON output is set.
     pub fn say(&self, text: impl std::fmt::Display) {
-        if self.globals.style() == Style::Text {
-            say(text);
-        }
+        if self.globals.style() == Style::Text { say(text) } else { self.withhold(text) }
     }
 
     /// Prints what a confirmation is about, even with `--quiet`.
     pub fn say_before_asking(&self, text: impl std::fmt::Display) {
-        if self.globals.output == OutputFormat::Text {
-            say(text);
+        if self.globals.output == OutputFormat::Text { say(text) } else { self.withhold(text) }
+    }
+
+    fn withhold(&self, text: impl std::fmt::Display) {
+        let mut withheld = self.withheld.lock().unwrap_or_else(PoisonError::into_inner);
+        if withheld.len() == MAX_WITHHELD {
+            withheld.pop_front();
         }
+        withheld.push_back(text.to_string());
     }
 }
 

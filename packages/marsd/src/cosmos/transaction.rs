@@ -6,7 +6,7 @@ use crate::context::Context;
 use crate::failure::Outcome;
 use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::tx::{contents, gas, json, result};
+use crate::output::tx::{contents, fee_paid, fee_text, gas, json, result};
 use crate::submit::replacements;
 
 #[derive(Debug, Args)]
@@ -29,6 +29,7 @@ impl Transaction {
             ("height", tx.height.to_string()),
             ("result", result(&tx)),
             ("gas", gas(&tx)),
+            ("fee", fee_text(context, &fee_paid(&tx))),
         ];
         if !note.is_empty() {
             rows.push(("note", note));

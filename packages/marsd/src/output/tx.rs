@@ -2,7 +2,7 @@
 
 use mars_client::chain::Included;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};
+use mars_client::proto::cosmos::tx::v1beta1::{AuthInfo, TxBody, TxRaw};
 use mars_client::tx::{Estimate, Progress, Replacement};
 use mars_client::{AccountId, Refused, message};
 use prost::Message;
@@ -18,7 +18,20 @@ use crate::failure::refusal::refusal_text;
 pub fn json(tx: &Included) -> Value {
     json!({"txhash": tx.txhash, "height": tx.height.to_string(), "codespace": tx.codespace, "code": tx.code,
            "raw_log": tx.log, "gas_wanted": tx.gas_wanted.to_string(), "gas_used": tx.gas_used.to_string(),
-           "events": tx.events})
+           "fee": message::coins(&fee_paid(tx)), "events": tx.events})
+}
+
+/// The fee of the version that is in the block, which may have replaced the one that was first signed.
+pub fn fee_paid(tx: &Included) -> Vec<Coin> {
+    let info =
+        TxRaw::decode(tx.tx.as_slice()).and_then(|raw| AuthInfo::decode(raw.auth_info_bytes.as_slice()));
+    let fee = info.ok().and_then(|info| info.fee).filter(|_| tx.used_its_sequence());
+    fee.map(|fee| fee.amount).unwrap_or_default()
+}
+
+pub fn fee_text(context: &Context, fee: &[Coin]) -> String {
+    let coins: Vec<String> = fee.iter().map(|coin| context.show_coin(&coin.denom, &coin.amount)).collect();
+    if coins.is_empty() { "none".into() } else { coins.join(", ") }
 }
 
 pub fn result(tx: &Included) -> String {
@@ -52,7 +65,7 @@ pub fn preview(
     Cost { estimate, max_fee, fee_granter }: Cost<'_>,
     note: &str,
 ) -> Output {
-    let fee: Vec<String> = estimate.fee.iter().map(|c| context.show_coin(&c.denom, &c.amount)).collect();
+    let fee = fee_text(context, &estimate.fee);
     let mut json = json!({"dry_run": true, "messages": messages, "expected": expected.map(Output::json),
         "gas_used": estimate.gas_used.map(|gas| gas.to_string()), "gas_limit": estimate.gas_limit.to_string(),
         "fee": message::coins(&estimate.fee), "fee_granter": fee_granter, "note": note});
@@ -63,7 +76,7 @@ pub fn preview(
     if let Some(expected) = expected {
         text.push_str(&format!("{}\n", expected.text().trim_end()));
     }
-    let mut rows = vec![("gas limit", grouped(&estimate.gas_limit.to_string())), ("fee", fee.join(", "))];
+    let mut rows = vec![("gas limit", grouped(&estimate.gas_limit.to_string())), ("fee", fee)];
     if let (Some(object), Some(max)) = (json.as_object_mut(), max_fee) {
         let amount = context.show_coin(&max.denom, &max.amount);
         rows.push(("max fee", format!("{amount}, if the gas price rises while the transaction waits")));
@@ -86,12 +99,17 @@ pub fn accepted(txhash: String) -> Output {
     Output::new(json!({"txhash": txhash, "height": "0", "code": 0}), txhash)
 }
 
-pub fn with_receipt(tx: &Included, receipt: Option<Output>) -> Output {
+pub fn with_receipt(context: &Context, tx: &Included, receipt: Option<Output>) -> Output {
     let mut json = json(tx);
     if let (Some(object), Some(receipt)) = (json.as_object_mut(), &receipt) {
         object.insert("receipt".into(), receipt.json().clone());
     }
-    let rows = [("txhash", tx.txhash.clone()), ("height", tx.height.to_string()), ("gas", gas(tx))];
+    let rows = [
+        ("txhash", tx.txhash.clone()),
+        ("height", tx.height.to_string()),
+        ("gas", gas(tx)),
+        ("fee", fee_text(context, &fee_paid(tx))),
+    ];
     let table = fields(rows);
     let shown = match receipt {
         Some(receipt) => Output::new(json, format!("{}\n{table}", receipt.text().trim_end())),

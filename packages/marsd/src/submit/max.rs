@@ -43,8 +43,23 @@ pub async fn submit_spending(
     let Some(Shortage { fee, spendable }) = choice.shortage else {
         return submit(context, chain, args, whole).await;
     };
+    warn_of_last_coin(context, &asset.symbol)?;
     // With the fee fixed, nothing is left over.
     let fees = flags.fees.clone().unwrap_or(format!("{} {}", fee.amount, AssetUnchecked::native(&fee.denom)));
     let args = TxArgs { flags: TxFlags { fees: Some(fees), ..flags.clone() }, ..args.clone() };
     submit(context, chain, &args, draft(&text(spendable)?).await?).await
+}
+
+/// Warns that the only coin that pays the sender's fees is spent, unless the transaction buys another.
+fn warn_of_last_coin(context: &Context, spent: &str) -> Result<(), Failure> {
+    let coins = context.coins()?;
+    let accepted = context.network()?.fees.fee_tokens.iter().filter_map(|token| coins.asset(&token.denom));
+    let symbols: Vec<_> = accepted.map(|coin| coin.symbol.clone()).collect();
+    if context.subject.received().is_none_or(|asset| !symbols.contains(&asset.symbol)) {
+        context.warn(format!(
+            "this leaves no {spent} for fees; your next transaction needs {}",
+            symbols.join(" or ")
+        ));
+    }
+    Ok(())
 }

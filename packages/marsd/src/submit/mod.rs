@@ -118,10 +118,11 @@ impl TxFlags {
         let fee = match (&self.fees, &self.gas_prices) {
             (Some(fees), _) => FeeChoice::Coins(coins(context, fees)?),
             (None, Some(price)) => FeeChoice::AtPrice(match context.coins() {
-                Ok(coins) => coins.in_base_units(price.clone())?,
+                Ok(coins) => coins.chosen_gas_price(price)?,
                 Err(_) => price.clone(),
             }),
             (None, None) => {
+                context.coins()?.check_listed_gas_prices()?;
                 let token = context.network()?.fees.fee_tokens.first().ok_or_else(|| {
                     Failure::config("the network file has no fees.fee_tokens; set --gas-prices or --fees")
                 })?;
@@ -213,7 +214,7 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
     let Some(key) = key else {
         let sending = estimator.send(&messages, &options, flags.timeout, &report);
         let tx = impersonated(context, estimator.address(), sending).await?;
-        return Ok(with_receipt(&tx, (draft.receipt)(context, &tx)));
+        return Ok(with_receipt(context, &tx, (draft.receipt)(context, &tx)));
     };
     let signer = context.signer(chain, &chain_id, &key)?.with_fee_granter(fee_granter);
     if args.no_wait {
@@ -222,7 +223,7 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
     let approve = |replacement: &Replacement| replacements::announce(context, replacement);
     let bidding = max_price.map(|price| Bidding { max_price: price.amount, approve: &approve });
     let tx = signer.send_bidding(&messages, &options, bidding.as_ref(), flags.timeout, &report).await?;
-    Ok(with_receipt(&tx, (draft.receipt)(context, &tx)))
+    Ok(with_receipt(context, &tx, (draft.receipt)(context, &tx)))
 }
 
 async fn unsigned(signer: &Signer, messages: &[Any], options: &TxOptions) -> Result<String, Failure> {

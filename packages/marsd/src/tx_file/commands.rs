@@ -60,7 +60,7 @@ impl Broadcast {
         }
         let tx = chain.wait(&txhash, self.timeout).await?.success()?;
         let created = stored_code(context, &tx).or_else(|| new_contract(context, &tx));
-        Ok(with_receipt(&tx, created.filter(|_| file.messages.len() == 1)))
+        Ok(with_receipt(context, &tx, created.filter(|_| file.messages.len() == 1)))
     }
 }
 

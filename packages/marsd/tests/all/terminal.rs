@@ -3,7 +3,8 @@
 use rexpect::process::WaitStatus;
 use rexpect::session::{PtySession, spawn_command};
 
-use crate::bench::{Home, MINTER, text};
+use crate::bench::{Home, MINTER, WORDS, text};
+use crate::start::Running;
 
 /// In milliseconds. Key derivation is slow in debug builds.
 const TIMEOUT: u64 = 60_000;
@@ -87,4 +88,23 @@ fn deletion_needs_confirmation() {
     let (shown, code) = end(session);
     assert_eq!(code, 0, "{shown}");
     home.exits(3, &["keys", "show", "minter"]);
+}
+
+#[test]
+fn every_output_format_shows_what_is_signed() {
+    let home = Home::empty();
+    let chain = Running::with(&home, &["--memory"]);
+    let mut recover = home.run(&[&ADD[..], &["--recover"]].concat());
+    recover.env("MARSD_KEYRING_PASSPHRASE", "correct horse").write_stdin(WORDS).assert().success();
+    for format in ["--output=text", "--output=json", "--quiet"] {
+        let line = format!(
+            "tx bank send {MINTER} 4321umars --fees 0.5MARS --from owner --keyring-backend file {format}"
+        );
+        let mut session = at_terminal(&home, &line.split(' ').collect::<Vec<_>>());
+        let shown = session.exp_string("Sign and send?").unwrap();
+        assert!([MINTER, "4321", "0.5 MARS"].iter().all(|part| shown.contains(part)), "{format}: {shown}");
+        session.send_line("n").unwrap();
+        assert_eq!(end(session).1, 9);
+    }
+    chain.stop();
 }

@@ -19,6 +19,7 @@ use crate::cosmos::wasm::rules;
 use crate::failure::{Failure, Outcome};
 use crate::local::test_accounts;
 use crate::output::figures::utc;
+use crate::output::tx::fee_text;
 use crate::output::{Output, json_of};
 use crate::submit::account;
 use crate::submit::flags::TxFlags;
@@ -89,10 +90,10 @@ impl Deploy {
         if plan.is_empty() {
             network = record(context, &plan)?;
         } else {
-            let signer = self.signer(context, chain.clone(), &status.chain_id, &plan)?;
+            let options = flags.options(context)?;
+            let signer = self.signer(context, chain.clone(), &status.chain_id, &plan, &options.fee)?;
             plan.require_current(&chain).await?;
             announce(plan.uploads());
-            let options = flags.options(context)?;
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
             plan.apply_mut(&apply, &mut network, &|network| network.save(context.network_path())).await?;
@@ -231,11 +232,16 @@ impl Deploy {
         chain: Chain,
         chain_id: &str,
         plan: &Plan,
+        fee: &FeeChoice,
     ) -> Result<Signer, Failure> {
         let key = context.key(plan.deployer())?;
         let steps = table(&plan.steps());
         if !self.flags.yes && context.keyring()?.backend() == Backend::File {
             context.say_before_asking(steps);
+            context.say_before_asking(match fee {
+                FeeChoice::AtPrice(price) => format!("gas price: {}{}", price.amount, price.denom),
+                FeeChoice::Coins(fee) => format!("fee of each transaction: {}", fee_text(context, fee)),
+            });
             context.confirm("Sign and send?", false)?;
         } else {
             context.say(steps);

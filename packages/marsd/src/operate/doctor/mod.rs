@@ -13,6 +13,7 @@ use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use mars_client::chain::{Chain, Status};
+use mars_client::coins::Coins;
 use mars_client::deploy::is_for_tests;
 use mars_client::invariants;
 use mars_client::network::{Api, Network};
@@ -237,6 +238,7 @@ impl Checkup {
         self.record(
             "fee coin",
             supply.map_err(|e| e.to_string()).and_then(|supply: QuerySupplyOfResponse| {
+                Coins::of(network).check_listed_gas_prices().map_err(|e| e.to_string())?;
                 let price = token.gas_price().map_err(|e| e.to_string())?;
                 match supply.amount.is_some_and(|coin| coin.amount != "0") {
                     true => Ok(format!("{} {} per unit of gas", price.amount, token.denom)),

@@ -2,6 +2,7 @@
 
 use mars_client::Error;
 use mars_client::amount::find_asset;
+use mars_client::coins::Coins;
 use mars_client::ibc::TRANSFER_PORT;
 use mars_client::network::{Asset, Network};
 use mars_codec::coin::is_denom;
@@ -40,6 +41,7 @@ impl AddCoin {
         if let Some(price) = self.gas_price {
             network.fees.fee_tokens.retain(|token| token.denom != denom);
             network.fees.fee_tokens.push(fee_token(&denom, price)?);
+            Coins::of(&network).check_listed_gas_prices()?;
         }
         network.save(context.network_path())?;
 
