@@ -42,7 +42,7 @@ test("one account provides, borrows against BTC, lends, and repays", async () =>
   await page.getByRole("button", { name: "Withdraw collateral" }).waitFor({ state: "detached" });
 });
 
-test("a shop asks for USDM and gets it, though the invoice is hidden and the buyer pays with USDC", async () => {
+test("a shop asks for USDM and gets it, though the invoice is hidden and the buyer pays with XMS", async () => {
   const till = await stage().open("/till");
   await till.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await type(till, "Name of a new shop", "Mars Cafe");
@@ -70,13 +70,13 @@ test("a shop asks for USDM and gets it, though the invoice is hidden and the buy
     width: 360,
   });
   await sees(buyer, "Mars Cafe");
-  await pick(buyer, "You pay", "USDC");
+  await pick(buyer, "You pay", "XMS");
   await sees(buyer, "Maximum paid");
   const button = await buyer.getByRole("button", { name: "Pay 4.50 USDM", disabled: false }).boundingBox();
   const bar = await buyer.getByRole("navigation").boundingBox();
   expect(button && bar && bar.y - button.y - button.height).toBeGreaterThanOrEqual(0);
   await sign(buyer, "Pay 4.50 USDM");
-  await sees(buyer, /Paid on .+ by you, with 4\.[45]\d* USDC/);
+  await sees(buyer, /Paid on .+ by you, with 18\.\d+ XMS/);
   await buyer.getByRole("status").getByText("Mars Cafe").waitFor();
   await sees(till, "The hidden invoice for 4.50 USDM was paid.");
   await press(till, "Show the receipt");

@@ -9,7 +9,7 @@ import { publish, ROOT, read } from "./reference.mjs";
 import { shapes } from "./shapes.mjs";
 
 /** @typedef {import("../src/proposal/shapes").Shape} Shape */
-/** @typedef {{ unit?: string, hint?: string, in?: Record<string, Meaning> }} Meaning */
+/** @typedef {{ unit?: string, hint?: string, unit_if?: Record<string, string>, hint_at?: Record<string, string>, in?: Record<string, Meaning> }} Meaning */
 
 /** @type {Record<string, Meaning>} */
 const ERRORS = read("packages/mars-types/meanings/errors.json");
@@ -88,10 +88,13 @@ const table = (head, rows) =>
   [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
 
 const units = Object.entries(UNITS).map(([unit, meaning]) => [`\`${unit}\``, meaning]);
-const codes = CODES.map(({ code, contract, unit, hint }) => [
+const codes = CODES.map(({ code, contract, unit, hint, unit_if = {}, hint_at = {} }) => [
   `\`${code}\`${contract && ` in ${contract}`}`,
-  `\`${unit}\``,
-  hint,
+  [
+    `\`${unit}\``,
+    ...Object.entries(unit_if).map(([text, own]) => `\`${own}\` if the message has \`${text}\``),
+  ].join("; "),
+  [hint, ...Object.entries(hint_at).map(([limit, own]) => `If the limit is \`${limit}\`: ${own}`)].join(" "),
 ]);
 const fields = OMISSIONS.map(({ contract, path, meaning }) => [
   contract.replace("*", "any"),

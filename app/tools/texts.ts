@@ -27,12 +27,20 @@ const keysOf = (node: ESTree.Argument | undefined) =>
       ? []
       : undefined;
 
+type Advice = { unit?: string; hint?: string; hint_at?: Record<string, string>; in?: Record<string, Advice> };
+
+const hintsOf = (advice: Advice): string[] =>
+  Object.values(advice.hint_at ?? {}).concat(
+    advice.hint ?? [],
+    Object.values(advice.in ?? {}).flatMap(hintsOf),
+  );
+
 /** Every text, and the `strays` that no catalog can reach. */
 export function findTexts(): { uses: Use[]; strays: string[] } {
   const fromData = [
     ...scenarios.map(({ title }) => title),
     ...MEANINGS.values(),
-    ...Object.values(errors).map(({ hint }) => hint),
+    ...Object.values<Advice>(errors).flatMap(hintsOf),
     ...Object.values(omitted).flatMap((fields) => Object.values<string>(fields)),
     ...Object.values(parameters)
       .flat()

@@ -5,7 +5,14 @@ import type { Refusal } from "./refusal.js";
 import { MEANINGS } from "./schema/meanings.js";
 
 type Denomination = { symbol: string; decimals: number };
-type Meaning = { unit: string; hint: string };
+type Meaning = {
+  unit: string;
+  hint: string;
+  /** The unit if the message contains this text. */
+  unit_if?: Record<string, string>;
+  /** The hint at this limit. At 0, for example, a smaller amount does not help. */
+  hint_at?: Record<string, string>;
+};
 const TABLE: Record<string, Meaning & { in?: Record<string, Partial<Meaning>> }> = MEANINGS;
 
 const FORMATS = {
@@ -18,7 +25,7 @@ const FORMATS = {
 
 /** What the refused call was about. A refusal names neither its contract nor its asset. */
 export type ExplainOptions = {
-  contract?: string;
+  contract?: string | undefined;
   paid?: Denomination;
   received?: Denomination;
   /** Replaces the default formats, for example with those of a locale. */
@@ -61,13 +68,16 @@ function formatter(
 /** A refusal's value and limit in their unit, and what to do about it. A number of unknown unit stays as it is. */
 export function explainRefusal(refusal: Refusal, options: ExplainOptions = {}): Explained {
   const { code, message, value, limit } = refusal;
-  const { unit, hint = "" } = { ...TABLE[code], ...TABLE[code]?.in?.[options.contract ?? ""] };
+  const meaning = { ...TABLE[code], ...TABLE[code]?.in?.[options.contract ?? ""] };
+  const unit =
+    Object.entries(meaning.unit_if ?? {}).find(([text]) => message.includes(text))?.[1] ?? meaning.unit;
+  const hint = new Map(Object.entries(meaning.hint_at ?? {})).get(limit) ?? meaning.hint ?? "";
   const format = formatter(unit, options);
   if (format === undefined) return { message, value, limit, hint };
   const figure = (text: string) => text.replace(/(?<=^| )\d+(?= |$)/g, (digits) => format(BigInt(digits)));
   return {
     // The base unit that a message names would contradict the converted numbers.
-    message: message.replace(/ \((uusdm|uxms|µUSD|bp)\)/g, ""),
+    message: message.replace(/ \((uusdm|uxms|µUSD|bp|10\^-6( notes)?)\)/g, ""),
     value: figure(value),
     limit: figure(limit),
     hint,

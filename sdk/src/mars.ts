@@ -1,25 +1,35 @@
 import { type AssetAmount, showAmount } from "./amount.js";
 import { balance } from "./balance.js";
 import { payCall, stakeCall, type Trade, unstakeCall, voteCall } from "./calls.js";
+import { type InvoiceDetails, invoiceDetails } from "./checkout/details.js";
+import { quotePayment } from "./checkout/payment.js";
+import { feeReserve, gasPrices } from "./fees.js";
 import { parseLink } from "./invoice.js";
 import { type Calls, type Message, send } from "./message.js";
 import { Network, type NetworkFile } from "./network.js";
 import { nextTime, runQuery } from "./node.js";
-import type { Query } from "./query.js";
+import { bankBalances, type Query } from "./query.js";
 import { lossAt } from "./recipient.js";
 import { Refused } from "./refusal.js";
 import { Rpc } from "./rpc.js";
 import type { Choice } from "./schema/governance.js";
 import {
   type Comparison,
+  lossLimit,
   lossOf,
   MAX_LOSS,
   PoorPrice,
   quoteSwap,
   quoteTrade,
   type TradeQuote,
+  type Warning,
+  warningsOf,
 } from "./trade/index.js";
-import { exit, mint, NoRoute, redeem, toleranceOf, type Way } from "./trade/ways.js";
+import { withAlternatives } from "./trade/loss.js";
+import { valued } from "./trade/value.js";
+import { exit, mint, NoRoute, type Offer, redeem, toleranceOf, type Way } from "./trade/ways.js";
+import { type Backing, queryBacking } from "./value/backing.js";
+import { oraclePrices } from "./value/prices.js";
 
 /** An amount with its asset, or as text: `"12.5 USDM"`. */
 export type Amount = AssetAmount | string;
@@ -33,7 +43,12 @@ export type Quote = {
   distance?: bigint | undefined;
   /** If it swaps: the basis points lost by moving the pools' prices. */
   impact?: bigint | undefined;
+  /** If it pays an invoice: what the shop signed with it. */
+  details?: InvoiceDetails;
 };
+
+/** A quote with its dollar values, and what to tell the user before sending it. */
+export type ValuedQuote = TradeQuote & { warnings: Warning[] };
 
 export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
@@ -41,7 +56,10 @@ export type QuoteOptions = {
 };
 
 export type TradeOptions = QuoteOptions & {
-  /** The largest loss to accept, as `lossOf` gives it, in basis points. Default: 500, which is 5%. */
+  /**
+   * The largest loss to accept, as `lossOf` gives it, in basis points. Default: 500, which is 5%, or 100 for a swap
+   * while the treasury refuses, unless `way` asks for it.
+   */
   maxLoss?: bigint;
   /** Takes this way instead of the best. */
   way?: Way;
@@ -71,6 +89,28 @@ export class Mars {
     return { asset, amount: await this.query(balance(address, asset)) };
   }
 
+  /** The most that an account can spend: its balance, less a reserve for fees unless another coin can pay them. */
+  async max(address: string, symbol: string): Promise<AssetAmount> {
+    const [{ asset, amount }, coins, prices] = await Promise.all([
+      this.balance(address, symbol),
+      this.query(bankBalances(address)),
+      gasPrices(this, this.network),
+    ]);
+    const denom = "native" in asset.id ? asset.id.native : asset.coin;
+    const reserve = denom === undefined ? 0n : feeReserve(prices, coins, denom);
+    return { asset, amount: amount > reserve ? amount - reserve : 0n };
+  }
+
+  /** What backs USDM, at the last reported prices. */
+  async backing(): Promise<Backing> {
+    // Assets and supply from different blocks could be a large exit apart.
+    const { height } = await runQuery(this.rpc, this.network.query("treasury", { assets: {} }));
+    return queryBacking(
+      { query: async (query) => (await runQuery(this.rpc, query, height)).value },
+      this.network,
+    );
+  }
+
   /**
    * Sells an amount for the asset `symbol` in the way that pays most: a swap, a mint, an exit or a redemption. An exit
    * can pay other assets too. Throws `PoorPrice` beyond `maxLoss`.
@@ -79,24 +119,28 @@ export class Mars {
     amount: Amount,
     symbol: string,
     options: TradeOptions = {},
-  ): Promise<TradeQuote & Omit<Comparison, "best">> {
-    const { way, maxLoss = MAX_LOSS } = options;
+  ): Promise<ValuedQuote & Omit<Comparison, "best">> {
+    const { way } = options;
     const request = { ...this.sale(amount, options), get: this.network.asset(symbol) };
-    const { best, quotes, unavailable } = await quoteTrade(this, this.network, request);
+    const comparison = await quoteTrade(this, this.network, request);
+    const { best, quotes, unavailable } = comparison;
     const quote = way === undefined ? best : quotes.find((each) => each.way === way);
     if (quote === undefined) {
       const { refusal } = unavailable.find((each) => each.refusal && each.way === (way ?? each.way)) ?? {};
-      if (refusal) throw new Refused(refusal);
-      if ((way ?? "swap") === "swap") throw new NoRoute(request.pay, request.get);
+      if (refusal) throw withAlternatives(new Refused(refusal), comparison);
+      if ((way ?? "swap") === "swap")
+        throw withAlternatives(new NoRoute(request.pay, request.get), comparison);
       throw new RangeError(`"${way}" does not turn ${request.pay.symbol} into ${symbol}.`);
     }
-    if (!(lossOf(quote) <= maxLoss)) throw new PoorPrice(quote, maxLoss);
-    return { ...quote, quotes, unavailable };
+    const { maxLoss = way === undefined ? lossLimit(comparison, quote) : MAX_LOSS } = options;
+    if (!(lossOf(quote) <= maxLoss))
+      throw withAlternatives(new PoorPrice(quote, maxLoss, comparison), comparison);
+    return { ...quote, quotes, unavailable, warnings: warningsOf(quote) };
   }
 
   /** Mints USDM with an asset that the treasury accepts. */
-  async mint(amount: Amount, options: QuoteOptions = {}): Promise<Quote> {
-    return mint(this, this.network, this.sale(amount, options));
+  async mint(amount: Amount, options: QuoteOptions = {}): Promise<ValuedQuote> {
+    return this.appraise(await mint(this, this.network, this.sale(amount, options)));
   }
 
   /** Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. */
@@ -104,9 +148,9 @@ export class Mars {
     return redeem(this, this.network, this.sale(usdm, options, "USDM"), options.queue);
   }
 
-  /** Exchanges USDM for a share of the treasury's assets. */
-  async exit(usdm: Amount, options: QuoteOptions = {}): Promise<Quote> {
-    return exit(this, this.network, this.sale(usdm, options, "USDM"));
+  /** Exchanges USDM for a share of the treasury's assets. It accepts any loss, so show its `warnings`. */
+  async exit(usdm: Amount, options: QuoteOptions = {}): Promise<ValuedQuote> {
+    return this.appraise(await exit(this, this.network, this.sale(usdm, options, "USDM")));
   }
 
   /** Sells an exact amount for the asset `symbol`, by the best route through the pools and at any price. */
@@ -118,22 +162,25 @@ export class Mars {
     return quoteSwap(this, this.network, { ...this.sale(amount, options), get: this.network.asset(symbol) });
   }
 
-  /** Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`. */
+  /**
+   * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
+   * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
+   */
   async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
     const { network } = this;
     const signed = parseLink(link);
     if (signed?.chainId !== network.file.chain_id || signed.contract !== network.address("payments")) {
       throw new RangeError(`This is not a payment link for this deployment on ${network.file.chain_id}.`);
     }
-    const owed = { asset: network.asset("USDM"), amount: BigInt(signed.invoice.usdm) };
+    const details = await invoiceDetails(this, network, signed);
     const asset = network.asset(options.with ?? "USDM");
-    const request = { pay: asset, get: owed.asset, amount: owed.amount, tolerance: toleranceOf(options) };
-    const quote =
-      asset === owed.asset
-        ? { pays: owed, maxPaid: owed, route: [] }
-        : await quoteSwap(this, network, { ...request, exact: "get" });
-    const payment = { route: quote.route, amount: quote.maxPaid.amount };
-    return { ...quote, gets: [], calls: (deadline) => [payCall(network, asset, signed, payment, deadline)] };
+    if (asset !== network.asset("USDM")) {
+      const { change, ...quote } = await quotePayment(this, network, signed, asset, options);
+      return { ...quote, gets: change.amount > 0n ? [change] : [], details };
+    }
+    const amount = BigInt(signed.invoice.usdm);
+    const calls: Calls = (deadline) => [payCall(network, asset, signed, { route: [], amount }, deadline)];
+    return { pays: { asset, amount }, gets: [], calls, details };
   }
 
   /** Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost. */
@@ -156,6 +203,16 @@ export class Mars {
 
   vote(proposal: number, choice: Choice): Message[] {
     return [voteCall(this.network, proposal, choice)];
+  }
+
+  private async appraise(offer: Offer): Promise<ValuedQuote> {
+    const assets = [offer.pays, ...offer.gets].map(({ asset }) => asset);
+    const quote = valued(
+      await oraclePrices(this, this.network, assets),
+      (offer.gets[0] ?? offer.pays).asset,
+      offer,
+    );
+    return { ...quote, warnings: warningsOf(quote) };
   }
 
   private read(amount: Amount, symbol?: string): AssetAmount {

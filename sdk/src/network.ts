@@ -43,6 +43,8 @@ export type NetworkFile = {
     chains?: NetworkFile[];
     /** Transfer channels that the app may use, beside those over which listed assets came. */
     channels?: string[];
+    /** URLs of the exchange rate sources that the app's till offers. */
+    rate_sources?: string[];
   };
 };
 

@@ -1,28 +1,29 @@
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
-import { basketTerms, lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
+import {
+  basketTerms,
+  lossLimit,
+  lossOf,
+  type Refusal,
+  smallerHelps,
+  type Way,
+  warningsOf,
+} from "../src/index.js";
+import { withinLimit } from "../src/trade/fit.js";
 import { rank, valued } from "../src/trade/value.js";
 import { network } from "./network.js";
+import { amount, asset, pricesOf } from "./vectors.js";
 
-const asset = (native: string) => network.assetOf({ native });
-const amount = ([denom = "", units = ""]: string[]) => ({ asset: asset(denom), amount: BigInt(units) });
-
-test.each(vectors.choices)("$name", ({ prices, stale, pays, wants, offers, ranked, takes, lead }) => {
-  const known = Object.entries(prices).map(
-    ([denom, [decimals, usd]]) =>
-      [
-        asset(denom).key,
-        { decimals: Number(decimals), usd: parseUnits(`${usd}`, 18), stale: !!stale?.includes(denom) },
-      ] as const,
-  );
+test.each(vectors.choices)("$name", (vector) => {
+  const { pays, wants, offers, ranked, takes, lead, treasury } = vector;
   const offered = offers.map(({ way, gets, impact }) => ({
-    way,
+    way: way as Way,
     pays: amount(pays),
     gets: Object.entries(gets).map(amount),
     impact: BigInt(impact),
   }));
-  const quotes = rank(new Map(known), asset(wants), offered);
+  const quotes = rank(pricesOf(vector), asset(wants), offered);
   const figures = quotes.map(({ way, getsValue, distance }) => [
     way,
     getsValue?.toString(),
@@ -31,7 +32,33 @@ test.each(vectors.choices)("$name", ({ prices, stale, pays, wants, offers, ranke
   expect(JSON.stringify(figures)).toBe(JSON.stringify(ranked));
   expect(quotes[0]?.lead?.toString()).toBe(lead);
   const best = quotes.find((each) => !each.otherAssets);
-  expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
+  const unavailable = treasury ? [{ way: "mint" as const, refusal: { code: treasury } as Refusal }] : [];
+  const limit = best && lossLimit({ unavailable }, best);
+  expect(best && limit && lossOf(best) <= limit ? best.way : null).toBe(takes);
+  expect(quotes.map(warningsOf)[0]).toEqual(vector.warnings);
+  expect(takes ? undefined : smallerHelps({ quotes, unavailable }, limit)).toBe(vector.smaller_helps);
+});
+
+test.each(vectors.fits)("$name", (vector) => {
+  const [[code, value, limit], tried] = [vector.refusal, amount(vector.pays)];
+  expect(`${withinLimit(pricesOf(vector), tried.asset, tried, { code, value, limit } as Refusal)}`).toBe(
+    vector.next,
+  );
+});
+
+test("for an exact output, an exit's other assets count, and limit what a better swap may slip", () => {
+  const prices = pricesOf({ prices: { usdm: [6, "1"], usdc: [6, "1"], btc: [8, "100"] } });
+  const wanted = amount(["usdc", "290000"]);
+  const exit = { way: "exit", pays: amount(["usdm", "317049"]), gets: [wanted, amount(["btc", "26363"])] };
+  const bestAt = (cost: string) =>
+    rank(
+      prices,
+      wanted.asset,
+      [exit, { way: "swap", pays: amount(["usdm", cost]), gets: [wanted] }],
+      "get",
+    )[0];
+  expect(bestAt("292629")?.way).toBe("exit");
+  expect(bestAt("290600")).toMatchObject({ way: "swap", lead: 86n });
 });
 
 test.each(vectors.exit_minimums)("$name", ({ usdc, xms, tolerance, least, external_high, user_owned }) => {

@@ -20,6 +20,8 @@ for (const file of files) {
 }
 write("contracts", contracts(files.map(role)));
 write("errors", errors(protocol.refusals));
+const currencies = JSON.stringify(read("../packages/mars-types/meanings/currencies.json"), null, 2);
+write("currencies", `// Written by tools/generate.mjs.\n\nexport const CURRENCIES = ${currencies};\n`);
 const meanings = JSON.stringify(read("../packages/mars-types/meanings/errors.json"), null, 2);
 write("meanings", `// Written by tools/generate.mjs.\n\nexport const MEANINGS = ${meanings};\n`);
 write("events", events(protocol.events));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { type Calls, formatUnits, PoorPrice, pay, quoteTrade, receiptOf } from "mars-sdk";
+import { type Calls, formatUnits, PoorPrice, pay, quoteTrade, receiptOf, smallerHelps } from "mars-sdk";
 import { Sender, WouldFail } from "mars-sdk/signing";
 
 import { asDao, enterStageTwo, feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
@@ -86,7 +86,7 @@ test("an exit survives a price report that shrinks its XMS", () =>
     await send(quote);
   }));
 
-test("an exit with much of an asset whose price is old needs consent, and no swap takes its place", () =>
+test("an exit with much of an asset whose price is old warns, and goes through", () =>
   undone(async () => {
     await feed();
     await mars.rpc.call("dev_setBalance", [minter.address, "1200000000sats"]);
@@ -94,9 +94,67 @@ test("an exit with much of an asset whose price is old needs consent, and no swa
     assert.equal((await mars.trade("400000USDM", "USDC")).way, "exit");
     await skip(150);
     await feed("USDC=1 XMS=0.25");
-    await assert.rejects(mars.trade("400000USDM", "USDC"), PoorPrice);
-    await assert.rejects(marsd("tx trade 400000USDM USDC --from minter"), { stderr: /BTC is not current.*--max-loss 8/s });
-    assert.equal((await mars.trade("400000USDM", "USDC", { maxLoss: 800n })).way, "exit");
+    const { way, warnings } = await mars.trade("400000USDM", "USDC");
+    assert.deepEqual([way, warnings], ["exit", ["stale"]]);
+    assert.match((await marsd("tx trade 400000USDM USDC --from minter --quiet")).stderr, /warning: .*BTC is not current/);
+    await marsd("tx pause-all --from guardian");
+    assert((await traded("100USDM", "USDC")) > 90_000_000n);
+    await assert.rejects(mars.trade("100USDM", "XMS"), /paused.*Mars\.exit/);
+    await assert.rejects(marsd("tx trade 100USDM XMS --from minter"), { stderr: /hint: get .* with marsd tx treasury exit/ });
+  }));
+
+test("just above the mint limit, a trade names what fits, and takes the pool only on request", () =>
+  undone(async () => {
+    await feed();
+    await send(await mars.mint("561000USDC"));
+    const { fits } = await mars.trade("440000USDC", "USDM").then(() => assert.fail("it swaps"), (error: PoorPrice) => error);
+    assert(fits && fits.amount >= 439_000_000_000n);
+    assert.equal((await mars.trade(fits, "USDM")).way, "mint");
+    const line = "tx trade 440000USDC USDM --from minter --dry-run --output json";
+    await assert.rejects(marsd(line), { code: 6, stderr: /trade 439,0\d\d USDC now/ });
+    for (const flag of ["--way swap", "--max-loss 5"]) assert.match(JSON.parse((await marsd(`${line} ${flag}`)).stderr).warning, /below the oracle/);
+    for (const options of [{ way: "swap" }, { maxLoss: 500n }] as const) assert.deepEqual((await mars.trade("440000USDC", "USDM", options)).warnings, ["loss"]);
+  }));
+
+test("a smaller amount is advised for a budget or a small pool, but not without a pool", async () => {
+  const quote = (pay: string, wanted: string) => {
+    const { asset: get, amount } = network.amount(wanted);
+    return quoteTrade(mars, network, { pay: network.asset(pay), get, amount, exact: "get" });
+  };
+  const { fits } = (await quote("USDM", "360000XMS")).unavailable[0] ?? {};
+  assert.equal((await mars.trade(fits ?? assert.fail("nothing fits"), "XMS")).way, "redeem");
+  assert(smallerHelps(await quote("USDC", "900000000XMS")));
+  assert(!smallerHelps(await quote("BTC", "1USDC")));
+});
+
+test("in a crash, exits and the backing are valued at the reports, even once those are late or paused", () =>
+  undone(async () => {
+    await feed("USDC=0.8 XMS=0.2 BTC=60000");
+    for (const [status, cause, next] of [
+      ["held", /USDC trails the reports/, () => skip(150)],
+      ["stale", /includes no XMS/, () => marsd("tx oracle pause USDC --from guardian")],
+      ["paused", /USDC is not current/, async () => {}],
+    ] as const) {
+      await marsd("dev mine");
+      const { getsValue = 0n } = await mars.exit("1000USDM");
+      assert(getsValue > 799_000_000n && getsValue < 802_000_000n, `${status}: ${getsValue}`);
+      const { stdout, stderr } = await marsd("tx treasury exit 1000USDM --from minter --dry-run --output json");
+      assert(stdout.includes(`"worth": "${getsValue}"`), stdout);
+      assert.match(stderr, cause);
+      const { backing } = await result<{ backing: { coverage: string; status: string } }>("query treasury solvency");
+      for (const each of [backing, await mars.backing()]) assert.deepEqual([BigInt(each.coverage ?? 0) / 100n, each.status], [80n, status]);
+      await next();
+    }
+  }));
+
+test("the package's maximum keeps a reserve of the only fee coin, and marsd's warns", () =>
+  undone(async () => {
+    assert.equal((await mars.max(minter.address, "USDC")).amount, await held("USDC"));
+    const { address } = await result<{ address: string }>("keys add newcomer");
+    await marsd("dev set-balance newcomer 10MARS");
+    const { amount } = await mars.max(address, "MARS");
+    assert(amount > 9_000_000n && amount < 10_000_000n, `${amount}`);
+    assert.match((await marsd("tx bank send minter maxMARS --from newcomer --quiet")).stderr, /warning: this leaves no MARS for fees/);
   }));
 
 test("an exit warns if the wanted asset's price is old, and is still open", () =>
@@ -123,7 +181,7 @@ test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
     assert.match((await marsd("tx swap sell 400000USDM USDC --from minter")).stderr, /pays more if you exit: 399,800 USDC/);
     await marsd("tx swap sell 800000USDC XMS --max-impact 50 --from minter");
     await assert.rejects(mars.trade("100USDC", "XMS"), PoorPrice);
-    await assert.rejects(marsd("tx trade 100USDC XMS --from minter"), { stderr: /--max-loss 50/ });
+    await assert.rejects(marsd("tx trade 100USDC XMS --from minter"), { stderr: /hint: accept the loss with --max-loss 50/ });
     await send(await mars.trade("100USDC", "XMS", { maxLoss: 5_000n }));
     await marsd("tx trade 100USDC XMS --max-loss 50 --from minter");
     assert.match((await marsd("tx swap buy 100XMS USDC --from minter")).stderr, /warning: .* 49\.\d+ % below the oracle/);

@@ -68,7 +68,6 @@ function whenPossible({ code, limit }: Refusal, now: number): string | undefined
   const [time, to] = (limit.match(/\b\d{1,12}\b/g) ?? []).map((seconds) => formatTime(Number(seconds), now));
   switch (code) {
     case "paused":
-      if (limit === "owner") return t("The MarsDAO can unpause it.");
       return time && t("It unpauses by itself on {time}.", { time });
     case "unreleased":
       return time ? t("The first part is released on {time}.", { time }) : t("Nothing is unbonding.");
@@ -81,8 +80,10 @@ function whenPossible({ code, limit }: Refusal, now: number): string | undefined
   }
 }
 
-export function explain(refusal: Refusal, now: number): Explanation {
+/** Some codes call for other advice in one `contract` than in the others. */
+export function explain(refusal: Refusal, now: number, contract?: string): Explanation {
   const explained = explainRefusal(refusal, {
+    contract,
     formats: {
       amount: (value, { decimals, symbol }) =>
         symbol === "USD" ? formatDollars(value) : `${format(value, decimals)} ${symbol}`.trim(),

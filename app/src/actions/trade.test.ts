@@ -2,7 +2,7 @@ import type { TradeQuote, Way } from "mars-sdk";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
 import { isCovered } from "./requote";
-import { outcomeOf, throughPools, trade } from "./trade";
+import { outcomeOf, trade } from "./trade";
 
 const pays = { asset: network.asset("BTC"), amount: 1_000_000n };
 const gets = [{ asset: network.asset("USDM"), amount: 300_000_000n }];
@@ -93,11 +93,6 @@ test("an asset without a price is called neither a loss nor a fee", () => {
   const { warning, facts } = outcome({ way: "exit", unpriced: [network.asset("USDC")] });
   expect(warning?.text).toMatch(/^The oracle has no price for USDC.* is worth \$300\.00\.$/);
   expect(facts.map(({ name }) => name)).not.toContainEqual(expect.stringMatching(/^Fee/));
-});
-
-test("a payment gets the whole tolerance, even if its swap barely beats the treasury", () => {
-  const quotes = { best: quote, quotes: [{ ...quote, lead: 0n }], unavailable: [] };
-  expect(throughPools(quotes, { side: "get", tolerance: 50n }).quote?.maxPaid.amount).toBe(1_005_000n);
 });
 
 test.each<[string, string, Way | undefined, boolean]>([

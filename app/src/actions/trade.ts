@@ -1,16 +1,7 @@
 // Getting, selling and swapping USDM. The package compares the ways; this puts its quotes into words.
 
-import type {
-  Asset,
-  AssetAmount,
-  Comparison,
-  Network,
-  Refusal,
-  TradeQuote,
-  TradeRequest,
-  Way,
-} from "mars-sdk";
-import { assetKey, lossLimit, MAX_LOSS, mapQuery, maxIn, minOut, quoteTrade } from "mars-sdk";
+import type { Asset, AssetAmount, Comparison, Network, TradeQuote, TradeRequest, Way } from "mars-sdk";
+import { assetKey, lossLimit, MAX_LOSS, mapQuery, quoteTrade } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
@@ -142,24 +133,6 @@ export function outcomeOf(
           }),
     calls: (deadline) => (Array.isArray(calls) ? calls : calls(deadline)),
   };
-}
-
-/**
- * The pools' quote or refusal, for contracts that can only swap and have their own messages. The package tightens the
- * limits of a swap that barely beats the treasury. These cannot use the treasury, so they get the whole tolerance.
- */
-export function throughPools(
-  { quotes, unavailable }: Comparison,
-  { side, tolerance }: Pick<Input, "side" | "tolerance">,
-): { quote?: TradeQuote; refusal?: Refusal | undefined } {
-  const quote = quotes.find(({ way }) => way === "swap");
-  if (!quote) return { refusal: unavailable.find(({ way }) => way === "swap")?.refusal };
-  const limit =
-    side === "get"
-      ? { maxPaid: { ...quote.pays, amount: maxIn(quote.pays.amount, tolerance) } }
-      : { minReceived: quote.gets.map((got) => ({ ...got, amount: minOut(got.amount, tolerance) })) };
-  const { lead, ...alone } = quote;
-  return { quote: { ...alone, ...limit, calls: [] } };
 }
 
 function price(paid: AssetAmount, got: AssetAmount): string {

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 
 import { network } from "../test/network";
+import { inspection } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
 import Airdrops from "./airdrops";
 import Launch from "./launch";
@@ -161,7 +162,7 @@ test("pools show their size and the yield of their rewards, and no volume that t
       answers: {
         swap: { pools: { pools: [filled] } },
         incentives: { pools: { pools: [{ ...farm, min_staked }] } },
-        oracle: { prices: { prices: [{ price: { median: "0.5" } }] } },
+        oracle: { inspect: inspection("0.5") },
       },
     });
   // $14,400 a day for the staked half of the pool.

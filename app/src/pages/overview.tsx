@@ -2,7 +2,7 @@ import { allPools } from "mars-sdk";
 import { lazy } from "react";
 import { Link, useLocation } from "wouter";
 import { Guarantees } from "../features/treasury/guarantees";
-import { UsdmCard, UsdmNotice } from "../features/treasury/usdm-card";
+import { UsdmCard } from "../features/treasury/usdm-card";
 import { UsdmHistory } from "../features/treasury/usdm-history";
 import { t } from "../i18n";
 import { usdmMarket } from "../money/dollars";
@@ -50,7 +50,6 @@ export default function Home() {
   return (
     <div className="page">
       <div>
-        <UsdmNotice />
         <Portfolio />
       </div>
       <UsdmCard />

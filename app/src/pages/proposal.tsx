@@ -242,6 +242,8 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
       </section>
     );
   }
+  if (status === "queued" && eta != null && eta <= now)
+    return <p>{t("Anyone can execute it once the chain has made 5,000 blocks since it was queued.")}</p>;
   if (status === "queued" && eta != null)
     return <p>{t("Anyone can execute it from {time}.", { time: formatTime(eta, now) })}</p>;
   if (status === "ready") {

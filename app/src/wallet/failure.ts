@@ -1,11 +1,11 @@
-import { findRefusal, NodeError, type Refusal, Unreachable } from "mars-sdk";
+import { type Calls, findRefusal, type Network, NodeError, type Refusal, Unreachable } from "mars-sdk";
 import { NotSent, TransactionFailed } from "mars-sdk/signing";
 
 import { AccountChanged } from "./link";
 
 /** Why a transaction did not happen. */
 export type Failure =
-  | { kind: "refused"; refusal: Refusal }
+  | { kind: "refused"; refusal: Refusal; contract?: string | undefined }
   | {
       kind:
         | "declined"
@@ -18,15 +18,23 @@ export type Failure =
   | { kind: "no fee" }
   | { kind: "other"; text: string };
 
+/** The contract that the last of these calls goes to, directly or through a token. */
+export function calledContract(network: Network, calls: Calls): string | undefined {
+  const last = (Array.isArray(calls) ? calls : calls(0)).at(-1);
+  if (last === undefined || !("contract" in last)) return undefined;
+  const { send } = last.msg as { send?: { contract?: string } };
+  return network.contractAt(send?.contract ?? last.contract);
+}
+
 /** Classifies an error of the chain or of a wallet. */
-export function failure(error: unknown): Failure {
+export function failure(error: unknown, contract?: string): Failure {
   if (error instanceof NotSent && error.reason !== "rejected") return { kind: error.reason };
   if (error instanceof Unreachable) return { kind: "unreachable" };
   if (error instanceof AccountChanged) return { kind: "account changed" };
   // Not every wallet throws an `Error`.
   const text = (error as Partial<Error> | undefined)?.message ?? String(error);
   const refusal = findRefusal(text);
-  if (refusal !== undefined) return { kind: "refused", refusal };
+  if (refusal !== undefined) return { kind: "refused", refusal, contract };
   if (/insufficient funds/.test(text)) return { kind: error instanceof NotSent ? "no fee" : "no funds" };
   if (error instanceof NotSent && /insufficient fee/.test(text)) return { kind: "fee too low" };
   const ofChain = [NodeError, NotSent, TransactionFailed].some((type) => error instanceof type);

@@ -1,4 +1,4 @@
 // Everything that needs CosmJS. It is loaded when a wallet is connected.
 
 export { follow, followBidding, OutcomeUnknown, plan, Sender, TransactionFailed } from "mars-sdk/signing";
-export { failure, willRecur } from "./failure";
+export { calledContract, failure, willRecur } from "./failure";

@@ -91,7 +91,8 @@ export class Transactions {
     this.turn = this.turn
       .then(() => import("./sign"))
       .then(
-        (library) => this.settle(library, place, this.sign(library, place, address, calls, shown)),
+        (library) =>
+          this.settle(library, place, this.sign(library, place, address, calls, shown), undefined, calls),
         () => this.set(place, { stage: "failed", why: { kind: "unreachable" } }),
       );
     await this.turn;
@@ -155,6 +156,7 @@ export class Transactions {
     place: string,
     outcome: Promise<Included>,
     earlier?: string,
+    calls: Calls = [],
   ): Promise<void> {
     let next: Progress;
     try {
@@ -171,7 +173,8 @@ export class Transactions {
         }
       } else {
         const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
-        next = { stage: "failed", why: library.failure(error), ...inBlock };
+        const why = library.failure(error, library.calledContract(this.network, calls));
+        next = { stage: "failed", why, ...inBlock };
       }
     }
     const shown = this.progress(place);

@@ -10,6 +10,7 @@ pub mod authz;
 pub mod backing;
 pub mod chain;
 pub mod chain_gov;
+pub mod checkout;
 pub mod coins;
 pub mod decimal;
 pub mod decode;
@@ -43,6 +44,7 @@ pub mod trade;
 mod transport;
 pub mod tx;
 mod validators;
+pub mod value;
 #[cfg(test)]
 mod vectors;
 pub mod warnings;

@@ -1,11 +1,13 @@
 //! When to warn of a loss that the contracts allow.
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_math::{NotePool, bps_of_ceil};
+use mars_types::fixed_income::DateResponse;
 use mars_types::oracle::Market;
 
 /// Fees and a lagging average explain this much.
 const MAX_PREMIUM: Decimal = Decimal::percent(102);
-/// In basis points. Coverage counts assets at their lowest report, so a smaller gap may be noise.
+/// In basis points. A smaller gap may be noise.
 const MIN_COVERAGE: Uint128 = Uint128::new(9_900);
 
 /// Whether XMS has fallen, so that a redemption values it well above the market.
@@ -22,6 +24,20 @@ pub fn is_undercovered(coverage: Uint128) -> bool {
 pub fn bad_debt(loans: impl IntoIterator<Item = (Uint128, Option<Uint128>)>) -> Uint128 {
     let gaps = loans.into_iter().filter_map(|(debt, value)| Some(debt.saturating_sub(value?)));
     gaps.fold(Uint128::zero(), Uint128::saturating_add)
+}
+
+/// How much less than face value `debt` would cost to repay if its notes traded, in uusdm. The repayment buys notes
+/// from the pool, whose rate falls with each one. None if the pool is empty.
+pub fn repayment_discount(market: &DateResponse, debt: Uint128, now: u64) -> Option<Uint128> {
+    let DateResponse { date, cash, notes, terms, .. } = market;
+    let pool = NotePool {
+        notes: notes.u128(),
+        size: cash.saturating_add(*notes).u128(),
+        floor_bps: terms.floor.u128(),
+        slope_bps: terms.slope.u128(),
+    };
+    let discount = pool.discount_bought_floor(date.saturating_sub(now), debt.min(*notes).u128()).ok()?;
+    Some(discount.saturating_sub(bps_of_ceil(discount, terms.fee.u128()).ok()?).into())
 }
 
 #[cfg(test)]

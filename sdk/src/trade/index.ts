@@ -1,11 +1,15 @@
 // Compares the pools with the treasury, and finds the way to trade that pays most.
 
-import { formatUnits, showAmount } from "../amount.js";
+import type { AssetAmount } from "../amount.js";
+import { readAmount } from "../calls.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Refusal, Refused } from "../refusal.js";
+import type { BasketReceipt } from "../schema/treasury.js";
+import { dollarValue, oraclePrices, type Prices } from "../value/prices.js";
 import { divideUp } from "./curve.js";
-import { amountOf, dollarValue, oraclePrices, rank, type Valuation, valued } from "./value.js";
+import { withinLimit } from "./fit.js";
+import { amountOf, rank, type Valuation, valued } from "./value.js";
 import {
   exit,
   mint,
@@ -18,7 +22,17 @@ import {
   type Way,
 } from "./ways.js";
 
-export { dollarValue, isStale, oraclePrices, type Prices, totalValue } from "./value.js";
+export {
+  lossLimit,
+  lossOf,
+  MAX_LOSS,
+  PoorPrice,
+  smallerHelps,
+  treasuryRefusal,
+  WARN_LOSS,
+  type Warning,
+  warningsOf,
+} from "./loss.js";
 export { NoRoute, type TradeRequest, type Way } from "./ways.js";
 
 export type TradeQuote = Offer & Valuation;
@@ -28,36 +42,21 @@ export type Comparison = {
   best: TradeQuote | undefined;
   /** The best first. */
   quotes: TradeQuote[];
-  /** A swap has no `refusal` if there is no route. */
-  unavailable: { way: Way; refusal?: Refusal }[];
+  unavailable: Unavailable[];
 };
 
-/** The loss beyond which a trade needs the user's consent, in basis points. */
-export const MAX_LOSS = 500n;
+export type Unavailable = {
+  way: Way;
+  /** A swap has none if there is no route. */
+  refusal?: Refusal;
+  /** The payment that the treasury still takes, confirmed by a simulation. */
+  fits?: AssetAmount;
+  /** Set if the pools cannot fill this amount, but can fill a small one. */
+  tooLarge?: boolean;
+};
 
-/**
- * The greater of a quote's distance from the oracle, with what is at risk, and its price impact, in basis points: the
- * oracle's price may be stale. The impact does not count against a swap that beats the treasury.
- */
-export function lossOf(quote: Pick<TradeQuote, "distance" | "atRisk" | "impact" | "lead">): bigint {
-  const distance = (quote.distance ?? 0n) + quote.atRisk;
-  const impact = quote.lead === undefined ? (quote.impact ?? 0n) : 0n;
-  return distance > impact ? distance : impact;
-}
-
-/** A trade would lose more than allowed. Nothing was sent. */
-export class PoorPrice extends Error {
-  override name = "PoorPrice";
-  readonly quote: TradeQuote;
-
-  constructor(quote: TradeQuote, maxLoss: bigint) {
-    const trade = `${showAmount(quote.pays)} for ${quote.gets.map(showAmount).join(" and ")}`;
-    const limit = `${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%`;
-    const causes = quote.stale.map(({ symbol }) => ` The price of ${symbol} is not current.`);
-    super(`${trade} can lose ${limit}.${causes.join("")}`);
-    this.quote = quote;
-  }
-}
+/** A trade can exceed several limits, and each refusal names only one. */
+const FIT_ATTEMPTS = 6;
 
 /** Quotes every way that applies to a pair of assets. It accepts any price: check `lossOf` before sending. */
 export async function quoteTrade(
@@ -69,21 +68,20 @@ export async function quoteTrade(
   if (pay.key === get.key) throw new RangeError(`${pay.symbol} cannot be traded for itself.`);
   if (amount <= 0n) throw new RangeError(`The amount to trade is ${amount}; it must be positive.`);
   const results = await Promise.all(
-    waysFor(network, request).map((way) =>
-      simulate(chain, network, request, way).catch((error): Comparison["unavailable"][number] => {
-        if (error instanceof Refused) return { way, refusal: error.refusal };
-        if (error instanceof NoRoute) return { way };
-        throw error;
-      }),
-    ),
+    waysFor(network, request).map((way) => attempt(chain, network, request, way)),
   );
   const offers = results.filter((each): each is Offer => "gets" in each);
   const assets = offers.flatMap(({ gets }) => gets.map(({ asset }) => asset));
-  const quotes = rank(await oraclePrices(chain, network, [pay, ...assets]), get, offers);
+  const prices = await oraclePrices(chain, network, [pay, get, ...assets]);
+  const quotes = rank(prices, get, offers, request.exact);
   const [first] = quotes;
   // Otherwise a front-runner could lure the trade into a pool, and pay it less than the treasury.
   if (first?.lead !== undefined) Object.assign(first, swapOffer(network, request, first, first.lead));
-  const unavailable = results.filter((each) => !("gets" in each));
+  const unavailable = await Promise.all(
+    results
+      .filter((each) => !("gets" in each))
+      .map((each) => trySmaller(chain, network, request, prices, each)),
+  );
   return { best: quotes.find((each) => !each.otherAssets), quotes, unavailable };
 }
 
@@ -100,12 +98,64 @@ export async function quoteSwap(
   return valued(prices, request.get, offer);
 }
 
+/** Values a simulated exit. Pass the result to `warningsOf`. */
+export function valueExit(
+  prices: Prices,
+  network: Network,
+  { usdm, paid }: BasketReceipt,
+): Pick<Offer, "way" | "pays" | "gets" | "impact"> & Valuation {
+  const pays = { asset: network.asset("USDM"), amount: BigInt(usdm) };
+  const gets = paid.map((each) => readAmount(network, each));
+  return valued(prices, pays.asset, { way: "exit" as const, pays, gets, impact: 0n });
+}
+
 /** The treasury comes first, and so wins a tie: no other trader can move its price. */
 function waysFor(network: Network, { pay, get }: TradeRequest): Way[] {
   const [usdm, xms] = [network.asset("USDM").key, network.asset("XMS").key];
   if (pay.key === usdm) return get.key === xms ? ["redeem", "exit", "swap"] : ["exit", "swap"];
   return get.key === usdm && pay.key !== xms ? ["mint", "swap"] : ["swap"];
 }
+
+/** Adds what a way does with a smaller amount. */
+async function trySmaller(
+  chain: Querier,
+  network: Network,
+  request: TradeRequest,
+  prices: Prices,
+  refused: Unavailable,
+): Promise<Unavailable> {
+  const { pay, get, exact } = request;
+  const at = (changes: Partial<TradeRequest>) =>
+    attempt(chain, network, { ...request, ...changes }, refused.way);
+  if (refused.way === "swap") {
+    const oneToken = 10n ** BigInt(pay.decimals);
+    const sale =
+      (exact === "get" || request.amount > oneToken) && (await at({ exact: "pay", amount: oneToken }));
+    return sale && "gets" in sale ? { ...refused, tooLarge: true } : refused;
+  }
+  let [{ amount }, { refusal }] = [request, refused];
+  for (let left = FIT_ATTEMPTS; refusal && left > 0; left--) {
+    amount = withinLimit(prices, pay, { asset: exact === "get" ? get : pay, amount }, refusal);
+    if (amount === 0n) break;
+    const result = await at({ amount });
+    if ("gets" in result)
+      return amountOf(get, result.gets) > 0n ? { ...refused, fits: result.pays } : refused;
+    refusal = result.refusal;
+  }
+  return refused;
+}
+
+const attempt = (
+  chain: Querier,
+  network: Network,
+  request: TradeRequest,
+  way: Way,
+): Promise<Offer | Unavailable> =>
+  simulate(chain, network, request, way).catch((error) => {
+    if (error instanceof Refused) return { way, refusal: error.refusal };
+    if (error instanceof NoRoute) return { way };
+    throw error;
+  });
 
 async function simulate(chain: Querier, network: Network, request: TradeRequest, way: Way): Promise<Offer> {
   const { get, amount, exact } = request;

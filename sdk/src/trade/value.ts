@@ -1,15 +1,8 @@
 // Values the ways to trade at the oracle's prices, and ranks them.
 
-import { type AssetAmount, parseUnits } from "../amount.js";
-import { type Asset, assetKey, type Network } from "../network.js";
-import { type Querier, unlessRefused } from "../node.js";
-import type { InspectResponse } from "../schema/oracle.js";
-
-/**
- * The price of a whole token in 10^-18 USD, by the key of its asset. It is `stale` if the oracle rejects it for
- * minting, for example because it is old or paused.
- */
-export type Prices = Map<string, { usd: bigint; decimals: number; stale?: boolean }>;
+import type { AssetAmount } from "../amount.js";
+import type { Asset } from "../network.js";
+import { dollarValue, type Prices, totalValue } from "../value/prices.js";
 
 type Exchanged = { way: string; pays: AssetAmount; gets: AssetAmount[] };
 
@@ -22,6 +15,8 @@ export type Valuation = {
   unpriced: Asset[];
   /** An exit's assets whose price is not current. They may have crashed since. */
   stale: Asset[];
+  /** An exit's assets whose price the speed limit holds back. */
+  held?: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
   /** The further basis points lost if the `stale` assets other than the wanted one are worth nothing. */
@@ -32,50 +27,6 @@ export type Valuation = {
   lead?: bigint;
 };
 
-export const isStale = ({ verdicts }: InspectResponse): boolean =>
-  verdicts.some(({ action, refusal }) => action === "mint" && refusal);
-
-/** The oracle's last prices, even if they are too old for minting. USDM counts as $1. */
-export async function oraclePrices(chain: Querier, network: Network, assets: Asset[]): Promise<Prices> {
-  const prices: Prices = new Map([[network.asset("USDM").key, { usd: 10n ** 18n, decimals: 6 }]]);
-  const distinct = new Map(assets.map(({ key, id }) => [key, id]));
-  await Promise.all(
-    [...distinct].map(async ([key, asset]) => {
-      if (prices.has(key) || !network.has("oracle")) return;
-      const found = await unlessRefused(chain.query(network.query("oracle", { inspect: { asset } })));
-      if (!found?.price) return;
-      // The treasury may have listed an asset after the network file was written.
-      const known =
-        network.knownAsset(asset) ??
-        (await chain.query(network.query("treasury", { assets: {} }))).assets.find(
-          (each) => assetKey(each.asset) === key,
-        );
-      if (!known) return;
-      const stale = isStale(found);
-      prices.set(key, { usd: parseUnits(found.price.median, 18), decimals: known.decimals, stale });
-    }),
-  );
-  return prices;
-}
-
-/** In µUSD, rounded down. */
-export function dollarValue(prices: Prices, { asset, amount }: AssetAmount): bigint | undefined {
-  const price = prices.get(asset.key);
-  return price && (amount * price.usd) / 10n ** BigInt(12 + price.decimals);
-}
-
-/** The `value` in µUSD of the amounts that have a price, which is undefined if none has, and the other assets. */
-export function totalValue(
-  prices: Prices,
-  amounts: AssetAmount[],
-): { value: bigint | undefined; unpriced: Asset[] } {
-  const parts = amounts.flatMap((each) => dollarValue(prices, each) ?? []);
-  return {
-    value: parts.length > 0 ? parts.reduce((a, b) => a + b) : undefined,
-    unpriced: amounts.map(({ asset }) => asset).filter(({ key }) => !prices.has(key)),
-  };
-}
-
 export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
   amounts.find((each) => each.asset.key === asset.key)?.amount ?? 0n;
 
@@ -84,6 +35,9 @@ export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer
   const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
   const doubtful = offer.gets.filter(({ asset }) => offer.way === "exit" && prices.get(asset.key)?.stale);
   const stale = doubtful.map(({ asset }) => asset);
+  const held = offer.gets
+    .map(({ asset }) => asset)
+    .filter(({ key }) => offer.way === "exit" && prices.get(key)?.status === "held");
   const unwanted = doubtful.filter(({ asset }) => asset.key !== wanted.key);
   const atRisk = paysValue ? ((totalValue(prices, unwanted).value ?? 0n) * 10_000n) / paysValue : 0n;
   const distance =
@@ -91,29 +45,36 @@ export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer
   const amount = amountOf(wanted, offer.gets);
   const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
   const otherAssets = amount === 0n || offer.gets.some((each) => (dollarValue(prices, each) ?? 0n) > own);
-  return { ...offer, paysValue, getsValue, unpriced, stale, distance, atRisk, otherAssets };
+  return { ...offer, paysValue, getsValue, unpriced, stale, held, distance, atRisk, otherAssets };
 }
 
-/** The best first: the cheapest, then the most valuable. Equal ones keep their order. */
-export function rank<T extends Exchanged>(prices: Prices, wanted: Asset, offers: T[]): (T & Valuation)[] {
+/** The value of all proceeds less that of the payment, in µUSD. Only what has a price counts. */
+export const netValue = ({ getsValue = 0n, paysValue = 0n }: Valuation): bigint => getsValue - paysValue;
+
+/** The best first: by net value, and without prices by amount. Equal ones keep their order. */
+export function rank<T extends Exchanged>(
+  prices: Prices,
+  wanted: Asset,
+  offers: T[],
+  exact: "pay" | "get" = "pay",
+): (T & Valuation)[] {
   const quotes = offers
     .map((offer) => valued(prices, wanted, offer))
     .sort(
       (a, b) =>
         Number(a.otherAssets) - Number(b.otherAssets) ||
+        Number(netValue(b) - netValue(a)) ||
         Number(a.pays.amount - b.pays.amount) ||
-        Number((b.getsValue ?? 0n) - (a.getsValue ?? 0n)) ||
         Number(amountOf(wanted, b.gets) - amountOf(wanted, a.gets)),
     );
   const [best, next] = quotes;
-  if (best?.way === "swap" && next && !next.otherAssets) best.lead = leadOf(wanted, best, next);
+  if (best?.way === "swap" && next && !next.otherAssets) {
+    const [own, other] = [amountOf(wanted, best.gets), amountOf(wanted, next.gets)];
+    const [amount, value, unitsAhead] =
+      exact === "get"
+        ? [best.pays.amount, best.paysValue, next.pays.amount - best.pays.amount]
+        : [own, best.getsValue, own - other];
+    best.lead = value ? ((netValue(best) - netValue(next)) * amount) / value : unitsAhead;
+  }
   return quotes;
-}
-
-/** The base units by which a quote pays more than the next, or costs less, rounded down. */
-function leadOf(wanted: Asset, best: Exchanged & Valuation, next: Exchanged & Valuation): bigint {
-  const saved = next.pays.amount - best.pays.amount;
-  if (saved > 0n) return saved;
-  const [own = 0n, other = 0n] = [best, next].map((it) => it.getsValue ?? amountOf(wanted, it.gets));
-  return own > other ? ((own - other) * amountOf(wanted, best.gets)) / own : 0n;
 }

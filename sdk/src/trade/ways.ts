@@ -11,12 +11,12 @@ import {
   swapCall,
   type Terms,
 } from "../calls.js";
-import { allPools } from "../lists.js";
+import { allPauses, allPools } from "../lists.js";
 import type { Calls, Message } from "../message.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
-import type { PoolResponse } from "../schema/swap.js";
+import type { Switch } from "../schema/swap.js";
 import { candidates, priceImpact, type Route } from "./router.js";
 import { amountOf } from "./value.js";
 
@@ -57,9 +57,6 @@ export class NoRoute extends RangeError {
 }
 
 type Sale = Omit<TradeRequest, "get">;
-
-/** The pools in a page of pauses. */
-const PAGE = 30;
 
 export function toleranceOf({ tolerance = 50n }: Pick<Sale, "tolerance">): bigint {
   if (tolerance >= 0n && tolerance < 10_000n) return tolerance;
@@ -108,7 +105,7 @@ export async function swap(chain: Querier, network: Network, request: TradeReque
   const { pay, get, amount, exact = "pay" } = request;
   const [sells, offer] = [exact === "pay", pay.id];
   const { pools } = await chain.query(allPools(network));
-  const paused = await pausedPools(chain, network, pools);
+  const paused = await pausedPools(chain, network);
   let first: Refusal | null | undefined;
   for (const { route } of candidates(pools, paused, { offer, ask: get.id, exact, amount })) {
     const { receipt, refusal } = await chain.query(
@@ -143,13 +140,7 @@ export function swapOffer(
   return { way: "swap", pays, gets, maxPaid, minReceived: [least], route, impact, calls };
 }
 
-async function pausedPools(chain: Querier, network: Network, pools: PoolResponse[]): Promise<number[]> {
-  const pages = pools
-    .filter((_, at) => at % PAGE === 0)
-    .map(({ pool }) =>
-      chain.query(network.query("swap", { pauses: { start_after: pool - 1, limit: PAGE } })),
-    );
-  return (await Promise.all(pages))
-    .flatMap(({ pauses }) => pauses)
-    .flatMap((each) => (each.paused && "swap" in each.switch ? each.switch.swap : []));
+async function pausedPools(chain: Querier, network: Network): Promise<number[]> {
+  const { pauses } = await chain.query(allPauses<Switch>(network, "swap"));
+  return pauses.flatMap((each) => (each.paused && "swap" in each.switch ? each.switch.swap : []));
 }

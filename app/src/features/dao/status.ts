@@ -14,6 +14,7 @@ export function statusText({ status, starts, ends, eta }: Dated, now: number): s
     case "succeeded":
       return t("Passed");
     case "queued":
+      if (eta != null && eta <= now) return t("Its timelock needs more blocks");
       return t("Can be executed in {duration}", { duration: formatDuration((eta ?? now) - now) });
     case "ready":
       return t("Ready to execute");

@@ -33,12 +33,12 @@ export function useRehearsal(calls: Calls | undefined, every = CURRENT): Rehears
     return () => clearTimeout(timer);
   }, [key]);
   const simulate = async (): Promise<Rehearsal> => {
-    const { plan, failure, willRecur } = await import("../../wallet/sign");
+    const { plan, calledContract, failure, willRecur } = await import("../../wallet/sign");
     try {
       const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? []);
       return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
     } catch (error) {
-      const why = failure(error);
+      const why = failure(error, calledContract(network, calls ?? []));
       return { pending: false, ...(willRecur(why) && { failure: why }) };
     }
   };

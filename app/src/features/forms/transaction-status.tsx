@@ -85,7 +85,7 @@ function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number, tried: 
   const advice = t("Nothing was sent. You can try again.");
   switch (why.kind) {
     case "refused":
-      return explain(why.refusal, now);
+      return explain(why.refusal, now, why.contract);
     case "declined":
       return { problem: t("You declined in the wallet."), advice };
     case "unreachable":
@@ -95,7 +95,7 @@ function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number, tried: 
     case "account changed":
       return { problem: t("Your wallet has switched to another account."), advice };
     case "expired":
-      return { problem: t("The transaction expired while it was in your wallet."), advice };
+      return { problem: t("The transaction expired before it reached a block."), advice };
     case "busy":
       return { problem: t("An earlier transaction of yours is still waiting for its block."), advice };
     case "fee too low":

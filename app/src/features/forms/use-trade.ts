@@ -1,6 +1,5 @@
 import { useQueries } from "@tanstack/react-query";
-import type { Comparison, Network, Querier, TradeRequest } from "mars-sdk";
-import { quoteTrade } from "mars-sdk";
+import type { Network, Querier } from "mars-sdk";
 import type { Answered } from "../../state/hooks";
 import { useApp, useSteady } from "../../state/hooks";
 
@@ -19,7 +18,3 @@ export function useQuote<Q>(
   const [answer = {}] = useSteady<Q>(useQueries({ queries }, live.cache).map(({ data }) => data ?? {}));
   return answer.error === undefined ? answer : { error: answer.error };
 }
-
-/** The quotes of every way to make a trade. */
-export const useTrade = (request: TradeRequest | undefined): Answered<Comparison> =>
-  useQuote([request], request && ((chain, network) => quoteTrade(chain, network, request)));

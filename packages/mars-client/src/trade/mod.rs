@@ -6,29 +6,30 @@
 mod order;
 mod pools;
 mod slippage;
+mod treasury;
 mod value;
 
 use std::fmt;
 
 use cosmwasm_std::{Addr, Uint128};
-use mars_types::treasury::{BasketReceipt, BasketTerms, MintReceipt, QueryMsg, RedeemReceipt};
-use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, RefusalCode, Simulation};
 use serde::Serialize;
 
 pub use self::order::Order;
 pub use self::pools::{SwapQuote, provide_impact, quote_swap, withdraw_impact};
 pub use self::slippage::{Shortfall, floors};
-pub use self::value::{Offer, Prices, Quote, rank};
+pub use self::value::{Offer, Quote, Warning, rank};
 use crate::amount::Amount;
 use crate::chain::Chain;
 use crate::network::{self, Network};
 use crate::route::Goal;
+pub use crate::value::Prices;
 use crate::{Error, Result};
 
-/// The loss beyond which a trade needs the user's consent, in basis points.
+/// The loss beyond which a trade gets a warning, in basis points.
+pub const WARN_LOSS: i64 = 100;
+/// The loss beyond which a trade needs the user's consent, in basis points. [`Comparison::loss_limit`] can be lower.
 pub const MAX_LOSS: i64 = 500;
-/// A deadline that never passes: the end of the year 9999.
-const NEVER: u64 = 253_402_300_799;
 
 /// A way to turn one asset into another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -59,6 +60,8 @@ pub struct Unavailable {
     pub way: Way,
     /// None for a swap without a route.
     pub refusal: Option<Refusal>,
+    /// The payment that the treasury still takes, in base units, confirmed by a simulation.
+    pub fits: Option<Uint128>,
 }
 
 /// Every way that applies to a pair of assets.
@@ -83,9 +86,24 @@ pub enum Declined {
 }
 
 impl Comparison {
-    /// The best quote, unless it loses more than [`MAX_LOSS`].
+    /// The best quote, unless it loses more than [`Self::loss_limit`].
     pub fn best(&self) -> Result<&Quote, Declined> {
-        self.choose(None, MAX_LOSS)
+        self.choose(None, self.loss_limit())
+    }
+
+    /// The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses: waiting is
+    /// cheaper.
+    pub fn loss_limit(&self) -> i64 {
+        let swaps = self.quotes.first().is_some_and(|best| best.offer.way == Way::Swap);
+        if swaps && self.treasury_refusal().is_some() { WARN_LOSS } else { MAX_LOSS }
+    }
+
+    /// The treasury's way that would normally take this trade, if it refuses for now.
+    pub fn treasury_refusal(&self) -> Option<&Unavailable> {
+        let is_temporary = |it: &Refusal| !matches!(it.code, RefusalCode::NotListed | RefusalCode::TooSmall);
+        self.unavailable
+            .iter()
+            .find(|each| each.way != Way::Swap && each.refusal.as_ref().is_some_and(is_temporary))
     }
 
     /// The quote of `way`, or else the best, unless it loses more than `max_loss` basis points.
@@ -132,49 +150,26 @@ pub async fn compare(
     swap: Option<&SwapQuote>,
 ) -> Result<Comparison> {
     // The treasury comes first, and so wins a tie: no other trader can move its price.
-    let mut results = in_treasury(chain, network, pays, wanted).await?;
-    results.push(swap.map_or(Err(Unavailable { way: Way::Swap, refusal: None }), SwapQuote::offer));
+    let mut results = treasury::offers(chain, network, pays, wanted).await?;
+    results
+        .push(swap.map_or(Err(Unavailable { way: Way::Swap, refusal: None, fits: None }), SwapQuote::offer));
     let offers: Vec<Offer> = results.iter().flatten().cloned().collect();
     let amounts = offers.iter().flat_map(|offer| &offer.gets).chain([pays]);
     let assets: Vec<Asset> = amounts.map(|each| each.asset.clone()).collect();
     let prices = Prices::query(chain, network, &assets).await?;
-    let unavailable = results.into_iter().filter_map(Result::err).collect();
+    let mut unavailable: Vec<_> = results.into_iter().filter_map(Result::err).collect();
+    for each in &mut unavailable {
+        each.fits = treasury::fit(chain, network, &prices, pays, wanted, each).await?;
+    }
     Ok(Comparison { quotes: rank(&prices, pays, wanted, offers), unavailable })
 }
 
-async fn in_treasury(
-    chain: &Chain,
-    network: &Network,
-    pays: &AssetAmount,
-    wanted: &Asset,
-) -> Result<Vec<Result<Offer, Unavailable>>> {
-    let treasury = &network.contract("treasury")?.address;
-    let (usdm, xms) = (token(network, "usdm")?, token(network, "xms")?);
-    let only = |amount: Uint128| vec![AssetAmount { asset: wanted.clone(), amount }];
-    let (amount, min_out, deadline) = (pays.amount, None, None);
-    let mut results = Vec::new();
-    if *wanted == usdm && pays.asset != xms {
-        let query = QueryMsg::SimulateMint { asset: pays.asset.clone().into(), amount, min_out, deadline };
-        let simulation: Simulation<MintReceipt> = chain.smart(treasury, &query).await?;
-        results.push(offered(Way::Mint, simulation, |receipt| only(receipt.usdm)));
-    }
-    if pays.asset == usdm && *wanted == xms {
-        let query = QueryMsg::SimulateRedeem { usdm: amount, queue: false, min_out, deadline };
-        let simulation: Simulation<RedeemReceipt> = chain.smart(treasury, &query).await?;
-        results.push(offered(Way::Redeem, simulation, |receipt| only(receipt.xms)));
-    }
-    if pays.asset == usdm {
-        let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
-        let query = QueryMsg::SimulateClaimBasket { id: None, amount: Some(amount), basket };
-        let simulation: Simulation<BasketReceipt> = chain.smart(treasury, &query).await?;
-        let shortfall = match &simulation.receipt {
-            Some(receipt) => Shortfall::of(network, receipt)?,
-            None => None,
-        };
-        let offer = offered(Way::Exit, simulation, |receipt| receipt.paid);
-        results.push(offer.map(|offer| Offer { shortfall, ..offer }));
-    }
-    Ok(results)
+/// Values a simulated mint or exit.
+pub async fn appraise(chain: &Chain, network: &Network, pays: &AssetAmount, offer: Offer) -> Result<Quote> {
+    let assets: Vec<Asset> = offer.gets.iter().chain([pays]).map(|each| each.asset.clone()).collect();
+    let prices = Prices::query(chain, network, &assets).await?;
+    let wanted = offer.gets.first().unwrap_or(pays).asset.clone();
+    Ok(Quote::of(&prices, pays, &wanted, offer))
 }
 
 fn offered<R>(
@@ -182,10 +177,11 @@ fn offered<R>(
     Simulation { receipt, refusal }: Simulation<R>,
     gets: impl FnOnce(R) -> Vec<AssetAmount>,
 ) -> Result<Offer, Unavailable> {
-    receipt.map(|receipt| Offer::new(way, gets(receipt))).ok_or(Unavailable { way, refusal })
+    receipt.map(|receipt| Offer::new(way, gets(receipt))).ok_or(Unavailable { way, refusal, fits: None })
 }
 
-fn token(network: &Network, name: &str) -> Result<Asset> {
+/// The token of the network's contract with this name.
+pub fn token(network: &Network, name: &str) -> Result<Asset> {
     Ok(trusted(AssetUnchecked::cw20(&network.contract(name)?.address)))
 }
 

@@ -1,78 +1,32 @@
 //! Values the ways to trade at the oracle's prices, and ranks them.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::oracle::{self, ActionKind, InspectResponse};
 use mars_types::swap::Hop;
-use mars_types::treasury::{self, AssetFloor, AssetsResponse};
-use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps};
+use mars_types::treasury::{AssetFloor, BasketReceipt};
+use mars_types::{Asset, AssetAmount, Bps};
 use serde::Serialize;
 
-use super::{Shortfall, Way, floors, token};
-use crate::chain::Chain;
+use super::{Shortfall, WARN_LOSS, Way, floors, token};
+use crate::Result;
 use crate::network::Network;
-use crate::{Error, Result};
+use crate::value::{Prices, Status};
 
-const USDM_DECIMALS: u8 = 6;
-
-/// Dollar prices of assets.
-#[derive(Debug, Clone, Default)]
-pub struct Prices {
-    /// The decimals, and the price of a whole token.
-    last: BTreeMap<Asset, (u8, Decimal)>,
-    /// Assets whose price the oracle rejects for minting, for example because it is old or paused.
-    stale: BTreeSet<Asset>,
-}
-
-impl Prices {
-    /// The oracle's last prices, even if they are too old for minting. USDM counts as $1.
-    pub async fn query(chain: &Chain, network: &Network, assets: &[Asset]) -> Result<Self> {
-        let (mut prices, usdm) = (Self::default(), token(network, "usdm")?);
-        let others: BTreeSet<&Asset> = assets.iter().filter(|asset| **asset != usdm).collect();
-        for asset in others {
-            let query = oracle::QueryMsg::Inspect { asset: asset.clone().into() };
-            let InspectResponse { price, verdicts, .. } =
-                match chain.smart(&network.contract("oracle")?.address, &query).await {
-                    Err(Error::Rejected(_)) => continue,
-                    response => response?,
-                };
-            if let Some(price) = price
-                && let Some(decimals) = decimals(chain, network, asset).await?
-            {
-                prices.insert(asset.clone(), decimals, price.median);
-                if verdicts.iter().any(|each| each.action == ActionKind::Mint && each.refusal.is_some()) {
-                    prices.stale.insert(asset.clone());
-                }
-            }
-        }
-        prices.insert(usdm, USDM_DECIMALS, Decimal::one());
-        Ok(prices)
-    }
-
-    /// Sets the price of a whole token.
-    pub fn insert(&mut self, asset: Asset, decimals: u8, usd: Decimal) {
-        self.last.insert(asset, (decimals, usd));
-    }
-
-    /// In µUSD, rounded down.
-    pub fn value(&self, of: &AssetAmount) -> Option<Uint128> {
-        let (decimals, usd) = self.last.get(&of.asset)?;
-        let scale = 10u128.checked_pow(u32::from(*decimals).saturating_add(12))?;
-        Some(of.amount.checked_multiply_ratio(usd.atomics(), scale).unwrap_or(Uint128::MAX))
-    }
-}
-
-/// The treasury may have listed an asset after the network file was written.
-async fn decimals(chain: &Chain, network: &Network, asset: &Asset) -> Result<Option<u8>> {
-    let id = AssetUnchecked::from(asset.clone());
-    if let Some(known) = network.assets.iter().find(|known| AssetUnchecked::from(*known) == id) {
-        return Ok(known.decimals().try_into().ok());
-    }
-    let listed: AssetsResponse =
-        chain.smart(&network.contract("treasury")?.address, &treasury::QueryMsg::Assets {}).await?;
-    Ok(listed.assets.iter().find(|entry| entry.asset == *asset).map(|entry| entry.decimals))
+/// What a user should know before taking a quote.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Warning {
+    /// It loses more than [`WARN_LOSS`].
+    Loss,
+    /// An asset has no price, so the loss is unknown.
+    Unpriced,
+    /// An exit pays assets whose price is not current.
+    Stale,
+    /// An exit loses because the treasury's prices trail the reports.
+    Held,
+    /// An exit loses, and includes no XMS for the shortfall.
+    XmsWithheld,
 }
 
 /// What one way pays.
@@ -87,15 +41,25 @@ pub struct Offer {
     pub impact: Option<i64>,
     #[serde(skip)]
     pub(super) shortfall: Option<Shortfall>,
+    /// Set for an exit that pays no XMS.
+    #[serde(skip)]
+    pub(super) lacks_xms: bool,
 }
 
 impl Offer {
     /// An offer without a route or a price impact.
     pub fn new(way: Way, gets: Vec<AssetAmount>) -> Self {
-        Self { way, gets, route: vec![], impact: Some(0), shortfall: None }
+        Self { way, gets, route: vec![], impact: Some(0), shortfall: None, lacks_xms: false }
     }
 
-    fn amount_of(&self, asset: &Asset) -> Uint128 {
+    /// What a simulated exit pays.
+    pub fn exit(network: &Network, receipt: &BasketReceipt) -> Result<Self> {
+        let offer = Self::new(Way::Exit, receipt.paid.clone());
+        let lacks_xms = offer.amount_of(&token(network, "xms")?).is_zero();
+        Ok(Self { shortfall: Shortfall::of(network, receipt)?, lacks_xms, ..offer })
+    }
+
+    pub(super) fn amount_of(&self, asset: &Asset) -> Uint128 {
         self.gets.iter().find(|each| each.asset == *asset).map_or(Uint128::zero(), |each| each.amount)
     }
 }
@@ -115,6 +79,8 @@ pub struct Quote {
     pub unpriced: Vec<Asset>,
     /// An exit's assets whose price is not current. They may have crashed since.
     pub stale: Vec<Asset>,
+    /// An exit's assets whose price the speed limit holds back.
+    pub held: Vec<Asset>,
     /// The basis points lost against the oracle's prices, with fees. Negative for a gain.
     pub distance: Option<i64>,
     /// The further basis points lost if the `stale` assets other than the wanted one are worth nothing.
@@ -123,10 +89,11 @@ pub struct Quote {
     pub other_assets: bool,
     /// For a swap that beats the treasury: by how many base units of the wanted asset, rounded down.
     pub lead: Option<Uint128>,
+    pub warnings: Vec<Warning>,
 }
 
 impl Quote {
-    fn of(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offer: Offer) -> Self {
+    pub(super) fn of(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offer: Offer) -> Self {
         let total = |amounts: &[AssetAmount]| {
             amounts.iter().filter_map(|each| prices.value(each)).reduce(Uint128::saturating_add)
         };
@@ -140,13 +107,14 @@ impl Quote {
             Some(if got > paid { points.saturating_neg() } else { points })
         });
         let unpriced = offer.gets.iter().filter(|each| prices.value(each).is_none());
-        let stale =
-            offer.gets.iter().filter(|each| offer.way == Way::Exit && prices.stale.contains(&each.asset));
+        let basket = offer.gets.iter().filter(|_| offer.way == Way::Exit);
+        let stale = basket.clone().filter(|each| prices.status(&each.asset).is_outdated());
+        let held = basket.filter(|each| prices.status(&each.asset) == Status::Held);
         let unwanted: Vec<AssetAmount> =
             stale.clone().filter(|each| each.asset != *wanted).cloned().collect();
         let amount = offer.amount_of(wanted);
         let own = prices.value(&AssetAmount { asset: wanted.clone(), amount }).unwrap_or_default();
-        Self {
+        let quote = Self {
             pays: pays.clone(),
             pays_value,
             gets_value,
@@ -154,17 +122,44 @@ impl Quote {
             distance,
             at_risk: total(&unwanted).and_then(points).unwrap_or(0),
             stale: stale.map(|each| each.asset.clone()).collect(),
+            held: held.map(|each| each.asset.clone()).collect(),
             other_assets: amount.is_zero() || offer.gets.iter().any(|each| prices.value(each) > Some(own)),
             lead: None,
+            warnings: vec![],
             offer,
-        }
+        };
+        Self { warnings: quote.find_warnings(), ..quote }
     }
 
-    /// The greater of the distance from the oracle, with what is at risk, and the price impact, in basis points: the
-    /// oracle's price may be stale. The impact does not count against a swap that beats the treasury.
+    fn find_warnings(&self) -> Vec<Warning> {
+        let loses = self.loss() > WARN_LOSS;
+        let unpriced = self.pays_value.is_none() || !self.unpriced.is_empty();
+        let (is_short, held) = (loses && !unpriced, !self.held.is_empty());
+        let found = [
+            loses.then_some(Warning::Loss),
+            unpriced.then_some(Warning::Unpriced),
+            (!self.stale.is_empty()).then_some(Warning::Stale),
+            (is_short && held).then_some(Warning::Held),
+            (is_short && !held && self.offer.lacks_xms).then_some(Warning::XmsWithheld),
+        ];
+        found.into_iter().flatten().collect()
+    }
+
+    /// For an exit that gives up a part of its basket: drops the warnings that blame the treasury for the loss.
+    pub fn mark_partial(&mut self) {
+        self.warnings.retain(|warning| !matches!(warning, Warning::Held | Warning::XmsWithheld));
+    }
+
+    /// The greater of the distance from the oracle and the price impact, in basis points: the oracle's price may be
+    /// stale. The impact does not count against a swap that beats the treasury.
     pub fn loss(&self) -> i64 {
-        let distance = self.distance.map(|distance| distance.saturating_add(self.at_risk));
-        distance.max(self.offer.impact.filter(|_| self.lead.is_none())).unwrap_or(0).max(0)
+        self.distance.max(self.offer.impact.filter(|_| self.lead.is_none())).unwrap_or(0).max(0)
+    }
+
+    /// For a quote that loses more than `max_loss`: whether a smaller amount would not.
+    pub fn smaller_helps(&self, max_loss: i64) -> bool {
+        let distance = self.distance.unwrap_or(0);
+        self.offer.impact.is_some_and(|impact| impact > 0 && distance.saturating_sub(impact) < max_loss)
     }
 
     /// The minimum to accept of each asset. A swap may slip only by its lead, or a front-runner could lure a trade
@@ -193,40 +188,49 @@ pub fn rank(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offers: Vec<Off
         let [own, other] = [&*best, &*next].map(|it| it.gets_value.unwrap_or(it.offer.amount_of(wanted)));
         let lead = best.offer.amount_of(wanted).checked_multiply_ratio(own.saturating_sub(other), own);
         best.lead = Some(lead.unwrap_or_default());
+        best.warnings = best.find_warnings();
     }
     quotes
 }
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeMap;
+
+    use mars_types::Refusal;
     use serde_json::json;
 
     use super::*;
-    use crate::trade::Comparison;
+    use crate::trade::{Comparison, Unavailable};
     use crate::vectors::{cases, field};
 
     #[test]
     fn shared_vectors() {
         let amount = |(denom, amount)| AssetAmount { asset: Asset::Native(denom), amount };
         for case in cases("ways", "choices") {
-            let mut prices = Prices::default();
-            for (denom, (decimals, usd)) in field::<BTreeMap<String, _>>(&case, "prices") {
-                prices.insert(Asset::Native(denom), decimals, usd);
-            }
-            prices.stale =
-                field::<Option<Vec<_>>>(&case, "stale").into_iter().flatten().map(Asset::Native).collect();
+            let prices = Prices::of_case(&case);
             let offers = case["offers"].as_array().unwrap().iter().map(|offer| {
                 let ways = [Way::Mint, Way::Exit, Way::Redeem, Way::Swap];
                 let way = ways.into_iter().find(|way| json!(way) == offer["way"]).unwrap();
                 let gets = field::<BTreeMap<_, _>>(offer, "gets").into_iter().map(amount).collect();
-                Offer { impact: field(offer, "impact"), ..Offer::new(way, gets) }
+                let lacks_xms = way == Way::Exit && offer["gets"]["xms"].is_null();
+                Offer { impact: field(offer, "impact"), lacks_xms, ..Offer::new(way, gets) }
             });
             let wanted = Asset::Native(field(&case, "wants"));
             let quotes = rank(&prices, &amount(field(&case, "pays")), &wanted, offers.collect());
             let ranked: Vec<_> = quotes.iter().map(|it| (it.offer.way, it.gets_value, it.distance)).collect();
             assert_eq!(json!(ranked), case["ranked"], "{case}");
             assert_eq!(json!(quotes[0].lead), case["lead"], "{case}");
-            let taken = Comparison { quotes, unavailable: vec![] }.best().ok().map(|quote| quote.offer.way);
+            assert_eq!(json!(quotes[0].warnings), case["warnings"], "{case}");
+            let refused = field::<Option<_>>(&case, "treasury").map(|code| Unavailable {
+                way: Way::Mint,
+                refusal: Some(Refusal::new(code, "", "", "")),
+                fits: None,
+            });
+            let all = Comparison { quotes, unavailable: refused.into_iter().collect() };
+            let taken = all.best().ok().map(|quote| quote.offer.way);
+            let helps = all.quotes.iter().any(|quote| quote.smaller_helps(all.loss_limit()));
+            assert_eq!(json!(taken.is_none().then_some(helps)), case["smaller_helps"], "{case}");
             assert_eq!(json!(taken), case["takes"], "{case}");
         }
     }

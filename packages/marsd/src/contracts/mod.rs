@@ -9,6 +9,7 @@ pub mod gateway;
 pub mod gov;
 pub mod incentives;
 pub mod membership;
+mod loss;
 pub mod notes;
 pub mod oracle;
 pub mod payments;

@@ -2,11 +2,13 @@
 
 use clap::{Args, ValueEnum};
 use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
 use mars_client::chain::Chain;
-use mars_client::trade::{self, Comparison, Declined, Quote, SwapQuote, Way};
+use mars_client::trade::{self, Comparison, Declined, MAX_LOSS, Quote, SwapQuote, Unavailable, Way, trusted};
 use mars_types::{Asset, AssetAmount};
 use serde_json::json;
 
+use super::loss::{self, alternatives, poor_price, warn_of_distance};
 use super::swap::show::swapped;
 use super::treasury::exit_quote::claimed;
 use super::treasury::show::{minted, redeemed};
@@ -14,7 +16,7 @@ use super::treasury::warn;
 use crate::context::Context;
 use crate::failure::refusal::refusal_text_about;
 use crate::failure::{Failure, Outcome};
-use crate::input::percent::{MAX_IMPACT, NOTABLE_IMPACT, Percent};
+use crate::input::percent::Percent;
 use crate::input::terms::Terms;
 use crate::output::figures::{decimal, usd};
 use crate::output::table::{fields, list};
@@ -31,9 +33,10 @@ pub struct Trade {
     /// Take this way instead of the best
     #[arg(long)]
     way: Option<WayArg>,
-    /// Maximum loss against the oracle's prices, and maximum price impact, in percent
-    #[arg(long, value_name = "PERCENT", default_value_t = MAX_IMPACT)]
-    max_loss: Percent,
+    /// Maximum loss against the oracle's prices, and maximum price impact, in percent [default: 5; without --way, 1 for
+    /// a swap while the treasury refuses]
+    #[arg(long, value_name = "PERCENT")]
+    max_loss: Option<Percent>,
     #[command(flatten)]
     terms: Terms,
 }
@@ -71,28 +74,16 @@ impl Trade {
             Some(Way::Redeem) => warn::of_redemption(context, &context.chain()?).await,
             _ => {}
         }
-        for asset in chosen.into_iter().flat_map(|quote| &quote.stale) {
-            context.say_before_asking(format!(
-                "warning: the price of {} is not current, so the exit may be worth less than shown",
-                context.symbol(asset)
-            ));
+        if let Some(quote) = chosen {
+            loss::warn(context, quote);
         }
-        let quote = comparison.choose(way, self.max_loss.points()).map_err(|declined| match declined {
-            Declined::Refused(refusal) => Failure::would_refuse(*refusal),
-            Declined::NoWay => Failure::usage(match way {
-                Some(way) => format!("--way {way} cannot turn {pays} into {}", wanted.symbol),
-                None => format!("neither the pools nor the treasury can turn {pays} into {}", wanted.symbol),
-            }),
-            Declined::PoorPrice { loss, .. } => poor_price(loss, self.max_loss),
-        })?;
+        let default = if way.is_none() { comparison.loss_limit() } else { MAX_LOSS };
+        let quote = comparison
+            .choose(way, self.max_loss.map_or(default, Percent::points))
+            .map_err(|declined| explain(context, declined, &comparison, way, &pays, &wanted.symbol))?;
         // A missed minimum does not say which of an exit's assets it is about.
         if quote.offer.gets.len() == 1 && !quote.other_assets {
             context.subject.receives(&wanted);
-        }
-        if quote.distance.is_none() {
-            context.say_before_asking(
-                "warning: this price cannot be checked, because the oracle lacks one of the assets",
-            );
         }
         let receipt: Receipt = match quote.offer.way {
             Way::Mint => Box::new(minted),
@@ -123,6 +114,45 @@ impl Trade {
     }
 }
 
+/// Says why a trade does not go through, and what would.
+fn explain(
+    context: &Context,
+    declined: Declined,
+    comparison: &Comparison,
+    way: Option<Way>,
+    pays: &Amount,
+    wanted: &str,
+) -> Failure {
+    let mut options = alternatives(context, comparison, &trusted((&pays.asset).into()));
+    let advice = (!options.is_empty()).then(|| options.join(", or "));
+    match declined {
+        Declined::Refused(refusal) => Failure::WouldRefuse { refusal, advice },
+        Declined::NoWay => {
+            let advice = advice.map(|advice| format!("; you can {advice}")).unwrap_or_default();
+            Failure::usage(match way {
+                Some(way) => format!("--way {way} cannot turn {pays} into {wanted}{advice}"),
+                None => format!("neither the pools nor the treasury can turn {pays} into {wanted}{advice}"),
+            })
+        }
+        Declined::PoorPrice { loss, max_loss } => {
+            let refused = comparison.treasury_refusal();
+            let mut open = comparison.quotes.iter().filter(|it| way.is_none_or(|way| it.offer.way == way));
+            if refused.is_none_or(|it| it.fits.is_none()) && open.any(|it| it.smaller_helps(max_loss)) {
+                options.push("try a smaller amount".into());
+            }
+            let cause = refused.map(|it| format!("the treasury {}", cannot(context, it)));
+            poor_price(loss, max_loss, cause, options)
+        }
+    }
+}
+
+fn cannot(context: &Context, Unavailable { way, refusal, .. }: &Unavailable) -> String {
+    let why = refusal.as_ref().map_or("no route can fill this amount".into(), |refusal| {
+        refusal_text_about(refusal, &context.subject)
+    });
+    format!("cannot {way}: {}", context.with_symbols(&why))
+}
+
 fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparison, wanted: &str) {
     let rows = quotes.iter().map(|quote| {
         let (way, impact) = (quote.offer.way.to_string(), points(quote.offer.impact));
@@ -134,16 +164,13 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
     }
     for asset in quotes.iter().filter(|quote| quote.gets_value.is_some()).flat_map(|quote| &quote.unpriced) {
         let symbol = context.symbol(asset);
-        context.say(format!("the exit's {symbol} has no price, so it counts as worth nothing"));
+        context.say(format!("the exit's {symbol} has no price, so these figures leave it out"));
     }
     if quotes.iter().any(|quote| quote.other_assets) {
         context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
     }
     for each in unavailable {
-        let why = each.refusal.as_ref().map_or("no route can fill this amount".into(), |refusal| {
-            refusal_text_about(refusal, &context.subject)
-        });
-        context.say(format!("cannot {}: {}", each.way, context.with_symbols(&why)));
+        context.say(cannot(context, each));
     }
 }
 
@@ -159,7 +186,7 @@ pub async fn advise(
     let Ok(network) = context.network() else { return };
     let quotes = match trade::compare(chain, network, pays, wanted, swap).await {
         Ok(comparison) => comparison.quotes,
-        Err(error) => return context.say(format!("warning: this price cannot be checked: {error}")),
+        Err(error) => return context.warn(format!("this price cannot be checked: {error}")),
     };
     let own = quotes.iter().find(|quote| quote.offer.way == Way::Swap);
     if let Some(own) = own {
@@ -177,29 +204,6 @@ pub async fn advise(
     }
 }
 
-/// Warns of a swap whose price is far from the oracle's.
-pub fn warn_of_distance(context: &Context, swap: &Quote) {
-    if swap.distance > Some(NOTABLE_IMPACT.points()) {
-        context.say_before_asking(format!(
-            "warning: this swap turns {} into {}, which is {} below the oracle's prices",
-            dollars(swap.pays_value),
-            dollars(swap.gets_value),
-            points(swap.distance)
-        ));
-    }
-}
-
-/// The failure of a trade that can lose `loss` basis points.
-pub fn poor_price(loss: i64, max_loss: Percent) -> Failure {
-    Failure::Guarded {
-        message: format!("the trade can lose {}, more than the maximum of {max_loss} %", points(Some(loss))),
-        hint: format!(
-            "trade less or later, or accept the loss with --max-loss {}",
-            loss.unsigned_abs().div_ceil(100)
-        ),
-    }
-}
-
 fn gets(context: &Context, quote: &Quote) -> String {
     amounts(context, &quote.offer.gets)
 }
@@ -208,11 +212,11 @@ pub fn amounts(context: &Context, all: &[AssetAmount]) -> String {
     all.iter().map(|each| context.show_amount(&each.asset, each.amount)).collect::<Vec<_>>().join(" + ")
 }
 
-fn dollars(value: Option<Uint128>) -> String {
+pub fn dollars(value: Option<Uint128>) -> String {
     value.map_or("no price".into(), usd)
 }
 
-fn points(points: Option<i64>) -> String {
+pub fn points(points: Option<i64>) -> String {
     let Some(points) = points else { return "unknown".into() };
     format!("{}{} %", if points < 0 { "-" } else { "" }, decimal(points.unsigned_abs().into(), 2))
 }

@@ -69,6 +69,12 @@ impl From<KeyringError> for Failure {
     }
 }
 
+impl From<mars_client::checkout::CheckoutError> for Failure {
+    fn from(error: mars_client::checkout::CheckoutError) -> Self {
+        Error::from(error).into()
+    }
+}
+
 impl From<mars_client::amount::AmountError> for Failure {
     fn from(error: mars_client::amount::AmountError) -> Self {
         Error::from(error).into()
@@ -203,7 +209,7 @@ impl Failure {
         }
         if let Some(refused) = self.refused() {
             return match refused.refusal() {
-                Some(refusal) => meaning::hint(refusal.code, contract).map(Into::into),
+                Some(refusal) => meaning::hint(&refusal, contract).map(Into::into),
                 // Simulations return this code for every error, so only the text is useful.
                 None if refused.codespace == "sdk" && refused.code == 6 => None,
                 None => chain_codes::chain_code(&refused.codespace, refused.code).map(Into::into),
@@ -212,7 +218,7 @@ impl Failure {
         let error = match self {
             Self::Client(error) => error,
             Self::WouldRefuse { refusal, .. } => {
-                return meaning::hint(refusal.code, contract).map(Into::into);
+                return meaning::hint(refusal, contract).map(Into::into);
             }
             Self::Wasm { error, .. } => return Some(error.fix().into()),
             Self::Guarded { hint, .. } => return Some(hint.clone()),

@@ -13,7 +13,7 @@ use crate::context::subject::Subject;
 use crate::output::figures::{decimal, exact_span, grouped, percent, utc};
 
 /// How messages name a base unit, which would contradict the converted numbers.
-const BASE_UNITS: [&str; 4] = [" (uusdm)", " (uxms)", " (µUSD)", " (bp)"];
+const BASE_UNITS: [&str; 6] = [" (uusdm)", " (uxms)", " (µUSD)", " (bp)", " (10^-6)", " (10^-6 notes)"];
 
 /// The numbers that are displayed as dates. Heights and durations in the same refusals are smaller.
 const TIMESTAMPS: RangeInclusive<u64> = 1_000_000_000..=MAX_TIMESTAMP;
@@ -83,11 +83,12 @@ pub fn refusal_message(refusal: &Refusal) -> String {
 }
 
 impl Format {
-    fn of(Refusal { code, value, limit, .. }: &Refusal, subject: &Subject) -> Self {
+    fn of(refusal: &Refusal, subject: &Subject) -> Self {
+        let Refusal { code, value, limit, .. } = refusal;
         let micro = |symbol: &str| Self::Amount { decimals: 6, symbol: symbol.into() };
         let amount = |asset: Asset| Self::Amount { decimals: asset.decimals(), symbol: asset.symbol };
         let typed = || subject.asset_of(value);
-        match meaning::unit(*code, subject.contract()) {
+        match meaning::unit(refusal, subject.contract()) {
             Unit::Usd => micro("USD"),
             Unit::Usdm => micro("USDM"),
             Unit::Xms => micro("XMS"),
@@ -255,6 +256,19 @@ mod tests {
         subject.trades(&btc, &usdc);
         assert_eq!(shown(Code::Balance), "no: 1 BTC, limit 0.02 BTC");
         assert_eq!(shown(Code::MinOut), "no: 100 USDC, limit 2 USDC");
+    }
+
+    #[test]
+    fn shared_vectors() {
+        let vectors: serde_json::Value =
+            serde_json::from_str(include_str!("../../../../tests/vectors/refusals.json")).unwrap();
+        for case in vectors["refusals"].as_array().unwrap() {
+            let refusal: Refusal = serde_json::from_value(case["refusal"].clone()).unwrap();
+            assert_eq!(case["hint"], meaning::hint(&refusal, None).unwrap(), "{case}");
+            if let Some(text) = case["text"].as_str() {
+                assert_eq!(refusal_text(&refusal), text);
+            }
+        }
     }
 
     #[test]

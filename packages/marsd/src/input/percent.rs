@@ -18,8 +18,6 @@ const MAX_SLIPPAGE: Percent = Percent(Decimal::percent(20));
 pub const MAX_IMPACT: Percent = Percent(Decimal::percent(5));
 /// Default maximum loss of an exit that forfeits assets.
 pub const MAX_FORFEIT: Percent = Percent(Decimal::permille(5));
-/// Price impact above which a warning is shown.
-pub const NOTABLE_IMPACT: Percent = Percent(Decimal::percent(1));
 
 impl Percent {
     /// From a fraction of 1.
@@ -91,9 +89,12 @@ mod tests {
 
     #[test]
     fn percentages_are_parsed_and_applied() {
-        for (text, percent) in
-            [("0.5", SLIPPAGE), ("0.5%", SLIPPAGE), ("5 %", MAX_IMPACT), ("1.00", NOTABLE_IMPACT)]
-        {
+        for (text, percent) in [
+            ("0.5", SLIPPAGE),
+            ("0.5%", SLIPPAGE),
+            ("5 %", MAX_IMPACT),
+            ("1.00", Percent(Decimal::percent(1))),
+        ] {
             assert_eq!(text.parse(), Ok(percent), "{text}");
         }
         assert_eq!("100".parse::<Percent>().unwrap().below(Uint128::new(7)), Uint128::zero());

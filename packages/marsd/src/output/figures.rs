@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::amount::decimal_text;
+use mars_client::value::Status;
 
 /// Units of time in seconds, longest first.
 const SPANS: [(u64, &str); 4] = [(86_400, "day"), (3_600, "hour"), (60, "minute"), (1, "second")];
@@ -77,6 +78,17 @@ pub fn length(entries: usize) -> u64 {
 /// µUSD as dollars.
 pub fn usd(micro: Uint128) -> String {
     format!("{} USD", decimal(micro, 6))
+}
+
+/// Completes "the price is".
+pub fn price_status(status: Status) -> &'static str {
+    match status {
+        Status::Current => "current",
+        Status::Held => "ahead of the speed limit",
+        Status::Stale => "not current",
+        Status::Paused => "paused",
+        Status::Unknown => "unknown",
+    }
 }
 
 /// Basis points as percent.

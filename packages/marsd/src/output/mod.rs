@@ -85,6 +85,19 @@ impl Output {
         Self { brief: Some(brief.into()), ..self }
     }
 
+    /// Notes, if so, that a list has more entries than `--limit` allowed.
+    #[must_use]
+    pub fn with_more(mut self, more: bool) -> Self {
+        if more && let Value::Object(fields) = &mut self.json {
+            fields.insert("more".into(), true.into());
+            self.text = format!(
+                "{}\n\nThere are more entries. Raise --limit, or omit it to list all.",
+                self.text.trim_end()
+            );
+        }
+        self
+    }
+
     pub fn print(&self, style: Style) -> io::Result<()> {
         let mut stdout = io::stdout().lock();
         let text = match (style, &self.brief) {

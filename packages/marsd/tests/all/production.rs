@@ -4,9 +4,10 @@ mod bad_days;
 
 use std::fs;
 
+use cosmwasm_std::Decimal;
 use serde_json::json;
 
-use crate::bench::Home;
+use crate::bench::{Home, text};
 use crate::protocol::{Protocol, units};
 use crate::start::Running;
 
@@ -89,7 +90,10 @@ fn approve(mars: &Protocol, id: u64) {
     mars.run(&format!("tx gov vote {id} for --from deployer"));
     mine("2 --step 5d");
     mars.run(&format!("tx gov queue {id} --from deployer"));
-    mine("5100 --step 2m");
+    mine("4900 --step 125s");
+    let early = mars.home.error(6, &["tx", "gov", "execute", &id.to_string(), "--from", "deployer"]);
+    assert!(early["hint"].as_str().unwrap().contains("5,000 blocks"), "{early}");
+    mine("200 --step 1s");
 }
 
 /// The steps of docs/operate/stage-2.md, while a trader who expects a depeg times the execution.
@@ -140,9 +144,20 @@ fn repay_in_a_crash(mars: &Protocol) {
 
     let repay = format!("tx notes repay {maturity} BTC --borrower trader --from minter");
     assert!(!mars.text(&format!("{repay} --dry-run")).contains("warning"));
+    let quote = mars.run(&format!("{repay} --dry-run"))["expected"].clone();
+    let discount = units(&quote["notes"]) - units(&quote["cost"]);
+    let small = mars.home.exits(
+        6,
+        &["tx", "notes", "borrow", &maturity, "0.5USDM", "--collateral", "0.1BTC", "--from", "minter"],
+    );
+    let small = text(&small.get_output().stderr);
+    assert!(small.contains("the debt is too small: 0.5") && small.contains(" USDM, limit "), "{small}");
     mars.feed("BTC=45000");
     assert!(!mars.text("query notes maturities").contains("open"));
     let debt = || units(&mars.run(&format!("query notes date {maturity}"))["debt"]);
     let (before, repaid) = (debt(), mars.text(&repay));
     assert!(repaid.contains("warning: repaying costs face value") && debt() < before, "{repaid}");
+    let saving = repaid.split_once("save up to ").unwrap().1.split_once(' ').unwrap().0;
+    let saving = (saving.parse::<Decimal>().unwrap() * Decimal::percent(100_000_000)).to_uint_floor().u128();
+    assert!(saving.abs_diff(discount) < discount / 10_000, "{saving} for a discount of {discount}");
 }

@@ -13,8 +13,9 @@ use mars_types::{AssetAmount, Simulation};
 
 use crate::context::names::{GATEWAY, TREASURY};
 use crate::context::{Context, ask};
+use crate::contracts::loss::{self, poor_price, warn_of_distance};
 use crate::contracts::swap::pools::check_impact;
-use crate::contracts::trade::{amounts, poor_price, warn_of_distance};
+use crate::contracts::trade::amounts;
 use crate::failure::Failure;
 use crate::input::percent::{MAX_FORFEIT, MAX_IMPACT, Percent};
 use crate::input::terms::ImpactArgs;
@@ -102,7 +103,7 @@ impl SaleArgs {
         let sold = AssetAmount { asset: trusted((&pays.asset).into()), amount: pays.value };
         let best = trade::rank(&prices, &sold, &wanted, offers).into_iter().find(|quote| !quote.other_assets);
         advise(context, &here, best.as_ref());
-        let Some(best) = best else {
+        let Some(mut best) = best else {
             let mut unavailable = here.unavailable.into_iter().filter(|each| ways.contains(&each.way));
             return Err(unavailable.find_map(|each| each.refusal).map_or_else(
                 || Failure::usage(format!("the gateway has no way to turn {pays} into {}", asset.symbol)),
@@ -111,6 +112,9 @@ impl SaleArgs {
         };
         let basket = offer(&here, best.offer.way).into_iter().flat_map(|offer| &offer.gets);
         let forfeits: Vec<AssetAmount> = basket.filter(|each| !is_wanted(each)).cloned().collect();
+        if !forfeits.is_empty() {
+            best.mark_partial();
+        }
         self.check(context, &best, &forfeits)?;
         let gets = Amount { value: best.offer.gets.iter().map(|each| each.amount).sum(), asset };
         Ok(Quoted { pays, gets, way: best.offer.way, route: best.offer.route, lead: best.lead, forfeits })
@@ -132,17 +136,18 @@ impl SaleArgs {
             let impact = quote.offer.impact.map(|points| Decimal::bps(points.max(0).unsigned_abs()));
             return check_impact(context, impact, self.impact.max_impact);
         }
+        loss::warn(context, quote);
         let (loss, default) = if forfeits.is_empty() {
             (quote.loss(), MAX_IMPACT)
         } else {
-            context.say_before_asking(format!("warning: this exit forfeits {}", amounts(context, forfeits)));
+            context.warn(format!("this exit forfeits {}", amounts(context, forfeits)));
             // Without a price, the part that is delivered may be worth nothing.
             let loss = if quote.gets_value.is_some() { quote.loss() } else { TOTAL_LOSS };
             (loss, MAX_FORFEIT.min(self.impact.max_impact))
         };
         let max_loss = self.max_loss.unwrap_or(default);
         if loss > max_loss.points() {
-            return Err(poor_price(loss, max_loss));
+            return Err(poor_price(loss, max_loss.points(), None, vec![]));
         }
         Ok(())
     }

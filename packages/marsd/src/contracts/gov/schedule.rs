@@ -3,14 +3,14 @@
 
 use std::time::Duration;
 
-use mars_types::governance::{ProposalResponse, QueryMsg, Status};
+use mars_types::governance::{ProposalResponse, QueryMsg, Status, TIMELOCK_BLOCKS};
 use mars_types::{Refusal, RefusalCode};
 use tokio::time::{Instant, sleep};
 
 use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
-use crate::output::figures::{span, utc};
+use crate::output::figures::{grouped, span, utc};
 use crate::submit::flags::TxArgs;
 
 /// Steps of a proposal, in this order.
@@ -44,14 +44,15 @@ impl Step {
             return Ok(());
         }
         let chain = context.chain()?;
-        let start = Instant::now();
-        let mut timeout = None;
+        let (mut since, mut height) = (Instant::now(), 0);
+        let mut timeout: Option<Duration> = None;
         loop {
+            // Read first, so that the proposal's status is not older than this time.
+            let now = context.now().await?;
             let found: ProposalResponse = ask(context, &chain, DAO, &QueryMsg::Proposal { proposal }).await?;
             let Some(too_early) = self.too_early(&found) else {
                 return Ok(());
             };
-            let now = context.now().await?;
             let reject = |advice: String| {
                 let refusal = Refusal::new(
                     RefusalCode::WrongStatus,
@@ -68,15 +69,29 @@ impl Step {
                 TooEarly::Until(what, time) => (what, time),
             };
             let left = time.saturating_sub(now);
-            let when = format!("{what} at {}, in {}", utc(time), span(left));
+            let lacks_blocks = left == 0 && found.status == Status::Queued;
+            let when = if lacks_blocks {
+                let blocks = grouped(&TIMELOCK_BLOCKS.to_string());
+                format!("its timelock ends once the chain has made {blocks} blocks since it was queued")
+            } else {
+                format!("{what} at {}, in {}", utc(time), span(left))
+            };
             if !wait {
                 return reject(format!("{when}; use --wait to wait for it"));
+            }
+            // Nobody knows how long the blocks take, so each new one restarts the timeout.
+            if lacks_blocks {
+                let latest = chain.status().await?.height;
+                if latest > height {
+                    (since, height) = (Instant::now(), latest);
+                    timeout = timeout.map(|_| tx.flags.timeout);
+                }
             }
             let timeout = *timeout.get_or_insert_with(|| {
                 context.say(format!("waiting: {when}"));
                 Duration::from_secs(left).saturating_add(tx.flags.timeout)
             });
-            if start.elapsed() > timeout {
+            if since.elapsed() > timeout {
                 return reject(format!(
                     "{when}, but the chain's time does not advance; is it producing blocks?"
                 ));

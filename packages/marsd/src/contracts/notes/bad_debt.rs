@@ -1,6 +1,6 @@
 //! The contract books a loss only when a loan is liquidated. Until then, notes trade as if all debts were good.
 
-use mars_client::trade::Prices;
+use mars_client::value::Prices;
 use mars_client::{list, warnings};
 use mars_types::AssetAmount;
 
@@ -15,12 +15,16 @@ pub async fn warn(context: &Context, date: u64) -> Result<(), Failure> {
     let loans = list::loans(&chain, &network.contract(FIXED_INCOME)?.address, date, None).await?;
     let assets: Vec<_> = loans.iter().map(|it| it.asset.clone()).collect();
     let prices = Prices::query(&chain, network, &assets).await?;
+    if let Some(loan) = loans.iter().find(|it| !it.loan.debt.is_zero() && prices.get(&it.asset).is_none()) {
+        let symbol = context.symbol(&loan.asset);
+        context.warn(format!("{symbol} has no price, so the loans that it secures may be insolvent"));
+    }
     let bad_debt = warnings::bad_debt(loans.into_iter().map(|it| {
         (it.loan.debt, prices.value(&AssetAmount { asset: it.asset, amount: it.loan.collateral }))
     }));
     if !bad_debt.is_zero() {
-        context.say_before_asking(format!(
-            "warning: insolvent loans of this maturity owe {} more than their collateral is worth; \
+        context.warn(format!(
+            "insolvent loans of this maturity owe {} more than their collateral is worth; \
              you would share whatever the loss reserve does not cover",
             token(context, "usdm", bad_debt)?
         ));

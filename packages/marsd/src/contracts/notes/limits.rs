@@ -11,7 +11,7 @@ use crate::context::{Context, ask};
 use crate::contracts::swap::pools::check_impact;
 use crate::failure::Failure;
 
-pub const YEAR: u64 = 365 * DAY;
+const YEAR: u64 = 365 * DAY;
 
 /// Lenders buy notes, and so does a borrower who repays early.
 #[derive(Clone, Copy)]

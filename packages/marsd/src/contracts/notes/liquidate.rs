@@ -1,6 +1,6 @@
 //! Liquidates a loan, or bids in its auction.
 
-use mars_client::trade::Prices;
+use mars_client::value::Prices;
 use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
 
@@ -37,6 +37,7 @@ pub async fn run(
                     loan.asset
                 )));
             }
+            context.subject.receives(&min.asset);
             min.value
         }
         None if is_auctioned(context, date, &asset, &borrower).await? => {
@@ -63,8 +64,8 @@ async fn warn_of_loss(context: &Context, asset: &Asset, receipt: &LiquidateRecei
     let prices = Prices::query(&context.chain()?, context.network()?, std::slice::from_ref(asset)).await?;
     let value = prices.value(&AssetAmount { asset: asset.clone(), amount: receipt.taken });
     if let Some(value) = value.filter(|value| *value < receipt.paid) {
-        context.say_before_asking(format!(
-            "warning: you would pay {} for collateral that is worth {} at the last reported price",
+        context.warn(format!(
+            "you would pay {} for collateral that is worth {} at the last reported price",
             token(context, "usdm", receipt.paid)?,
             usd(value)
         ));

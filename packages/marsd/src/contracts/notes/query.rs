@@ -1,13 +1,16 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::list;
+use mars_client::trade::trusted;
 use mars_types::fixed_income::{
     AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
-    LendReceipt, LoansResponse, QueryMsg, ReserveResponse, SALE_TIME, Size,
+    LendReceipt, Loan, QueryMsg, ReserveResponse, SALE_TIME, Size,
 };
 use mars_types::{Asset, Simulation};
+use serde_json::json;
 
 use super::date::NoteDate;
+use super::health::{Appraiser, WithHealth};
 use super::show::{
     account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
 };
@@ -16,6 +19,7 @@ use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
+use crate::input::page::Limit;
 use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
@@ -35,9 +39,8 @@ pub enum Notes {
         /// Maturity, like 2027-06-01
         #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Show only the first N [default: all]
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show an account's notes and pool shares
     Account {
@@ -101,8 +104,18 @@ impl Notes {
             }
             Self::Loans { date: NoteDate(date), limit } => {
                 let contract = &context.network()?.contract(FIXED_INCOME)?.address;
-                let answer = LoansResponse { loans: list::loans(chain, contract, date, limit).await? };
-                Ok(Output::new(json_of(&answer)?, loans(context, &answer)?))
+                let count = limit.to_read().try_into().ok();
+                let (entries, more) = limit.cut(list::loans(chain, contract, date, count).await?);
+                let mut answer = vec![];
+                // A maturity without a pool has no terms.
+                if !entries.is_empty() {
+                    let appraiser = Appraiser::query(context, chain, date).await?;
+                    for inner in entries {
+                        let loan = Loan { debt: inner.due, ..inner.loan };
+                        answer.push(WithHealth { health: appraiser.health(&inner.asset, loan)?, inner });
+                    }
+                }
+                Ok(Output::new(json!({"loans": json_of(&answer)?}), loans(context, &answer)?).with_more(more))
             }
             Self::Account { date: NoteDate(date), account: name } => {
                 let query = QueryMsg::Account { date, address: context.address(&name)? };
@@ -120,7 +133,10 @@ impl Notes {
                 };
                 let answer: Simulation<BorrowReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
-                Ok(Output::new(json_of(&receipt)?, borrow_receipt(context, &receipt)?))
+                let appraiser = Appraiser::query(context, chain, date).await?;
+                let health = appraiser.health(&trusted((&collateral.asset).into()), receipt.loan)?;
+                let quote = WithHealth { inner: receipt, health };
+                Ok(Output::new(json_of(&quote)?, borrow_receipt(context, &quote)?))
             }
             Self::Yield { date: NoteDate(date), amount } => {
                 let size = Size::Usdm(of_token(context, &amount, "usdm")?.value);

@@ -1,12 +1,12 @@
 //! Repays a loan, limiting the cost to the simulated amount plus a small margin.
 
 use cosmwasm_std::Uint128;
-use mars_client::message;
+use mars_client::{message, warnings};
 use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
 
 use super::args::{Call, Loan, PoolLimits};
-use super::limits::{Side, Trade, YEAR};
+use super::limits::{Side, Trade};
 use super::show::{repay_receipt, state};
 use super::tx::simulate;
 use crate::account::balance::Funds;
@@ -95,9 +95,7 @@ pub fn warn_of_lost_interest(
     receipt: &RepayReceipt,
     now: u64,
 ) -> Result<(), Failure> {
-    let discount = pool.lend_rate.saturating_mul(pool.date.saturating_sub(now).into());
-    let whole = Bps::ONE.u128().saturating_mul(YEAR.into());
-    let interest = receipt.notes.min(pool.notes).checked_multiply_ratio(discount, whole).unwrap_or_default();
+    let interest = warnings::repayment_discount(pool, receipt.notes, now).unwrap_or_default();
     let cause = match &pool.closed {
         _ if receipt.cost < receipt.notes || interest.is_zero() => return Ok(()),
         Some(refusal) if refusal.code == RefusalCode::DateClosed => return Ok(()),
@@ -105,8 +103,8 @@ pub fn warn_of_lost_interest(
         // Contracts before 0.17.0 give no reason.
         None => String::new(),
     };
-    context.say(format!(
-        "warning: repaying costs face value while notes do not trade{cause}; \
+    context.warn(format!(
+        "repaying costs face value while notes do not trade{cause}; \
          if your loan is safe, waiting can save up to {} of interest",
         units::token(context, "usdm", interest)?
     ));

@@ -3,11 +3,12 @@
 use cosmwasm_std::Uint128;
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
-    LendReceipt, LiquidateReceipt, LoansResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
+    LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
     SellReceipt,
 };
 use mars_types::{Asset, RefusalCode};
 
+use super::health::{WithHealth, liquidation_price, ratio};
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::failure::refusal::refusal_text;
@@ -70,17 +71,19 @@ pub fn date(context: &Context, response: &DateResponse) -> Result<Table, Failure
     ]))
 }
 
-pub fn loans(context: &Context, response: &LoansResponse) -> Result<Table, Failure> {
+pub fn loans(context: &Context, loans: &[WithHealth<LoanResponse>]) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for loan in &response.loans {
+    for WithHealth { inner: loan, health } in loans {
         rows.push([
             loan.borrower.to_string(),
             context.show_amount(&loan.asset, loan.loan.collateral),
             token(context, "usdm", loan.due)?,
+            ratio(health),
+            liquidation_price(health),
             loan.late_after.map_or("not during a recovery".into(), utc),
         ]);
     }
-    Ok(list(&["borrower", ">collateral", ">debt", "late after"], rows))
+    Ok(list(&["borrower", ">collateral", ">debt", ">health", ">liquidation price", "late after"], rows))
 }
 
 pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, Failure> {
@@ -150,11 +153,14 @@ pub fn provide_receipt(
     ]))
 }
 
-pub fn borrow_receipt(context: &Context, receipt: &BorrowReceipt) -> Result<Table, Failure> {
+pub fn borrow_receipt(context: &Context, quote: &WithHealth<BorrowReceipt>) -> Result<Table, Failure> {
+    let WithHealth { inner: receipt, health } = quote;
     Ok(fields([
         ("you get now", token(context, "usdm", receipt.usdm)?),
         ("cost", yearly(receipt.yearly)),
         ("your debt at maturity", token(context, "usdm", receipt.loan.debt)?),
+        ("health", ratio(health)),
+        ("liquidation price", liquidation_price(health)),
     ]))
 }
 

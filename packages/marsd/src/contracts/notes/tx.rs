@@ -3,15 +3,17 @@
 use cosmwasm_std::Uint128;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::trade::trusted;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, QueryMsg, RepayReceipt,
-    RollReceipt, SellReceipt, Size,
+    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LoanResponse, QueryMsg,
+    RepayReceipt, RollReceipt, SellReceipt, Size,
 };
 use mars_types::{RefusalCode, Simulation, events};
 use serde::de::DeserializeOwned;
 
 use super::args::{Call, Cap, Loan, Notes, PoolLimits, Stop};
 use super::date::NoteDate;
+use super::health::{self, WithHealth};
 use super::limits::{Side, Trade};
 use super::show::{borrow_receipt, day, lend_receipt, roll_receipt, sell_receipt};
 use super::{bad_debt, claim, liquidate, provide, repay};
@@ -29,6 +31,12 @@ const TOLERANCE: u128 = 100;
 
 impl Notes {
     pub async fn run(self, context: &Context) -> Outcome {
+        let network = context.network().ok();
+        if matches!(self, Self::Sell { .. } | Self::Borrow { .. } | Self::Roll { .. })
+            && let Some(usdm) = network.and_then(|it| it.cw20_asset(&it.contract("usdm").ok()?.address))
+        {
+            context.subject.receives(usdm);
+        }
         let (msg, tx) = match self {
             Self::Lend { date, amount, limits, call } => {
                 return lend(context, date, &amount, &limits, &call).await;
@@ -68,13 +76,7 @@ impl Notes {
                 )
                 .await;
             }
-            Self::Take { date: NoteDate(date), amount, tx } => {
-                let amount = context.amount(&amount)?;
-                let (asset, amount) = ((&amount.asset).into(), amount.value);
-                let msg = ExecuteMsg::Take { date, asset, amount, recipient: None };
-                let receipt = Box::new(show_income::<events::CollateralMoved>);
-                return execute(context, &tx, FIXED_INCOME, &msg, receipt).await;
-            }
+            Self::Take { date, amount, tx } => return take(context, date, &amount, &tx).await,
             Self::Withdraw { date: NoteDate(date), tx } => {
                 let address = tx.sender(context)?.to_string();
                 let query = QueryMsg::Account { date, address };
@@ -261,7 +263,9 @@ async fn borrow(
         notes = receipt.notes;
         limits.check(context, &[Trade { date, side: Side::Sell, notes, usdm: receipt.usdm }]).await?;
         min_out = receipt.usdm.saturating_sub(limits.margin(notes, receipt.usdm));
-        expected = Some(Output::new(json_of(&receipt)?, borrow_receipt(context, &receipt)?));
+        let health = health::check(context, date, &trusted((&collateral.asset).into()), receipt.loan).await?;
+        let quote = WithHealth { inner: receipt, health };
+        expected = Some(Output::new(json_of(&quote)?, borrow_receipt(context, &quote)?));
     }
     let (deadline, contract) =
         (call.deadline(context).await?, &context.network()?.contract(FIXED_INCOME)?.address);
@@ -283,6 +287,24 @@ async fn borrow(
         None => Box::new(show_income::<events::CollateralMoved>),
     };
     submit(context, context.chain()?, tx, Draft { messages: vec![message], expected, receipt }).await
+}
+
+async fn take(context: &Context, NoteDate(date): NoteDate, amount: &str, tx: &TxArgs) -> Outcome {
+    let amount = context.amount(amount)?;
+    if tx.flags.simulates() {
+        let borrower = tx.sender(context)?.to_string();
+        let query = QueryMsg::Loan { date, asset: (&amount.asset).into(), borrower };
+        // Without a loan, the simulation of the transaction gives the better error.
+        if let Ok(LoanResponse { asset, mut loan, .. }) =
+            ask(context, &context.chain()?, FIXED_INCOME, &query).await
+            && !loan.debt.is_zero()
+        {
+            loan.collateral = loan.collateral.saturating_sub(amount.value);
+            health::check(context, date, &asset, loan).await?;
+        }
+    }
+    let msg = ExecuteMsg::Take { date, asset: (&amount.asset).into(), amount: amount.value, recipient: None };
+    execute(context, tx, FIXED_INCOME, &msg, Box::new(show_income::<events::CollateralMoved>)).await
 }
 
 async fn roll(
@@ -310,6 +332,7 @@ async fn roll(
     limits.check(context, &trades).await?;
     let pool = ask(context, &context.chain()?, FIXED_INCOME, &QueryMsg::Date { date: from }).await?;
     repay::warn_of_lost_interest(context, &pool, &old, context.now().await?)?;
+    health::check(context, to, &trusted(asset.clone()), receipt.loan).await?;
     let notes = receipt.notes.saturating_add(limits.margin(receipt.notes, receipt.usdm));
     let deadline = call.deadline(context).await?;
     let msg = ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline };

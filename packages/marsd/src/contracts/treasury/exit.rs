@@ -7,7 +7,7 @@ use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, Q
 
 use super::args::{BasketArgs, ClaimBasket, Exit};
 use super::call::{expected, send, simulate};
-use super::exit_quote::{ExpectedExit, basket_receipt, claimed, expected_exit};
+use super::exit_quote::{ExpectedExit, appraise, basket_receipt, claimed, expected_exit};
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
@@ -27,7 +27,8 @@ async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draf
     let (basket, receipt) = args.basket.simulate(context, None, Some(usdm)).await?;
     let expected = match receipt {
         Some(receipt) => {
-            let exit = ExpectedExit::query(context, receipt).await?;
+            let quote = appraise(context, &receipt, !basket.skip.is_empty()).await?;
+            let exit = ExpectedExit::query(context, receipt, quote).await?;
             Some(Output::new(json_of(&exit)?, expected_exit(context, &exit)?))
         }
         None => None,
@@ -41,6 +42,9 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
         None => None,
     };
     let (basket, receipt) = args.basket.simulate(context, args.claim, amount).await?;
+    if let Some(receipt) = &receipt {
+        appraise(context, receipt, !basket.skip.is_empty()).await?;
+    }
     let expected = expected(receipt.as_ref(), |receipt| basket_receipt(context, receipt))?;
     let tx = &args.basket.terms.tx;
     match args.claim {

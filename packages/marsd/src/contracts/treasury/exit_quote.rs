@@ -1,14 +1,15 @@
 //! The expected result of burning USDM through the exit window.
 
-use cosmwasm_std::{Decimal, Uint128};
+use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
-use mars_types::oracle::{self, PricesResponse};
-use mars_types::treasury::{AssetsResponse, BasketReceipt, ExitWindowResponse, QueryMsg};
+use mars_client::trade::{self, Offer, Quote, Warning};
+use mars_types::treasury::{BasketReceipt, ExitWindowResponse, QueryMsg};
 use mars_types::{Asset, AssetAmount, Bps, events};
 use serde::Serialize;
 
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
+use crate::contracts::loss;
 use crate::failure::Failure;
 use crate::output::figures::{percent, usd};
 use crate::output::table::{Table, fields};
@@ -21,37 +22,41 @@ pub struct ExpectedExit {
     pub receipt: BasketReceipt,
     /// uusdm.
     pub fee: Uint128,
-    /// µUSD at the oracle's median prices. None if an asset has no price.
+    /// µUSD at the last reported prices. None if an asset has no price.
     pub worth: Option<Uint128>,
     /// uusdm that can still exit immediately afterwards.
     pub left: Uint128,
     /// Assets that are paid although they have no current price.
     pub unpriced: Vec<Asset>,
+    /// The basis points by which `worth` is below $1 per USDM.
+    pub loss: Option<i64>,
+    pub warnings: Vec<Warning>,
+}
+
+/// Values an exit and prints its warnings. It `skips` assets if the holder forgoes some.
+pub async fn appraise(context: &Context, receipt: &BasketReceipt, skips: bool) -> Result<Quote, Failure> {
+    let network = context.network()?;
+    let pays = AssetAmount { asset: trade::token(network, "usdm")?, amount: receipt.usdm };
+    let mut quote =
+        trade::appraise(&context.chain()?, network, &pays, Offer::exit(network, receipt)?).await?;
+    if skips {
+        quote.mark_partial();
+    }
+    loss::warn(context, &quote);
+    Ok(quote)
 }
 
 impl ExpectedExit {
-    pub async fn query(context: &Context, receipt: BasketReceipt) -> Result<Self, Failure> {
+    pub async fn query(context: &Context, receipt: BasketReceipt, quote: Quote) -> Result<Self, Failure> {
         let chain = context.chain()?;
         let window: ExitWindowResponse = ask(context, &chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
-        let listed: AssetsResponse = ask(context, &chain, TREASURY, &QueryMsg::Assets {}).await?;
-        let assets = receipt.paid.iter().map(|paid| paid.asset.clone().into()).collect();
-        let query = oracle::QueryMsg::Prices { assets, market: None };
-        let prices: PricesResponse = ask(context, &chain, "oracle", &query).await?;
-        let value = |paid: &AssetAmount| {
-            // Everything paid is listed by the treasury, except XMS.
-            let entry = listed.assets.iter().find(|entry| entry.asset == paid.asset);
-            let decimals = entry.map_or(6, |entry| entry.decimals);
-            let price = prices.prices.iter().find(|price| price.asset == paid.asset)?.price?;
-            let unit = Uint128::new(10).checked_pow(decimals.into()).ok()?;
-            let dollars =
-                Decimal::checked_from_ratio(paid.amount, unit).ok()?.checked_mul(price.median).ok()?;
-            Some(dollars.atomics() / Uint128::new(1_000_000_000_000))
-        };
-        let unpriced = prices.prices.iter().filter(|price| price.price.is_none());
+        let worth = quote.gets_value.filter(|_| quote.unpriced.is_empty());
         Ok(Self {
-            unpriced: unpriced.map(|price| price.asset.clone()).collect(),
+            loss: worth.map(|_| quote.loss()),
+            unpriced: [quote.stale, quote.unpriced].concat(),
+            warnings: quote.warnings,
             fee: receipt.usdm.mul_ceil((Uint128::from(window.fee.0), Uint128::from(Bps::ONE.0))),
-            worth: receipt.paid.iter().map(value).sum(),
+            worth,
             left: window.left.saturating_sub(receipt.usdm),
             receipt,
         })

@@ -2,13 +2,13 @@
 
 pub mod args;
 pub mod call;
-mod coverage;
 pub mod exit;
 pub mod exit_quote;
 pub mod positions;
 pub mod query;
 pub mod queue;
 pub mod show;
+mod solvency;
 pub mod trade;
 pub mod tx;
 pub mod warn;

@@ -1,22 +1,24 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::list::PAGE;
 use mars_types::treasury::{
-    AssetsResponse, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt, MintRequirement,
-    PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt, SolvencyResponse,
+    AssetsResponse, ClaimEntry, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt,
+    MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt,
 };
 use mars_types::{AssetUnchecked, Simulation};
 
-use super::coverage;
 use super::exit_quote::exit_window;
 use super::positions::positions;
 use super::queue;
-use super::show::{epoch, mint_receipt, redeem_receipt, solvency};
+use super::show::{epoch, mint_receipt, redeem_receipt};
+use super::solvency::Solvency;
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::contracts::standard::answers::simulated;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
+use crate::input::page::Limit;
 use crate::output::table::list;
 use crate::output::{Output, json_of};
 
@@ -58,9 +60,8 @@ pub enum Treasury {
         /// Start after this claim
         #[arg(long, value_name = "ID")]
         start_after: Option<u64>,
-        /// Maximum number of entries to list
-        #[arg(long, value_name = "N")]
-        limit: Option<u32>,
+        #[command(flatten)]
+        limit: Limit,
     },
     /// Show the treasury's liquidity positions
     Positions,
@@ -76,9 +77,8 @@ impl Treasury {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Solvency => {
-                let answer: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
-                let median = coverage::at_median(context, chain, &answer).await?;
-                Ok(Output::new(json_of(&answer)?, solvency(context, &answer, median)?))
+                let answer = Solvency::query(context, chain).await?;
+                Ok(Output::new(json_of(&answer)?, answer.table(context)?))
             }
             Self::Assets => {
                 let answer: AssetsResponse = ask(context, chain, TREASURY, &QueryMsg::Assets {}).await?;
@@ -125,9 +125,16 @@ impl Treasury {
             }
             Self::Claims { owner, start_after, limit } => {
                 let owner = owner.map(|owner| context.address(&owner)).transpose()?;
-                let query = QueryMsg::Claims { owner, start_after, limit };
-                let answer: ClaimsResponse = ask(context, chain, TREASURY, &query).await?;
-                Ok(Output::new(json_of(&answer)?, queue::claims(context, &answer)?))
+                let contract = &context.network()?.contract(TREASURY)?.address;
+                let after = |last: Option<&ClaimEntry>| QueryMsg::Claims {
+                    owner: owner.clone(),
+                    start_after: last.map(|last| last.id).or(start_after),
+                    limit: PAGE,
+                };
+                let (entries, more) =
+                    limit.list(chain, contract, after, |page: ClaimsResponse| page.claims).await?;
+                let answer = ClaimsResponse { claims: entries };
+                Ok(Output::new(json_of(&answer)?, queue::claims(context, &answer)?).with_more(more))
             }
             Self::Positions => {
                 let answer: PositionsResponse =

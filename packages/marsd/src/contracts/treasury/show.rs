@@ -1,11 +1,11 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
-use mars_types::treasury::{CapTerm, EpochResponse, Level, MintReceipt, RedeemReceipt, SolvencyResponse};
+use mars_types::treasury::{CapTerm, EpochResponse, MintReceipt, RedeemReceipt};
 use mars_types::{TokenBucket, events};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::{decimal, grouped, percent, usd, utc};
+use crate::output::figures::{grouped, usd, utc};
 use crate::output::table::{Table, fields};
 use crate::output::units::token;
 use crate::output::{Output, event};
@@ -36,61 +36,6 @@ pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Tabl
     }
     if !receipt.settled.is_empty() {
         rows.push(("claims paid first", receipt.settled.len().to_string()));
-    }
-    Ok(fields(rows))
-}
-
-pub fn solvency(
-    context: &Context,
-    response: &SolvencyResponse,
-    median_coverage: Option<Uint128>,
-) -> Result<Table, Failure> {
-    let unpriced: Vec<String> = response.unpriced.iter().map(|asset| context.symbol(asset)).collect();
-    // Assets without a price count as zero in the contract's sums, which are then only minimums.
-    let known = |sum: Uint128, text: String| match (unpriced.is_empty(), sum.is_zero()) {
-        (true, _) => text,
-        (false, true) => format!("unknown: no price for {}", unpriced.join(", ")),
-        (false, false) => format!("at least {text}"),
-    };
-    let external = response.external_low;
-    let mut rows = vec![("external assets", known(external, usd(external)))];
-    let names = ["  stablecoins", "  digital gold", "  layer-1 coins", "  DeFi tokens"];
-    for (name, level) in names.into_iter().zip(Level::EXTERNAL) {
-        rows.push((name, usd(response.external.get(level))));
-    }
-    if !unpriced.is_empty() {
-        rows.push(("  without a price", unpriced.join(", ")));
-    }
-    rows.extend([
-        ("user-owned USDM", token(context, "usdm", response.user_owned)?),
-        ("treasury-owned, for the cap", token(context, "usdm", response.treasury_owned_cap)?),
-        ("treasury-owned, now", token(context, "usdm", response.treasury_owned_now)?),
-        ("coverage", known(external, percent(response.coverage))),
-    ]);
-    rows.extend(median_coverage.map(|bps| ("  at median prices", percent(Some(bps)))));
-    rows.extend([
-        ("surplus", known(response.surplus, usd(response.surplus))),
-        ("can be spent today", usd(response.spend_left)),
-        ("redemption reserve", token(context, "xms", response.reserve)?),
-        ("control ratio", response.control_ratio.map_or("-".into(), |bp| decimal(bp, 4))),
-        ("cap", token(context, "usdm", response.cap_user)?),
-        ("room under the cap", token(context, "usdm", response.room)?),
-        ("cap limited by", binding(response.binding).into()),
-        ("minted in total", token(context, "usdm", response.minted)?),
-        ("redeemed in total", token(context, "usdm", response.redeemed)?),
-        ("waiting in the queue", token(context, "usdm", response.queue)?),
-        (
-            "recovery",
-            response.recovery.map_or("no".into(), |recovery| format!("since {}", utc(recovery.since))),
-        ),
-        ("mint fees earned", usd(response.fees_captured)),
-    ]);
-    if let Some(income) = &response.fee_income {
-        rows.extend([
-            ("exit fees earned", usd(income.exit)),
-            ("fees paid out", usd(income.paid)),
-            ("fees payable now", usd(income.payable)),
-        ]);
     }
     Ok(fields(rows))
 }

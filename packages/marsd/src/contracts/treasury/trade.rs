@@ -42,7 +42,8 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         trade.show_message(context, &mint);
         return Err(Failure::would_refuse(refusal));
     }
-    if simulation.receipt.is_some() {
+    if let Some(receipt) = &simulation.receipt {
+        warn::of_deposit(context, &context.chain()?, receipt).await;
         warn::of_mint(context, &context.chain()?).await;
     }
     let expected = match &simulation.receipt {

@@ -1,18 +1,33 @@
 //! Warns of mints and redemptions that are worth less than they cost. A check that fails never stops them.
 
 use mars_client::chain::Chain;
+use mars_client::trade::{Offer, Way, appraise, token};
 use mars_client::warnings::{is_undercovered, redemption_lags};
-use mars_types::AssetUnchecked;
 use mars_types::oracle::{self, MarketResponse};
-use mars_types::treasury::{QueryMsg, SolvencyResponse};
+use mars_types::treasury::MintReceipt;
+use mars_types::{AssetAmount, AssetUnchecked};
 
+use super::solvency::Solvency;
 use crate::context::names::{ORACLE, TREASURY};
 use crate::context::{Context, ask};
+use crate::contracts::loss::warn_of_distance;
 use crate::failure::Failure;
 use crate::output::figures::{decimal, percent};
 
 pub async fn of_mint(context: &Context, chain: &Chain) {
     say(context, shortfall(context, chain).await);
+}
+
+/// After a sudden rise, the treasury credits a deposit at less than the reported price.
+pub async fn of_deposit(context: &Context, chain: &Chain, receipt: &MintReceipt) {
+    let check = async {
+        let network = context.network()?;
+        let pays = AssetAmount { asset: receipt.asset.clone(), amount: receipt.amount };
+        let gets = AssetAmount { asset: token(network, "usdm")?, amount: receipt.usdm };
+        warn_of_distance(context, &appraise(chain, network, &pays, Offer::new(Way::Mint, vec![gets])).await?);
+        Ok(None)
+    };
+    say(context, check.await);
 }
 
 pub async fn of_redemption(context: &Context, chain: &Chain) {
@@ -22,18 +37,23 @@ pub async fn of_redemption(context: &Context, chain: &Chain) {
 fn say(context: &Context, found: Result<Option<String>, Failure>) {
     let unchecked = |failure: Failure| Some(format!("this price cannot be checked: {}", failure.text()));
     if let Some(warning) = found.unwrap_or_else(unchecked) {
-        context.say_before_asking(format!("warning: {warning}"));
+        context.warn(warning);
     }
 }
 
 async fn shortfall(context: &Context, chain: &Chain) -> Result<Option<String>, Failure> {
-    let SolvencyResponse { coverage, unpriced, .. } =
-        ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
-    Ok((unpriced.is_empty() && coverage.is_some_and(is_undercovered)).then(|| {
+    let backing = Solvency::query(context, chain).await?.backing;
+    if let Some(asset) = backing.unpriced.first() {
+        return Ok(Some(format!(
+            "USDM's coverage is unknown, because {} has no price",
+            context.symbol(asset)
+        )));
+    }
+    Ok(backing.coverage.is_some_and(is_undercovered).then(|| {
         format!(
-            "at the lowest reported prices, the treasury's assets cover only {} of USDM, \
+            "at the last reported prices, the treasury's assets cover only {} of USDM, \
              so an exit may return less than you pay",
-            percent(coverage)
+            percent(backing.coverage)
         )
     }))
 }

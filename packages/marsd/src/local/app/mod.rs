@@ -14,7 +14,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use mars_client::network::{Api, Network};
 use reqwest::Url;
-use serde_json::Map;
+use serde_json::{Map, Value};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
@@ -96,7 +96,8 @@ fn origin(address: &str) -> Option<String> {
     Some(Url::parse(address).ok()?.origin().ascii_serialization())
 }
 
-/// Allows only the app's own files, pictures from the chain, and connections to the nodes of the network file.
+/// Allows only the app's own files, pictures from the chain, and connections to the nodes and rate sources of the
+/// network file.
 fn security_policy(network: &Network) -> String {
     let nodes: String = std::iter::once(network)
         .chain(&network.mars.chains)
@@ -104,9 +105,11 @@ fn security_policy(network: &Network) -> String {
         .filter_map(origin)
         .map(|http| format!(" {http} {}", http.replacen("http", "ws", 1)))
         .collect();
+    let sources = network.mars.other.get("rate_sources").and_then(Value::as_array).into_iter().flatten();
+    let rates: String = sources.filter_map(|url| Some(format!(" {}", origin(url.as_str()?)?))).collect();
     format!(
         "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
-         connect-src 'self'{nodes}; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
+         connect-src 'self'{nodes}{rates}; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
          require-trusted-types-for 'script'; trusted-types 'none'"
     )
 }
@@ -163,6 +166,8 @@ mod tests {
         ));
         network.apis.rpc.push(Api { address: "http://127.0.0.1:3".into(), other: Map::new() });
         assert!(security_policy(&network).contains(" http://127.0.0.1:3 ws://127.0.0.1:3 "));
+        network.mars.other.insert("rate_sources".into(), vec!["https://rates.example/usd?a; b"].into());
+        assert!(security_policy(&network).contains(" https://rates.example; base-uri"));
     }
 
     #[test]

@@ -73,10 +73,11 @@ impl PauseAll {
 
 /// Lifts every pause that the guardian can lift and set again.
 pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
-    let mut liftable = vec![];
+    let (mut liftable, mut has_fixed) = (vec![], false);
     for switch in switches::all(context, &context.chain()?).await?.into_iter().filter(|switch| switch.paused)
     {
         let why = if !switch.is_adjustable(context).await? {
+            has_fixed = true;
             "the guardian cannot lift it"
         } else if switch.is_inbound() {
             "it could not be paused again for weeks; marsd tx bridge unpause lifts it anyway"
@@ -84,11 +85,19 @@ pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
             liftable.push(switch);
             continue;
         };
-        context.say(format!(
+        context.warn(format!(
             "{}: stays paused until {}, because {why}",
             switch.stops(context),
             switch.until()
         ));
+    }
+    if has_fixed && liftable.is_empty() {
+        return Err(Failure::Guarded {
+            message: "nothing was unpaused: the guardian cannot lift a pause that has no end, \
+                      or any pause of a contract older than 0.17.0"
+                .into(),
+            hint: "the MarsDAO can lift these pauses by proposal".into(),
+        });
     }
     send(context, tx, "unpause", &liftable).await
 }

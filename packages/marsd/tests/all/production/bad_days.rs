@@ -228,7 +228,7 @@ fn a_second_asset_needs_other_settings(mars: &Protocol) {
     assert!(problem(mars, "backing").contains(risk));
 
     mars.run("tx oracle feed BTC=58900 --from feeder1");
-    assert_says(mars, "query treasury solvency", "at median prices");
+    assert_says(mars, "query treasury solvency", "at the lowest prices");
     mars.feed("BTC=30000");
     assert_says(mars, "tx treasury mint 1000USDC --from trader", "assets cover only 97.");
     mars.run("tx oracle pause BTC --from guardian");

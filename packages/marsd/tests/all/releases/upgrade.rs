@@ -89,7 +89,8 @@ fn upgrade(release: &str) {
     mars.feed("USDC=1 BUSD=1 XMS=0.25");
     mars.run("tx pause-all --from guardian");
     assert_eq!(mars.run("tx pause-all --from guardian"), json!({"paused": []}), "nothing can be renewed");
-    assert_eq!(mars.run("tx unpause-all --from guardian"), json!({"paused": []}));
+    let refused = mars.home.error(6, &["tx", "unpause-all", "--from", "guardian"]);
+    assert!(refused["message"].as_str().unwrap().contains("older than 0.17.0"), "{refused}");
     let pauses = pause_ends(&mars);
     let queued = mars.queue("params.toml");
     let eta = || mars.run(&format!("query gov proposal {queued}"))["eta"].as_u64().unwrap();

@@ -1,0 +1,115 @@
+//! The treasury's ways to trade, and how much of a refused trade fits within its limits.
+
+use cosmwasm_std::Uint128;
+use mars_types::treasury::{BasketReceipt, BasketTerms, MintReceipt, QueryMsg, RedeemReceipt};
+use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
+
+use super::{Offer, Prices, Unavailable, Way, offered, token};
+use crate::Result;
+use crate::chain::Chain;
+use crate::network::Network;
+
+/// A deadline that never passes: the end of the year 9999.
+const NEVER: u64 = 253_402_300_799;
+/// A trade can exceed several limits, and each refusal names only one.
+const FIT_ATTEMPTS: usize = 6;
+const FIT_DIGITS: u32 = 6;
+
+/// Simulates each way that applies to the pair of assets.
+pub async fn offers(
+    chain: &Chain,
+    network: &Network,
+    pays: &AssetAmount,
+    wanted: &Asset,
+) -> Result<Vec<Result<Offer, Unavailable>>> {
+    let treasury = &network.contract("treasury")?.address;
+    let (usdm, xms) = (token(network, "usdm")?, token(network, "xms")?);
+    let only = |amount: Uint128| vec![AssetAmount { asset: wanted.clone(), amount }];
+    let (amount, min_out, deadline) = (pays.amount, None, None);
+    let mut results = Vec::new();
+    if *wanted == usdm && pays.asset != xms {
+        let query = QueryMsg::SimulateMint { asset: pays.asset.clone().into(), amount, min_out, deadline };
+        let simulation: Simulation<MintReceipt> = chain.smart(treasury, &query).await?;
+        results.push(offered(Way::Mint, simulation, |receipt| only(receipt.usdm)));
+    }
+    if pays.asset == usdm && *wanted == xms {
+        let query = QueryMsg::SimulateRedeem { usdm: amount, queue: false, min_out, deadline };
+        let simulation: Simulation<RedeemReceipt> = chain.smart(treasury, &query).await?;
+        results.push(offered(Way::Redeem, simulation, |receipt| only(receipt.xms)));
+    }
+    if pays.asset == usdm {
+        let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
+        let query = QueryMsg::SimulateClaimBasket { id: None, amount: Some(amount), basket };
+        let simulation: Simulation<BasketReceipt> = chain.smart(treasury, &query).await?;
+        let Simulation { receipt, refusal } = simulation;
+        let offer = receipt.map(|receipt| Offer::exit(network, &receipt)).transpose()?;
+        results.push(offer.ok_or(Unavailable { way: Way::Exit, refusal, fits: None }));
+    }
+    Ok(results)
+}
+
+/// The part of `pays` that a refusing way still takes, confirmed by a simulation.
+pub async fn fit(
+    chain: &Chain,
+    network: &Network,
+    prices: &Prices,
+    pays: &AssetAmount,
+    wanted: &Asset,
+    refused: &Unavailable,
+) -> Result<Option<Uint128>> {
+    let (way, mut pays, mut refusal) = (refused.way, pays.clone(), refused.refusal.clone());
+    for _ in 0..FIT_ATTEMPTS {
+        let Some(amount) = refusal.and_then(|refusal| within_limit(prices, &pays, &refusal)) else { break };
+        pays.amount = amount;
+        let results = offers(chain, network, &pays, wanted).await?;
+        if results.iter().flatten().any(|offer| offer.way == way && !offer.amount_of(wanted).is_zero()) {
+            return Ok(Some(amount));
+        }
+        refusal =
+            results.into_iter().filter_map(Result::err).find(|it| it.way == way).and_then(|it| it.refusal);
+    }
+    Ok(None)
+}
+
+/// The next amount to try, rounded down to six digits. None if a smaller one cannot help.
+fn within_limit(prices: &Prices, tried: &AssetAmount, refusal: &Refusal) -> Option<Uint128> {
+    use RefusalCode as Code;
+    let value: Uint128 = refusal.value.parse().ok()?;
+    let over = value.saturating_sub(refusal.limit.parse().ok()?);
+    let (whole, excess) = match refusal.code {
+        Code::MintLimit
+        | Code::ClassLimit
+        | Code::EpochBudget
+        | Code::DayBudget
+        | Code::ExitBudget
+        | Code::ReserveShort => (value, over),
+        // A cap limits a total, so its excess is compared with the trade in dollars.
+        Code::SupplyCap => (prices.value(tried)?, over),
+        Code::AssetCap => {
+            (prices.value(tried)?, prices.value(&AssetAmount { amount: over, ..tried.clone() })?)
+        }
+        _ => return None,
+    };
+    let amount = tried.amount.checked_multiply_ratio(whole.saturating_sub(excess), whole).ok()?.u128();
+    let step = 10u128.pow(amount.checked_ilog10()?.saturating_sub(FIT_DIGITS - 1));
+    Some(Uint128::new(amount / step * step))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::vectors::{cases, field};
+
+    #[test]
+    fn shared_vectors() {
+        for case in cases("ways", "fits") {
+            let (denom, amount) = field(&case, "pays");
+            let (code, value, limit): (RefusalCode, String, String) = field(&case, "refusal");
+            let tried = AssetAmount { asset: Asset::Native(denom), amount };
+            let next = within_limit(&Prices::of_case(&case), &tried, &Refusal::new(code, "", value, limit));
+            assert_eq!(json!(next.unwrap_or_default()), case["next"], "{case}");
+        }
+    }
+}

@@ -1,0 +1,9 @@
+//! What assets are worth. Every figure, warning and ranking starts from [`Prices`].
+
+mod loan;
+mod prices;
+mod reserves;
+
+pub use self::loan::{LoanHealth, Risk};
+pub use self::prices::{LastPrice, Prices, Status};
+pub use self::reserves::{Holding, Reserves};
