@@ -438,6 +438,7 @@ fn add_income(responses: &mut Responses) {
             Pay::Merchants { start_after: None, limit: None },
             Pay::Invoice { merchant: 1, id: "A-1".into() },
             Pay::Payments { merchant: 1, start_after: None, limit: None },
+            Pay::Refunds { merchant: 1, start_after: None, limit: None },
             Pay::SimulatePay { invoice, signature, asset: usdc, amount: units(6 * ONE), route },
             Pay::SimulateRefund { merchant: 1, invoice: "A-1".into(), sender: minter, usdm: units(ONE) },
             Pay::Pauses {},
