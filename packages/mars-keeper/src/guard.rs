@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_math::{PRICE_ONE, bps_of_floor, deviates, value_floor};
+use mars_math::{bps_of_floor, deviates, value_floor};
 use mars_types::treasury::{AssetEntry, EXIT_PRICE_MARGIN, Level, Switch};
 use mars_types::{Bps, Price};
 
@@ -19,12 +19,12 @@ pub const ROUND: u64 = 10;
 /// Seconds without a danger that make up for one with it. If one true report cleared the suspicion, feeders could lie
 /// for most of every minute. The oracle's anchor also rises five times as slowly as it falls.
 const FADE: u64 = 5;
-/// How far the keeper's price of a stablecoin may be outside of the oracle's band, bp.
+/// How far the keeper's price of a stablecoin may be from the oracle's median, bp.
 pub(crate) const STABLE_TOLERANCE: u128 = 30;
 /// Age from which feeders count as silent, seconds.
 const MAX_SILENCE: u64 = 1_800;
 /// How far exits may undervalue the holdings before redemption is paused, as a share of user-owned USDM.
-const MAX_HIDDEN: Bps = Bps(200);
+const MAX_HIDDEN: Bps = Bps(100);
 /// A coin has lost its peg below this share of its fixed price.
 const MIN_PEG: Decimal = Decimal::percent(97);
 /// Redemption is paused when the half-hour average of XMS is below this share of its daily average.
@@ -187,14 +187,12 @@ fn fault(level: Level, price: &Price, own: Option<u128>) -> Option<String> {
         return Some(format!("its feeders have been silent for {} s", price.age));
     }
     let own = own?;
-    let (low, tolerance) = match level {
-        // It mints at its median, so a few true reports at the low end of the band protect nothing.
-        Level::Stable => {
-            (price.median.atomics().u128().min(PRICE_ONE).max(price.band.low18()), STABLE_TOLERANCE)
-        }
-        _ => (price.band.low18(), EXIT_PRICE_MARGIN.u128()),
+    let (nearest, tolerance) = match level {
+        // True reports at the ends of the band protect nothing. Minting and the anchor follow the median, and a false
+        // majority can make the other reports invalid within one transaction.
+        Level::Stable => (price.median.atomics().u128(), STABLE_TOLERANCE),
+        _ => (own.max(price.band.low18()).min(price.band.high18()), EXIT_PRICE_MARGIN.u128()),
     };
-    let nearest = own.max(low).min(price.band.high18());
     deviates(own, nearest, tolerance).unwrap_or(true).then(|| {
         format!("the oracle says {} USD, the keeper's sources {}", price.median, Decimal::new(own.into()))
     })
@@ -206,7 +204,7 @@ fn hidden_value(entry: &AssetEntry, price: &Price, own: u128) -> u128 {
     let assumed = match entry.level {
         // It is not an external asset.
         Level::Xms => return 0,
-        Level::Stable => median.max(price.band.high18().min(PRICE_ONE)),
+        Level::Stable => median,
         Level::Gold | Level::LayerOne | Level::DeFi => {
             let margin = bps_of_floor(median, EXIT_PRICE_MARGIN.u128()).unwrap_or(0);
             median.saturating_add(margin).max(price.band.high18())
@@ -248,12 +246,13 @@ mod tests {
     }
 
     #[test]
-    fn a_stablecoin_is_compared_with_the_price_at_which_it_mints() {
-        let is_wrong = |own| {
-            fault(Level::Stable, &price(["0.98", "1", "1"], 0), Some(usd(own).atomics().u128())).is_some()
+    fn a_stablecoin_is_compared_with_its_median_alone() {
+        let is_wrong = |median, own| {
+            fault(Level::Stable, &price(["0.98", median, "1"], 0), Some(usd(own).atomics().u128())).is_some()
         };
-        assert!(is_wrong("0.98"), "three feeders are stuck at a dollar");
-        assert!(!is_wrong("1"), "two feeders lie");
+        assert!(is_wrong("1", "0.98"), "three feeders are stuck at a dollar");
+        assert!(is_wrong("0.98", "1"), "three feeders drag the anchor down");
+        assert!(!is_wrong("1", "1"), "two feeders lie");
     }
 
     #[test]
@@ -294,12 +293,12 @@ mod tests {
     }
 
     #[test]
-    fn redemption_is_paused_if_all_holdings_together_are_undervalued_by_over_two_percent() {
+    fn redemption_is_paused_if_all_holdings_together_are_undervalued_by_over_one_percent() {
         let fee = Some(Bps(5));
         assert!(endangered(["1.1", "0.998"], fee).is_empty());
-        assert_eq!(endangered(["0.96", "1"], fee), ["mint"]);
-        assert_eq!(endangered(["0.9599", "1"], fee), ["mint", "redeem", "settle"]);
-        assert_eq!(endangered(["0.97", "0.97"], fee), ["mint", "redeem", "settle"]);
+        assert_eq!(endangered(["0.98", "1"], fee), ["mint"]);
+        assert_eq!(endangered(["0.9799", "1"], fee), ["mint", "redeem", "settle"]);
+        assert_eq!(endangered(["0.985", "0.985"], fee), ["mint", "redeem", "settle"]);
         assert!(endangered(["0.5", "0.5"], None).is_empty());
     }
 
@@ -319,11 +318,11 @@ mod tests {
     }
 
     #[test]
-    fn own_sources_may_differ_from_the_band_by_the_tolerance_of_the_class() {
+    fn own_sources_may_differ_from_the_oracle_by_the_tolerance_of_the_class() {
         let is_wrong = |level, own| {
             fault(level, &price(["0.999", "1", "1.001"], 30), Some(usd(own).atomics().u128())).is_some()
         };
-        let stable = ["0.9969", "0.997", "1.004", "1.0041"].map(|own| is_wrong(Level::Stable, own));
+        let stable = ["0.9969", "0.997", "1.003", "1.0031"].map(|own| is_wrong(Level::Stable, own));
         let gold = ["0.979", "0.9791", "1.021", "1.0211"].map(|own| is_wrong(Level::Gold, own));
         assert_eq!([stable, gold], [[true, false, false, true]; 2]);
     }

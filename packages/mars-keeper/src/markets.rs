@@ -15,7 +15,7 @@ use tokio::time::Instant;
 use crate::config::{AssetConfig, Settings};
 use crate::jobs::asset_of;
 use crate::node::clock;
-use crate::prices::{MOVE, Quote, agreed, is_beyond};
+use crate::prices::{MOVE, Quote, agreed, ceiling, is_beyond};
 use crate::shared::Shared;
 use crate::source::{Clients, Reader, Reading, share_quota};
 
@@ -41,6 +41,14 @@ pub struct Market {
 pub struct Sample<'a> {
     pub market: &'a Market,
     pub readings: Vec<(&'a Reader, Result<Reading, String>)>,
+}
+
+/// What the keeper's sources say of an asset, in units of 10^-18 US dollars.
+pub struct OwnPrice {
+    pub asset: Asset,
+    pub agreed: Option<u128>,
+    /// Known even while the sources disagree, as exchanges do during a depeg.
+    pub ceiling: Option<u128>,
 }
 
 impl Markets {
@@ -88,8 +96,8 @@ impl Markets {
         (assets, currencies)
     }
 
-    /// The prices of the assets whose sources agree, by name. Notes what fails in the log, metrics and alerts.
-    pub async fn quotes(&self, shared: &Shared) -> Vec<(String, Quote)> {
+    /// Reads the assets, and notes what fails in the log, metrics and alerts.
+    async fn recorded(&self, shared: &Shared) -> Vec<Sample<'_>> {
         let (assets, currencies) = self.sample().await;
         for sample in assets.iter().chain(&currencies) {
             sample.expire_dissent().await;
@@ -100,16 +108,25 @@ impl Markets {
         for sample in &assets {
             sample.record(&sample.market.name, shared);
         }
+        assets
+    }
+
+    /// The prices of the assets whose sources agree, by name.
+    pub async fn quotes(&self, shared: &Shared) -> Vec<(String, Quote)> {
+        let assets = self.recorded(shared).await;
         assets.iter().filter_map(|sample| Some((sample.market.name.clone(), sample.quote()?))).collect()
     }
 
-    /// Like [`Markets::quotes`], by asset.
-    pub async fn prices(&self, shared: &Shared) -> Result<Vec<(Asset, Option<u128>)>> {
-        let quotes = self.quotes(shared).await;
-        let price = |name: &str| quotes.iter().find(|(of, _)| of == name).map(|(_, quote)| quote.price);
-        self.names()
-            .map(|name| Ok((asset_of(find_asset(name, &shared.watcher.network.assets)?), price(name))))
-            .collect()
+    /// An entry for each asset in the keeper file.
+    pub async fn prices(&self, shared: &Shared) -> Result<Vec<OwnPrice>> {
+        let own = |sample: &Sample<'_>| {
+            Ok(OwnPrice {
+                asset: asset_of(find_asset(&sample.market.name, &shared.watcher.network.assets)?),
+                agreed: sample.quote().map(|quote| quote.price),
+                ceiling: ceiling(&sample.prices(), sample.market.min_sources),
+            })
+        };
+        self.recorded(shared).await.iter().map(own).collect()
     }
 
     /// Makes the next round query every source.
@@ -152,10 +169,13 @@ impl Sample<'_> {
         self.readings.iter().filter_map(|(_, reading)| reading.as_ref().ok())
     }
 
+    fn prices(&self) -> Vec<u128> {
+        self.working().map(|reading| reading.price.atomics().u128()).collect()
+    }
+
     /// The price on which enough sources agree.
     pub fn price(&self) -> Result<Decimal, String> {
-        let prices: Vec<u128> = self.working().map(|reading| reading.price.atomics().u128()).collect();
-        let min = self.market.min_sources;
+        let (prices, min) = (self.prices(), self.market.min_sources);
         if prices.len() < min {
             return Err(format!("{} of its sources give a price, and min_sources is {min}", prices.len()));
         }

@@ -20,6 +20,13 @@ pub fn agreed(prices: &[u128], min: usize) -> Option<u128> {
     if near.len() < min { None } else { median(&near) }
 }
 
+/// The lowest price that most sources do not exceed, whether or not they agree. None if there are fewer than `min`.
+pub(crate) fn ceiling(prices: &[u128], min: usize) -> Option<u128> {
+    let mut sorted = prices.to_vec();
+    sorted.sort_unstable();
+    sorted.get(sorted.len() / 2).copied().filter(|_| sorted.len() >= min)
+}
+
 /// This feeder's latest report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LastReport {
@@ -65,6 +72,14 @@ mod tests {
         assert_eq!(agreed(&[1_000, 1_004, 9_999], 3), None);
         assert_eq!(agreed(&[1_000, 1_100], 1), None, "it is unknown which of the two is right");
         assert_eq!(agreed(&[], 1), None);
+    }
+
+    #[test]
+    fn a_ceiling_takes_a_majority_but_no_agreement() {
+        assert_eq!(ceiling(&[810, 790, 800], 2), Some(800));
+        assert_eq!(ceiling(&[1_000, 5], 1), Some(1_000));
+        assert_eq!(ceiling(&[800], 2), None);
+        assert_eq!(ceiling(&[], 0), None);
     }
 
     #[test]

@@ -17,6 +17,7 @@ use self::assets::Guarded;
 use super::{Call, View, combine};
 use crate::alerts::Alert;
 use crate::guard::{self, CONFIRMATION, Danger};
+use crate::markets::OwnPrice;
 use crate::pool;
 use crate::shared::Shared;
 
@@ -53,7 +54,9 @@ async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error
             Ok(found) => dangers.extend(found),
             Err(error) => errors.push(error),
         }
-        if let Some((fixed, own)) = asset.fixed_price().zip(asset.price_among(&own)) {
+        if let Some((fixed, own)) =
+            asset.fixed_price().zip(asset.price_among(&own).and_then(|own| own.ceiling))
+        {
             let name = view.symbol(&asset.entry.asset);
             dangers.extend(guard::depegged(&name, &asset.entry, fixed, Decimal::raw(own)));
         }
@@ -66,17 +69,17 @@ async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error
         }
         Err(error) => errors.push(error),
     }
-    errors.extend(own.iter().filter(|(_, price)| price.is_none()).map(|(asset, _)| {
+    errors.extend(own.iter().filter(|own| own.agreed.is_none()).map(|OwnPrice { asset, .. }| {
         Error::NotFound(format!("{} was not checked: its sources give no price", view.symbol(asset)))
     }));
     Ok((dangers, errors))
 }
 
 /// An alert for each asset that the keeper file omits, such as one that the DAO has just listed.
-fn unguarded(view: View<'_>, assets: &[Guarded], own: &[(Asset, Option<u128>)]) -> Vec<Alert> {
+fn unguarded(view: View<'_>, assets: &[Guarded], own: &[OwnPrice]) -> Vec<Alert> {
     let needed = assets.iter().filter(|asset| asset.needs_own_price()).map(|asset| &asset.entry.asset);
     needed
-        .filter(|asset| own.iter().all(|(priced, _)| priced != *asset))
+        .filter(|asset| own.iter().all(|own| own.asset != **asset))
         .map(|asset| {
             Alert::new(
                 "price",

@@ -73,27 +73,33 @@ fn pay_fees(mars: &Protocol) {
     fs::write(mars.path("fees.toml"), mars.text("tx gov template fees USDC")).unwrap();
     let proposed = mars.text("tx gov propose fees.toml --from deployer");
     assert!(proposed.contains("timelock: 7 days"), "{proposed}");
-    approve(mars, 1);
+    queue(mars, 1);
+    mine(mars, "4900 --step 125s");
+    let early = mars.home.error(6, &["tx", "gov", "execute", "1", "--from", "deployer"]);
+    assert!(early["hint"].as_str().unwrap().contains("5,000 blocks"), "{early}");
+    mine(mars, "200 --step 1s");
     mars.run("tx gov execute 1 --from deployer");
     let coins = mars.run("query account collector")["coins"].clone();
     assert_eq!([&coins[0]["denom"], &coins[0]["amount"]], [USDC, "50000000"]);
 }
 
+fn mine(mars: &Protocol, blocks: &str) {
+    mars.run(&format!("dev mine {blocks}"));
+    mars.feed(PRICES);
+    mars.run("tx treasury poke --from keeper");
+}
+
+fn queue(mars: &Protocol, id: u64) {
+    mine(mars, "2 --step 1d");
+    mars.run(&format!("tx gov vote {id} for --from deployer"));
+    mine(mars, "2 --step 5d");
+    mars.run(&format!("tx gov queue {id} --from deployer"));
+}
+
 /// Passes a heavy proposal, and waits out its timelock.
 fn approve(mars: &Protocol, id: u64) {
-    let mine = |blocks: &str| {
-        mars.run(&format!("dev mine {blocks}"));
-        mars.feed(PRICES);
-        mars.run("tx treasury poke --from keeper");
-    };
-    mine("2 --step 1d");
-    mars.run(&format!("tx gov vote {id} for --from deployer"));
-    mine("2 --step 5d");
-    mars.run(&format!("tx gov queue {id} --from deployer"));
-    mine("4900 --step 125s");
-    let early = mars.home.error(6, &["tx", "gov", "execute", &id.to_string(), "--from", "deployer"]);
-    assert!(early["hint"].as_str().unwrap().contains("5,000 blocks"), "{early}");
-    mine("200 --step 1s");
+    queue(mars, id);
+    mine(mars, "5100 --step 2m");
 }
 
 /// The steps of docs/operate/stage-2.md, while a trader who expects a depeg times the execution.

@@ -2,12 +2,12 @@
 
 use cosmwasm_std::Decimal;
 use mars_client::Result;
-use mars_types::Asset;
 use mars_types::oracle::{Source, SourceEntry};
 use mars_types::treasury::{AssetEntry, AssetsResponse, Level, QueryMsg};
 
 use crate::feed;
 use crate::jobs::View;
+use crate::markets::OwnPrice;
 
 /// An asset that the treasury accepts or holds, with the oracle's source of its price.
 pub struct Guarded {
@@ -39,7 +39,7 @@ impl Guarded {
         self.entry.level != Level::Xms && (is_fed || self.fixed_price().is_some())
     }
 
-    pub fn price_among(&self, prices: &[(Asset, Option<u128>)]) -> Option<u128> {
-        prices.iter().find(|(asset, _)| *asset == self.entry.asset)?.1
+    pub fn price_among<'a>(&self, prices: &'a [OwnPrice]) -> Option<&'a OwnPrice> {
+        prices.iter().find(|price| price.asset == self.entry.asset)
     }
 }

@@ -3,27 +3,29 @@
 use cosmwasm_std::{Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::{Error, Result};
+use mars_types::Bps;
 use mars_types::oracle::{
     FeedEntry, FeederRules, FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry,
 };
 use mars_types::treasury::{AssetEntry, EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};
-use mars_types::{Asset, Bps};
 
 use super::assets::Guarded;
 use crate::guard::{FedAsset, Observation};
 use crate::jobs::View;
+use crate::markets::OwnPrice;
 use crate::prices::is_beyond;
 
-/// `own` are the keeper's own prices, in units of 10^-18 US dollars. Also returns why assets are left out.
+/// Also returns why assets are left out.
 pub async fn observe(
     view: View<'_>,
     guarded: &[Guarded],
-    own: &[(Asset, Option<u128>)],
+    own: &[OwnPrice],
 ) -> Result<(Observation, Vec<Error>)> {
     let (mut assets, mut errors) = (vec![], vec![]);
     for asset in guarded {
         let Some(source) = &asset.oracle else { continue };
-        match fed_asset(view, asset.entry.clone(), source, asset.price_among(own)).await {
+        let own = asset.price_among(own).and_then(|own| own.agreed);
+        match fed_asset(view, asset.entry.clone(), source, own).await {
             Ok(found) => assets.extend(found),
             // A node's failure ends the round instead, so that it does not interrupt a confirmation.
             Err(error @ Error::Rejected(_)) => errors.push(error),

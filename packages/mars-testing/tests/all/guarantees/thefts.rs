@@ -4,7 +4,7 @@
 use cosmwasm_std::Decimal;
 use mars_keeper::guard::ROUND;
 use mars_keeper::spikes::Spikes;
-use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
+use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::Token::{self, Btc, Usdc, Xms};
 use mars_testing::{Redeem, XMS_USDC, decimal};
 use mars_types::treasury::ExecuteMsg;
@@ -165,10 +165,34 @@ pub fn time_second_stage(world: &mut World) -> u128 {
     world.check_loss("Somebody starts stage 2 during a depeg", xms_gained(world, before), 0)
 }
 
-/// Keeps the pool at `percent` of its daily average, redeems whenever the budgets allow, and buys the XMS back.
 pub fn hold_xms_down(world: &mut World, percent: u64, seconds: u64) -> u128 {
     gather_usdm(world);
-    let (before, end) = (world.wealth(), world.mars.now() + seconds);
+    let before = world.wealth();
+    redeem_below_average(world, percent, seconds);
+    let event = if seconds <= DAY {
+        "A trader holds XMS down for a day"
+    } else {
+        "The trader goes on for three days"
+    };
+    world.check_loss(event, world.wealth().saturating_sub(before), 0)
+}
+
+/// The trader's own liquidity makes the pool so deep that only the supply limits the budgets.
+pub fn hold_xms_down_in_deep_pool(world: &mut World, seconds: u64) -> u128 {
+    gather_usdm(world);
+    world.mars.give(Owner, Attacker, Xms, world.mars.xms_of(Owner));
+    let before = world.wealth();
+    let amounts: Vec<u128> = world.mars.reserves(XMS_USDC).iter().map(|reserve| reserve * 4).collect();
+    let lp = world.mars.provide(Attacker, XMS_USDC, &amounts).unwrap().lp.u128();
+    redeem_below_average(world, 81, seconds);
+    world.mars.withdraw(Attacker, XMS_USDC, lp).unwrap();
+    let event = if seconds <= DAY { "The trader also deepens the pool" } else { "With that pool" };
+    world.check_loss(event, world.wealth().saturating_sub(before), 0)
+}
+
+/// Keeps the pool at `percent` of its daily average, redeems whenever the budgets allow, and buys the XMS back.
+fn redeem_below_average(world: &mut World, percent: u64, seconds: u64) {
+    let end = world.mars.now() + seconds;
     while world.mars.now() < end && !world.scene.guard.has_alerted {
         let average = world.mars.base_price(XMS_USDC, &[DAY]).twaps[0].low;
         pools::move_xms(world, average * Decimal::percent(percent));
@@ -182,12 +206,6 @@ pub fn hold_xms_down(world: &mut World, percent: u64, seconds: u64) -> u128 {
         }
     }
     pools::move_xms(world, decimal(Xms.initial_price()));
-    let event = if seconds <= DAY {
-        "A trader holds XMS down for a day"
-    } else {
-        "The trader goes on for three days"
-    };
-    world.check_loss(event, world.wealth().saturating_sub(before), 0)
 }
 
 /// Returns what `cash_out` gains in the last moment before the guard or the watcher raises an alert.
@@ -234,8 +252,15 @@ fn lie_until_alert(
             break;
         }
     }
-    cash_out(world);
-    world.wealth().saturating_sub(before)
+    let gain = |world: &mut World| {
+        cash_out(world);
+        world.wealth().saturating_sub(before)
+    };
+    let as_it_stands = world.fork(gain);
+    // A last, deeper lie makes the honest reports invalid, so that they no longer hold up the band.
+    let deeper: Vec<_> = lies.iter().map(|&(token, bps)| (token, bps * 99 / 100)).collect();
+    report(world, 1, &deeper);
+    as_it_stands.max(gain(world))
 }
 
 fn keep_if_profitable(world: &mut World, trade: impl Fn(&mut World)) {

@@ -49,6 +49,8 @@ fn assert_thefts_of_both_stages(world: &mut World) {
         println!("They keep doing so: ${}", gain / ONE);
         assert!(gain >= world.published("They keep doing so") / 2);
     }
+    // The honest reports stay valid beside so small a lie.
+    world.fork(|world| thefts::misprice_backing(world, 3, Timing::Always, &[(Usdc, 9_810)]));
     assert_reaches(world, "Three feeders misprice collateral", |world| {
         thefts::misprice_collateral(world, Timing::Always, 100)
     });
@@ -109,6 +111,13 @@ fn holding_xms_down_pays_only_if_it_is_slow() {
     assert_eq!(world.fork(|world| thefts::hold_xms_down(world, 50, 5_400)), 0);
     assert_reaches(world, "A trader holds XMS down", |world| thefts::hold_xms_down(world, 81, DAY));
     assert_reaches(world, "The trader goes on", |world| thefts::hold_xms_down(world, 81, 3 * DAY));
+}
+
+#[test]
+fn a_trader_who_adds_liquidity_enlarges_the_budget() {
+    let world = &mut grown();
+    assert_reaches(world, "The trader also deepens", |world| thefts::hold_xms_down_in_deep_pool(world, DAY));
+    assert_reaches(world, "With that pool", |world| thefts::hold_xms_down_in_deep_pool(world, 3 * DAY));
 }
 
 #[test]

@@ -166,8 +166,14 @@ fn the_guard_pauses_collateral_only_while_its_wrong_price_is_usable(mars: &Proto
 fn the_guard_stops_queued_claims(mars: &Protocol) {
     pass(mars, "3m", 60_000);
     mars.run("tx treasury redeem 2000000USDM --queue --from minter");
-    fs::write(mars.path("prices"), "USDC=0.8\nBTC=60000").unwrap();
-    mars.run("keeper once guard");
+    // Exchanges disagree during a depeg.
+    let sources = r#"{ command = ["echo", "0.78"] }, { command = ["echo", "0.8"] }, { list = "prices" }"#;
+    let file =
+        KEEPER.replacen(r#"1, sources = [{ list = "prices" }"#, &format!("2, sources = [{sources}"), 1);
+    fs::write(mars.path("split.toml"), file).unwrap();
+    let guard = ["keeper", "once", "guard", "--config", "split.toml"];
+    let said = mars.home.run(&guard).current_dir(mars.path("")).output().unwrap().stderr;
+    assert!(crate::bench::text(&said).contains("its sources do not agree"));
     pass(mars, "3m", 60_000);
     let refusal = mars.home.error(6, &["tx", "treasury", "settle", "--from", "minter"]);
     assert!(refusal.to_string().contains("paused"), "{refusal}");
