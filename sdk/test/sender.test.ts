@@ -1,5 +1,5 @@
 import { DirectSecp256k1Wallet, decodeTxRaw, type OfflineDirectSigner } from "@cosmjs/proto-signing";
-import { AuthInfo } from "cosmjs-types/cosmos/tx/v1beta1/tx";
+import { AuthInfo, TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { expect, test, vi } from "vitest";
 
 import vectors from "../../tests/vectors/retries.json" with { type: "json" };
@@ -225,6 +225,20 @@ test("an equal payment of another program with the same key is not reported as a
   });
   const error = await outcome.catch((thrown) => thrown);
   expect(error).toMatchObject({ name: "OutcomeUnknown", lookalike: hash });
+});
+
+test("a version with another timeout is a lookalike too, and no reason to pay again", async () => {
+  const { mars, sender, sent } = await congested(1);
+  const outcome = sender.send(payment, {
+    onOutbid: async () => {
+      const raw = TxRaw.decode(fromBase64(sent[0] ?? ""));
+      const bodyBytes = TxBody.encode({ ...TxBody.decode(raw.bodyBytes), timeoutHeight: 0n }).finish();
+      await mars.rpc.call("broadcast_tx_sync", {
+        tx: toBase64(TxRaw.encode({ ...raw, bodyBytes }).finish()),
+      });
+    },
+  });
+  await expect(outcome).rejects.toMatchObject({ name: "OutcomeUnknown", lookalike: expect.any(String) });
 });
 
 test("a balance that cannot pay the market's price offers the listed one", async () => {

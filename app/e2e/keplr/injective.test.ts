@@ -120,12 +120,13 @@ test("a transfer has the bytes that Injective's package signs, and goes to an ad
   await sign(page, "Send 100 USDX");
   const ours = await vi.waitUntil(() => sent[0], { timeout: 60_000 });
 
-  // The app chooses the fee and the timeout. Everything else is stated here.
+  // The app chooses the fee and the timeouts. Everything else is stated here.
   const { body, authInfo } = Tx.decode(fromBase64(ours));
   const { timeoutTimestamp } = MsgTransfer.decode(body?.messages[0]?.value ?? new Uint8Array());
   const receiver = await stage().chain.addressOf("minter");
   expect(receiver).not.toBe(addressOn("mars", key.toBech32()));
   const { txRaw, signBytes } = createTransaction({
+    timeoutHeight: Number(body?.timeoutHeight),
     message: TheirTransfer.fromJSON({
       port: "transfer",
       channelId: "channel-9",

@@ -191,6 +191,10 @@ pub enum Error {
     /// Sent, but it was not executed and never can be.
     #[error("transaction {txhash} was not included, and never can be: {reason}")]
     NotIncluded { txhash: String, reason: String },
+    /// Another transaction has succeeded with the same sequence, messages and memo. It may be a replacement that the
+    /// sender signed elsewhere, or an equal payment of another program.
+    #[error("transaction {txhash} was not included, but {other} has done the same in its place")]
+    Lookalike { txhash: String, other: String },
 }
 
 impl Error {
@@ -204,7 +208,7 @@ impl Error {
             Self::NotFound(_) => Kind::NotFound,
             Self::Rejected(_) | Self::NotIncluded { .. } => Kind::Rejected,
             Self::Failed { .. } => Kind::Failed,
-            Self::TimedOut { .. } | Self::Unconfirmed { .. } => Kind::TimedOut,
+            Self::TimedOut { .. } | Self::Unconfirmed { .. } | Self::Lookalike { .. } => Kind::TimedOut,
         }
     }
 
@@ -222,7 +226,8 @@ impl Error {
             Self::Failed { txhash, .. }
             | Self::TimedOut { txhash, .. }
             | Self::Unconfirmed { txhash, .. }
-            | Self::NotIncluded { txhash, .. } => Some(txhash),
+            | Self::NotIncluded { txhash, .. }
+            | Self::Lookalike { txhash, .. } => Some(txhash),
             _ => None,
         }
     }

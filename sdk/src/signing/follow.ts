@@ -2,7 +2,7 @@
 
 import { sha256 } from "@cosmjs/crypto";
 import { type Coin, decodeTxRaw } from "@cosmjs/proto-signing";
-import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
+import { AuthInfo, TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
 import { latestBlock, runQuery } from "../node.js";
 import type { Rpc } from "../rpc.js";
@@ -55,6 +55,15 @@ export const hashOf = (tx: string): string => toHex(sha256(fromBase64(tx))).toUp
 
 const bodyOf = (tx: string): string => toBase64(TxRaw.decode(fromBase64(tx)).bodyBytes);
 export const haveSameBody = (one: string, other: string): boolean => bodyOf(one) === bodyOf(other);
+
+/** Whether two transactions have the same messages and memo, whenever they expire. */
+function doTheSame(one: string, other: string): boolean {
+  const purpose = (tx: string) => {
+    const { messages, memo } = decodeTxRaw(fromBase64(tx)).body;
+    return toBase64(TxBody.encode(TxBody.fromPartial({ messages, memo })).finish());
+  };
+  return purpose(one) === purpose(other);
+}
 
 /** The last block that can include a transaction. Those of releases before 0.18.0 have none. */
 const lastBlockOf = (tx: string): number =>
@@ -204,7 +213,7 @@ class Search {
       for (const [at, each] of contenders) {
         const [hash, tx_result] = [hashOf(each), txs_results[at]];
         if (tx_result === undefined) return undefined;
-        if (haveSameBody(each, tx) && this.isOutcome(hash, tx_result))
+        if (doTheSame(each, tx) && this.isOutcome(hash, tx_result))
           return { hash, height, tx_result, tx: each };
         if (!tx_result.code) return "replaced";
       }

@@ -92,6 +92,17 @@ impl Pending {
         self.has_version(&found.txhash) && (self.replaced.is_empty() || found.used_its_sequence())
     }
 
+    /// The error if `other` has succeeded with this transaction's sequence.
+    fn displaced_by(&self, other: &[u8]) -> Error {
+        let purpose = |bytes: &[u8]| Tx::decode(bytes).ok()?.body.map(|body| (body.messages, body.memo));
+        let is_alike = self.bytes.as_deref().is_some_and(|bytes| purpose(bytes) == purpose(other));
+        let (txhash, other) = (self.txhash.clone(), tx::hash(other));
+        if is_alike {
+            return Error::Lookalike { txhash, other };
+        }
+        Error::NotIncluded { txhash, reason: format!("another transaction, {other}, has used its sequence") }
+    }
+
     /// Returns whether there is a new version to send.
     async fn raise_fee(&mut self, bidder: Option<Bidder<'_>>) -> bool {
         let Some((bidder, waiting)) = bidder.zip(self.bytes.as_deref()) else { return false };
@@ -203,7 +214,7 @@ impl Chain {
     /// is sent again meanwhile, to several nodes.
     ///
     /// # Errors
-    /// `NotIncluded` as soon as it never can be. After `limit`, an error of the kind `TimedOut`: it may be in a
+    /// `NotIncluded` or `Lookalike` as soon as it never can be. After `limit`, an error of the kind `TimedOut`: it may be in a
     /// block, now or later.
     pub async fn wait(&self, txhash: &str, limit: Duration) -> Result<Included> {
         self.follow(txhash, None, limit).await
@@ -269,15 +280,15 @@ impl Chain {
         is_accepted
     }
 
-    /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only error is
-    /// `NotIncluded`.
+    /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only errors are
+    /// `NotIncluded` and `Lookalike`.
     async fn look(&self, pending: &mut Pending, thorough: bool) -> Result<Option<Included>> {
         let found = match self.indexed_version(pending, &pending.txhash).await {
             Ok(found) if found.is_some() || !thorough || pending.validity.is_none() => Ok(found),
             _ => self.trace(pending).await,
         };
         match found {
-            Ok(_) | Err(Error::NotIncluded { .. }) => found,
+            Ok(_) | Err(Error::NotIncluded { .. } | Error::Lookalike { .. }) => found,
             Err(error) => {
                 pending.trouble = Some(error.to_string());
                 Ok(None)
@@ -328,10 +339,7 @@ impl Chain {
             match self.in_block(height, &wanted).await {
                 Ok(Some(found)) if pending.is_settled_by(&found) => return Ok(Some(found)),
                 // One that has failed may not have used the sequence.
-                Ok(Some(other)) if other.code == 0 => {
-                    let reason = format!("another transaction, {}, has used its sequence", other.txhash);
-                    return Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason });
-                }
+                Ok(Some(other)) if other.code == 0 => return Err(pending.displaced_by(&other.tx)),
                 Ok(_) => {}
                 Err(Error::NotFound(pruned)) if pruned.contains("lowest height is") => {}
                 Err(error) => return Err(error),
@@ -397,8 +405,22 @@ fn is_turned_away(error: &Error) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use cosmrs::proto::cosmos::tx::v1beta1::TxBody;
+
     use super::*;
     use crate::vectors::{cases, field};
+
+    #[test]
+    fn a_replacement_from_elsewhere_is_not_a_reason_to_send_again() {
+        let signed = |memo: &str, timeout_height| {
+            let body = TxBody { memo: memo.into(), timeout_height, ..TxBody::default() };
+            Tx { body: Some(body), ..Tx::default() }.encode_to_vec()
+        };
+        let pending = Pending { bytes: Some(signed("rent", 200)), ..Pending::default() };
+        let displaced = |other: Vec<u8>| pending.displaced_by(&other);
+        assert!(matches!(displaced(signed("rent", 0)), Error::Lookalike { .. }));
+        assert!(matches!(displaced(signed("food", 200)), Error::NotIncluded { .. }));
+    }
 
     #[test]
     fn shared_vectors() {

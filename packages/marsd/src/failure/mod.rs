@@ -234,6 +234,11 @@ impl Failure {
                     "marsd query tx {txhash} shows whether it was included; sending it again could execute it twice"
                 ));
             }
+            Error::Lookalike { other, .. } => {
+                return Some(format!(
+                    "check marsd query tx {other}; sending it again would do the same twice"
+                ));
+            }
             Error::NotIncluded { .. } => "nothing happened and no fee was paid; it is safe to send it again",
             Error::Keyring(KeyringError::NoKeyOf { .. }) => {
                 "marsd keys list shows all keys; --generate-only prints a transaction for a key that is elsewhere"

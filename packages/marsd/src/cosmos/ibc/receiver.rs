@@ -16,6 +16,9 @@ pub fn check_chain(network: &Network, chain_id: &str, receiver: &str) -> Result<
     };
     let is_foreign = match bech32(receiver) {
         Some(address) => address.prefix() != other.bech32_prefix,
+        None if receiver.starts_with(&format!("{}1", other.bech32_prefix)) => {
+            return Err(Failure::usage(format!("{receiver} is not a valid address; check it for typos")));
+        }
         None => ethereum(receiver).is_some() && !has_ethereum_keys(other),
     };
     if is_foreign {
