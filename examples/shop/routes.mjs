@@ -4,8 +4,8 @@ import {
   CheckoutError,
   fetchRate,
   InvalidPeriod,
-  localPrice,
   parseUnits,
+  plainPrice,
   statementFile,
   usdmOf,
 } from "../../sdk/dist/index.js";
@@ -44,7 +44,7 @@ async function priceOf({ usdm = "", amount, currency, rate }, rateSource) {
   const known = rate ? { currency, value: rate } : rateSource && (await fetchRate(rateSource, currency));
   if (!known)
     throw new BadRequest(`there is no rate for ${currency}; give rate, or start with --rate-source`);
-  const price = localPrice(amount, known);
+  const price = plainPrice(amount, known);
   return { usdm: usdmOf(price), price };
 }
 

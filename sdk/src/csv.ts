@@ -1,7 +1,7 @@
 // CSV files that are safe to open in a spreadsheet.
 
 /** Where a formula could begin. A spreadsheet that expects another separator starts a cell after it. */
-const BEFORE_FORMULA = /(^|[;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/g;
+const BEFORE_FORMULA = /(^|[;\t\r\n])(?=[\s\p{Cc}"]*[=+\-@＝＋－＠])/gu;
 
 function cell(text: string): string {
   const inert = text.replace(BEFORE_FORMULA, "$1'");

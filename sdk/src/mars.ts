@@ -45,6 +45,8 @@ export type Quote = {
   impact?: bigint | undefined;
   /** If it pays an invoice: what the shop signed with it. */
   details?: InvoiceDetails;
+  /** What to tell the user before sending it. */
+  warnings?: Warning[];
 };
 
 /** A quote with its dollar values, and what to tell the user before sending it. */
@@ -164,7 +166,7 @@ export class Mars {
 
   /**
    * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
-   * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
+   * and a swap. `gets` has a mint's change. It accepts any loss, so show its `warnings`. Throws `CheckoutError` if the link's details were tampered with.
    */
   async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
     const { network } = this;
@@ -176,7 +178,7 @@ export class Mars {
     const asset = network.asset(options.with ?? "USDM");
     if (asset !== network.asset("USDM")) {
       const { change, ...quote } = await quotePayment(this, network, signed, asset, options);
-      return { ...quote, gets: change.amount > 0n ? [change] : [], details };
+      return { ...quote, gets: change.amount > 0n ? [change] : [], details, warnings: warningsOf(quote) };
     }
     const amount = BigInt(signed.invoice.usdm);
     const calls: Calls = (deadline) => [payCall(network, asset, signed, { route: [], amount }, deadline)];

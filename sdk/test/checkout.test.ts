@@ -9,6 +9,7 @@ import {
   localPrice,
   parseLink,
   parseRate,
+  plainPrice,
   publicKey,
   readRate,
   usdmOf,
@@ -43,6 +44,16 @@ test.each(vectors.sources as [unknown, string][])("the source %j gives %s", asyn
 test("a typed rate lasts for a day", () => {
   const rate = { currency: "MXN", value: "17", time: now };
   expect([86_400, 86_401].map((age) => isCurrentRate(rate, now + age))).toEqual([true, false]);
+});
+
+test.each([
+  ["85.500", "BRL", "85.50"],
+  ["12.345", "TND", "12.345"],
+  ["600.00", "JPY", "600"],
+  ["1.505", "ARS", "decimals"],
+  ["1,500", "MXN", "number"],
+])("a program's %s %s is %s", async (amount, currency, expected) => {
+  expect(await outcome(() => plainPrice(amount, { currency, value: "5.4" }).amount)).toBe(expected);
 });
 
 type Issued = [string, InvoiceDetails & { return_url?: string }, string];

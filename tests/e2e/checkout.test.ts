@@ -48,6 +48,16 @@ test("the buyer and the receipt see both amounts, and the shop's own id still fi
   await assert.rejects(invoice("85.50MXN --rate 18", "tacos"), { stderr: /duplicate/ });
 });
 
+test("an id that was paid cannot be issued again, with or without details", async () => {
+  const links = [await invoice("5USDM", "twin"), await invoice("5USDM --reference 7", "twin")];
+  await marsd(`tx payments pay ${links[0]} --with 6USDM --from minter`);
+  await assert.rejects(invoice("85.50MXN --rate 17.1", "twin"), { code: 6, stderr: /twin has already been paid/ });
+  await assert.rejects(invoice("5USDM", "tacos"), { code: 6, stderr: /tacos\._d has already been paid/ });
+  await assert.rejects(marsd(`tx payments pay ${links[1]} --with 4USDM --from minter`), { code: 6, stderr: /4 USDM.*5 USDM/ });
+  await marsd(`tx payments pay ${links[1]} --from minter`);
+  assert.match((await marsd("query payments invoice 1 twin")).stderr, /twin\._d was paid too/);
+});
+
 test("no client pays a link whose details were removed or swapped, even through the gateway", async () => {
   const link = await invoice("６００ＪＰＹ --rate 150");
   const [bare = ""] = link.split("&d=");
@@ -112,6 +122,21 @@ test("a mint at a reported price has a margin, which returns as USDM", async () 
     assert(spent > 100_500_000n && spent < 100_520_000n, `${spent}`);
     assert.equal(change, (spent * 9_999n) / 10_000n - 100_000_000n);
   }
+});
+
+test("a mint that trails a rising price is not paid blindly", async () => {
+  await marsd("dev set-balance trader 1BTC");
+  await feed("BTC=72000");
+  const link = await invoice("1000USDM");
+  const pay = `tx payments pay ${link} --with 1BTC --from trader --dry-run`;
+  await assert.rejects(marsd(pay), { code: 6, stderr: /minting loses 13\.\d+ %, more than the maximum of 5 %/ });
+  assert.match((await marsd(`${pay} --max-impact 14`)).stderr, /warning: this mint turns/);
+  assert.match((await marsd(`query gateway pay-memo ${link} BTC --owner trader`)).stderr, /warning: this mint turns/);
+  assert.deepEqual((await mars.payInvoice(link, { with: "BTC" })).warnings, ["loss"]);
+
+  await marsd("tx oracle pause BTC --from guardian");
+  await assert.rejects(marsd(pay), { code: 6, stderr: /\[paused\]/ });
+  await assert.rejects(mars.payInvoice(link, { with: "BTC" }), /paused/);
 });
 
 test("USDC is swapped when the pool is cheaper, with the whole tolerance", async () => {

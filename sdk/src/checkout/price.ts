@@ -3,7 +3,7 @@
 import { formatUnits, parseUnits } from "../amount.js";
 import { CURRENCIES } from "../schema/currencies.js";
 import { CheckoutError } from "./error.js";
-import { readNumber } from "./number.js";
+import { type Notation, readNumber } from "./number.js";
 import { isCurrentRate, type Rate } from "./rate.js";
 
 /** Such as `{ currency: "MXN", amount: "85.50", rate: "17.1" }`. The rate is in units of the currency per USDM. */
@@ -16,7 +16,20 @@ const MAX_CENTS = 100_000_000_000n;
 export const currencyCodes = (): string[] => CURRENCIES.flatMap(({ codes }) => codes.split(" ")).sort();
 
 /** Reads an amount as the users of the rate's currency type it. Throws `CheckoutError`, also for an old rate. */
-export function localPrice(typed: string, rate: Rate, now?: number): LocalPrice {
+export const localPrice = (typed: string, rate: Rate, now?: number): LocalPrice =>
+  priceAt(rate, now, (notation) => readNumber(typed, notation));
+
+/** Like `localPrice`, for an amount from a program: "85.500" is eighty-five and a half in every currency. */
+export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice =>
+  priceAt(rate, now, ({ decimals }) => {
+    const [units, step] = [millionths(plain), 10n ** BigInt(6 - decimals)];
+    if (units % step === 0n) return units / step;
+    throw new CheckoutError("decimals", `"${plain}" has too many decimals; the maximum is ${decimals}.`, {
+      decimals,
+    });
+  });
+
+function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation) => bigint): LocalPrice {
   const currency = rate.currency.toUpperCase();
   const notation = CURRENCIES.find(({ codes }) => codes.split(" ").includes(currency));
   if (notation === undefined) {
@@ -30,7 +43,7 @@ export function localPrice(typed: string, rate: Rate, now?: number): LocalPrice 
     );
   }
   const { decimals } = notation;
-  const [whole = "", part = ""] = formatUnits(readNumber(typed, notation), decimals).split(".");
+  const [whole = "", part = ""] = formatUnits(read(notation), decimals).split(".");
   const amount = decimals === 0 ? whole : `${whole}.${part.padEnd(decimals, "0")}`;
   const price = { currency, amount, rate: rate.value };
   usdmOf(price);

@@ -2,10 +2,10 @@
 
 use cosmrs::Any;
 use cosmwasm_std::Uint128;
-use mars_types::AssetUnchecked;
 use mars_types::payments::Cw20HookMsg;
 use mars_types::swap::Hop;
 use mars_types::treasury::{MintReceipt, MintRequirement, QueryMsg};
+use mars_types::{AssetUnchecked, Simulation};
 
 use crate::chain::Chain;
 use crate::invoice::SignedInvoice;
@@ -35,23 +35,25 @@ pub struct Payment {
     pub refund_to: Option<String>,
 }
 
-/// The smallest mint of `usdm`, unless the treasury refuses it or a swap costs less. As in a trade, XMS is only swapped.
+/// The smallest mint of `usdm`, unless a swap costs less. A refused mint is returned only if there is no swap either. As
+/// in a trade, XMS is only swapped.
 pub async fn cheaper_mint(
     chain: &Chain,
     network: &Network,
     asset: &AssetUnchecked,
     usdm: Uint128,
-) -> Result<Option<MintReceipt>> {
+) -> Result<Option<Simulation<MintReceipt>>> {
     let token = |name| network.contract(name).map(|contract| AssetUnchecked::cw20(&contract.address));
     if [token("usdm")?, token("xms")?].contains(asset) {
         return Ok(None);
     }
     let query = QueryMsg::RequiredForMint { asset: asset.clone(), usdm };
-    let required: MintRequirement = chain.smart(&network.contract("treasury")?.address, &query).await?;
-    let Ok(mint) = required.simulation.result() else { return Ok(None) };
+    let MintRequirement { amount, simulation } =
+        chain.smart(&network.contract("treasury")?.address, &query).await?;
     let swap = quote_swap(chain, network, asset, &token("usdm")?, Goal::Buy(usdm.u128())).await?;
     let swap = swap.and_then(|swap| swap.simulation.receipt);
-    Ok(swap.is_none_or(|swap| mint.amount <= swap.offer.amount).then_some(mint))
+    let is_cheaper = swap.is_none_or(|swap| simulation.receipt.is_some() && amount <= swap.offer.amount);
+    Ok(is_cheaper.then_some(simulation))
 }
 
 impl Payment {

@@ -21,6 +21,7 @@ use crate::context::names::{PAYMENTS, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::payments::details::with_details;
 use crate::contracts::payments::shop_name;
+use crate::contracts::treasury::warn;
 use crate::failure::{Failure, Outcome};
 use crate::input::percent::{Percent, SLIPPAGE, slippage};
 use crate::input::terms::Gift;
@@ -112,8 +113,9 @@ impl PayMemo {
         context.subject.pays(asset);
         let query = treasury::QueryMsg::RequiredForMint { asset: asset.into(), usdm: due };
         let MintRequirement { amount, simulation } = ask(context, chain, TREASURY, &query).await?;
-        let price = simulation.result().map_err(Failure::would_refuse)?.price;
-        let value = if price == Decimal::one() { amount } else { self.slippage.above(amount) };
+        let least = simulation.result().map_err(Failure::would_refuse)?;
+        warn::of_deposit(context, chain, &least).await;
+        let value = if least.price == Decimal::one() { amount } else { self.slippage.above(amount) };
         let minted = quote::mint(context, chain, Amount { value, asset: asset.clone() }).await?.gets.value;
         Ok((value, minted.saturating_sub(due)))
     }

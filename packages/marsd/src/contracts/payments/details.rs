@@ -31,7 +31,7 @@ pub fn with_details(output: Output, details: &Details) -> Output {
     Output::new(json, format!("{}\n{table}", output.text().trim_end()))
 }
 
-/// The payment for the id that a shop chose, whether or not its invoice had details.
+/// The payment for the id that a shop chose, whether or not its invoice had details. To the contract, those are two ids.
 pub async fn payment_of(
     context: &Context,
     chain: &Chain,
@@ -40,8 +40,10 @@ pub async fn payment_of(
 ) -> Result<InvoiceResponse, Failure> {
     let query = |id| QueryMsg::Invoice { merchant, id };
     let exact: InvoiceResponse = ask(context, chain, PAYMENTS, &query(id.to_string())).await?;
-    if exact.payment.is_some() {
-        return Ok(exact);
+    let marked: InvoiceResponse =
+        ask(context, chain, PAYMENTS, &query(format!("{id}{DETAILS_MARK}"))).await?;
+    if exact.payment.is_some() && marked.payment.is_some() {
+        context.warn(format!("{id}{DETAILS_MARK} was paid too; this is the payment of {id} without details"));
     }
-    ask(context, chain, PAYMENTS, &query(format!("{id}{DETAILS_MARK}"))).await
+    Ok(if exact.payment.is_some() { exact } else { marked })
 }

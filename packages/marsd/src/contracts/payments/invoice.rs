@@ -14,7 +14,7 @@ use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
 use serde_json::json;
 
-use super::details::with_details;
+use super::details::{payment_of, with_details};
 use super::price::PriceArgs;
 use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
@@ -75,12 +75,18 @@ impl Invoice {
             expiry: self.expires.after(context.now().await?),
         };
         invoice.check().map_err(|error| Failure::usage(error.to_string()))?;
-        let contract = context.network()?.contract(PAYMENTS)?.address.clone();
+        let (contract, id) = (context.network()?.contract(PAYMENTS)?.address.clone(), invoice.id.clone());
         let till = context.open(&context.key(&self.till)?)?;
         let Self { description, reference, return_url, .. } = self;
         let details = Details { description, reference, return_url, price };
         let issued = details.issue(&till, &status.chain_id, &contract, invoice)?;
         assert_payable(context, &issued.signed, &self.till).await?;
+        if let Some(twin) = payment_of(context, &chain, self.merchant, &id).await?.payment {
+            return Err(Failure::Guarded {
+                message: format!("the invoice {} has already been paid", twin.invoice),
+                hint: "every invoice needs its own --id".into(),
+            });
+        }
         let link = issued.link(&self.page);
         // The lowest level of error correction gives the smallest code.
         let code = QrCode::with_error_correction_level(&link, EcLevel::L);

@@ -19,6 +19,8 @@ use crate::account::balance::Funds;
 use crate::context::names::{PAYMENTS, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::swap::pools::{check_impact, quote};
+use crate::contracts::trade::points;
+use crate::contracts::treasury::warn;
 use crate::failure::{Failure, Outcome};
 use crate::input::percent::{Percent, SLIPPAGE, slippage};
 use crate::input::terms::{Gift, ImpactArgs};
@@ -76,8 +78,12 @@ impl Pay {
         let asset = offer.as_ref().map_or_else(|| usdm.clone(), |offer| (&offer.asset).into());
         let Quote { funding, cost, sent } = match &offer {
             None => Quote { funding: Funding::Usdm, cost: due, sent: due },
+            Some(offer) if asset == usdm => {
+                simulate(context, &chain, &signed, usdm, offer.value.min(due), vec![]).await?;
+                Quote { funding: Funding::Usdm, cost: due, sent: due }
+            }
             Some(offer) => match cheaper_mint(&chain, network, &asset, due).await? {
-                Some(least) => self.mint(context, &chain, offer, &least, due).await?,
+                Some(least) => self.mint(context, &chain, offer, least, due).await?,
                 None => self.swap(context, &chain, offer, &signed, &usdm).await?,
             },
         };
@@ -101,10 +107,18 @@ impl Pay {
         context: &Context,
         chain: &Chain,
         offer: &Amount,
-        least: &MintReceipt,
+        least: Simulation<MintReceipt>,
         due: Uint128,
     ) -> Result<Quote, Failure> {
         context.subject.pays(&offer.asset);
+        let least = least.result().map_err(Failure::would_refuse)?;
+        let (loss, max) = (warn::of_deposit(context, chain, &least).await, self.impact.max_impact);
+        if loss > Some(max.points()) {
+            return Err(Failure::Guarded {
+                message: format!("minting loses {}, more than the maximum of {max} %", points(loss)),
+                hint: "pay with another asset, or accept the loss with --max-impact".into(),
+            });
+        }
         let (asset, cost) = (AssetUnchecked::from(&offer.asset), least.amount);
         let amount = match least.price == Decimal::one() {
             true => cost.min(offer.value),

@@ -1,7 +1,7 @@
 //! Warns of mints and redemptions that are worth less than they cost. A check that fails never stops them.
 
 use mars_client::chain::Chain;
-use mars_client::trade::{Offer, Way, appraise, token};
+use mars_client::trade::{Offer, Quote, Way, appraise, token};
 use mars_client::warnings::{is_undercovered, redemption_lags};
 use mars_types::oracle::{self, MarketResponse};
 use mars_types::treasury::MintReceipt;
@@ -18,16 +18,18 @@ pub async fn of_mint(context: &Context, chain: &Chain) {
     say(context, shortfall(context, chain).await);
 }
 
-/// After a sudden rise, the treasury credits a deposit at less than the reported price.
-pub async fn of_deposit(context: &Context, chain: &Chain, receipt: &MintReceipt) {
-    let check = async {
-        let network = context.network()?;
-        let pays = AssetAmount { asset: receipt.asset.clone(), amount: receipt.amount };
-        let gets = AssetAmount { asset: token(network, "usdm")?, amount: receipt.usdm };
-        warn_of_distance(context, &appraise(chain, network, &pays, Offer::new(Way::Mint, vec![gets])).await?);
-        Ok(None)
-    };
-    say(context, check.await);
+/// After a sudden rise, the treasury credits a deposit at less than the reported price. Returns the basis points lost.
+pub async fn of_deposit(context: &Context, chain: &Chain, receipt: &MintReceipt) -> Option<i64> {
+    let quote = deposit(context, chain, receipt).await.map_err(|failure| say(context, Err(failure))).ok()?;
+    warn_of_distance(context, &quote);
+    quote.distance
+}
+
+async fn deposit(context: &Context, chain: &Chain, receipt: &MintReceipt) -> Result<Quote, Failure> {
+    let network = context.network()?;
+    let pays = AssetAmount { asset: receipt.asset.clone(), amount: receipt.amount };
+    let gets = AssetAmount { asset: token(network, "usdm")?, amount: receipt.usdm };
+    Ok(appraise(chain, network, &pays, Offer::new(Way::Mint, vec![gets])).await?)
 }
 
 pub async fn of_redemption(context: &Context, chain: &Chain) {
