@@ -28,7 +28,7 @@ const USUAL: Omit<Day, "name"> = {
   prices: CALM,
   status: "current",
   risk: "safe",
-  // A volatile asset with a current price has a margin of 2%.
+  // A volatile asset has a margin of 2%.
   exit: { fee: 0.0005, USDC: 1, BTC: 61_200 },
   warnings: [],
   purchase: { way: "mint" },
@@ -39,7 +39,6 @@ const UNPRICED: Omit<Day, "name"> = {
   ...USUAL,
   status: "stale",
   risk: "unknown",
-  exit: { ...USUAL.exit, BTC: 60_000 },
   warnings: ["stale"],
   purchase: { refusal: "no_price" },
 };
@@ -53,7 +52,7 @@ export const DAYS: Day[] = [
   {
     ...UNPRICED,
     name: "everything paused",
-    begin: ({ tx }) => tx("pause-all", "guardian"),
+    begin: ({ tx }) => tx("pause-all --stop-liquidations", "guardian"),
     status: "paused",
     purchase: { refusal: "paused" },
   },

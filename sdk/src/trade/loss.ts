@@ -17,7 +17,8 @@ export const MAX_LOSS = 500n;
  */
 export type Warning = "loss" | "unpriced" | "stale" | "held" | "xms_withheld";
 
-type Figures = Omit<TradeQuote, "calls" | "maxPaid" | "minReceived" | "route">;
+/** An exit through the gateway also loses what it `forfeits`. */
+type Figures = Omit<TradeQuote, "calls" | "maxPaid" | "minReceived" | "route"> & { forfeits?: AssetAmount[] };
 type Refusals = Pick<Comparison, "unavailable">;
 
 /**
@@ -33,7 +34,7 @@ export function lossOf(quote: Pick<TradeQuote, "distance" | "atRisk" | "impact" 
 export function warningsOf(quote: Figures): Warning[] {
   const loses = lossOf(quote) > WARN_LOSS;
   const unpriced = quote.paysValue === undefined || quote.unpriced.length > 0;
-  const isShort = quote.way === "exit" && loses && !unpriced;
+  const isShort = quote.way === "exit" && loses && !unpriced && !quote.forfeits?.length;
   const held = Boolean(quote.held?.length);
   const found: (Warning | false)[] = [
     loses && "loss",
@@ -51,9 +52,17 @@ export const treasuryRefusal = ({ unavailable }: Refusals): Comparison["unavaila
     ({ way, refusal }) => way !== "swap" && refusal && !["not_listed", "too_small"].includes(refusal.code),
   );
 
-/** The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses: waiting is cheaper. */
-export const lossLimit = (comparison: Refusals, { way }: Pick<TradeQuote, "way">): bigint =>
-  way === "swap" && treasuryRefusal(comparison) ? WARN_LOSS : MAX_LOSS;
+/**
+ * The default limit on the loss of the best quote. While the treasury refuses, a swap may lose only 1% against the
+ * oracle: waiting is cheaper.
+ */
+export function lossLimit(
+  comparison: Refusals,
+  { way, distance }: Pick<TradeQuote, "way" | "distance">,
+): bigint {
+  const isPoorSwap = way === "swap" && (distance === undefined || distance > WARN_LOSS);
+  return isPoorSwap && treasuryRefusal(comparison) ? WARN_LOSS : MAX_LOSS;
+}
 
 /** For a trade that has no quote or loses more than `maxLoss`: whether a smaller amount would go through. */
 export const smallerHelps = (comparison: Refusals & { quotes: Figures[] }, maxLoss = MAX_LOSS): boolean =>

@@ -23,13 +23,19 @@ const NOTES: Record<string, (assets: string, age: string) => string> = {
 export function PriceNotes({ assets }: { assets: Asset[] }) {
   const prices = usePrices(assets).value;
   if (prices === undefined) return null;
+  const isReportedLower = ({ key }: Asset) => {
+    const price = prices.get(key);
+    return price?.status === "paused" && price.low < (price.usd * 95n) / 100n;
+  };
   return Object.entries(NOTES).map(([status, note]) => {
     const affected = assets.filter((asset) => reliability(prices, [asset]).status === status);
     const symbols = listOf([...new Set(affected.map(({ symbol }) => symbol))]);
     return (
       affected.length > 0 && (
         <p key={status} className="note warn">
-          {note(symbols, formatDuration(reliability(prices, affected).age))}
+          {note(symbols, formatDuration(reliability(prices, affected).age))}{" "}
+          {affected.some(isReportedLower) &&
+            t("Feeders have since reported much less, which may or may not be true.")}
         </p>
       )
     );

@@ -8,7 +8,7 @@ import { useAnswer, useApp } from "../../state/hooks";
 import { Answer } from "../figures/answer";
 import { PriceNotes } from "../figures/price-notes";
 import { Composition } from "./composition";
-import { type Payout, usePayout } from "./use-payout";
+import { isShort, type Payout, usePayout } from "./use-payout";
 
 const EXIT = "/swap?way=exit";
 
@@ -40,17 +40,22 @@ export function UsdmCard() {
 /** The card's headline in one line, on a bad day only. */
 export function UsdmNotice() {
   const payout = usePayout().value;
+  const coverage = payout?.backing.coverage;
   return (
     payout?.troubled && (
       <p className="band">
-        <b>{headline(payout)}</b> · <Link href={EXIT}>{t("Preview an exit")}</Link>
+        <b>{headline(payout)}</b> ·{" "}
+        {coverage !== undefined &&
+          isShort(coverage) &&
+          `${t("Assets cover {percent}", { percent: percent(coverage) })} · `}
+        <Link href={EXIT}>{t("Preview an exit")}</Link>
       </p>
     )
   );
 }
 
 function Proceeds(payout: Payout) {
-  const { backing, usdm, gets, troubled } = payout;
+  const { backing, usdm, gets, lagging, troubled } = payout;
   const { network } = useApp();
   const market = usdmMarket(network, useAnswer(allPools(network)).value?.pools ?? []);
   return (
@@ -73,7 +78,21 @@ function Proceeds(payout: Payout) {
       <PriceNotes assets={[...backing.holdings, ...gets].map(({ asset }) => asset)} />
       {troubled && (
         <>
-          <p>{t("Exits cannot be paused, and need no current price.")}</p>
+          {gets.some(({ asset }) => asset.symbol === "XMS") && (
+            <p className="note warn">
+              {t(
+                "The assets fall short, so part of this is XMS. It may sell for less than it counts for here.",
+              )}
+            </p>
+          )}
+          <p>
+            {t("Exits cannot be paused, and need no current price.")}{" "}
+            {lagging.length > 0 &&
+              t(
+                "The treasury's price of {assets} is still catching up with the market. An exit may pay more once it has.",
+                { assets: listOf(lagging.map(({ symbol }) => symbol)) },
+              )}
+          </p>
           <Link href={EXIT} className="button main">
             {t("Exit to the assets")}
           </Link>

@@ -91,11 +91,17 @@ impl Comparison {
         self.choose(None, self.loss_limit())
     }
 
-    /// The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses: waiting is
-    /// cheaper.
+    /// The default limit on the loss of the best quote. While the treasury refuses, a swap may lose only 1% against
+    /// the oracle: waiting is cheaper.
     pub fn loss_limit(&self) -> i64 {
-        let swaps = self.quotes.first().is_some_and(|best| best.offer.way == Way::Swap);
-        if swaps && self.treasury_refusal().is_some() { WARN_LOSS } else { MAX_LOSS }
+        let is_poor_swap = |best: &Quote| {
+            best.offer.way == Way::Swap && best.distance.is_none_or(|distance| distance > WARN_LOSS)
+        };
+        if self.quotes.first().is_some_and(is_poor_swap) && self.treasury_refusal().is_some() {
+            WARN_LOSS
+        } else {
+            MAX_LOSS
+        }
     }
 
     /// The treasury's way that would normally take this trade, if it refuses for now.

@@ -140,7 +140,9 @@ fn explain(
             if refused.is_none_or(|it| it.fits.is_none()) && open.any(|it| it.smaller_helps(max_loss)) {
                 options.push("try a smaller amount".into());
             }
-            let cause = refused.map(|it| format!("the treasury {}", cannot(context, it)));
+            let cause = refused.and_then(|it| {
+                Some(format!("the treasury {} [{}]", cannot(context, it), it.refusal.as_ref()?.code))
+            });
             poor_price(loss, max_loss, cause, options)
         }
     }

@@ -115,7 +115,8 @@ impl Notes {
                         answer.push(WithHealth { health: appraiser.health(&inner.asset, loan)?, inner });
                     }
                 }
-                Ok(Output::new(json!({"loans": json_of(&answer)?}), loans(context, &answer)?).with_more(more))
+                let table = loans(context, &answer, context.now().await?)?;
+                Ok(Output::new(json!({"loans": json_of(&answer)?}), table).with_more(more))
             }
             Self::Account { date: NoteDate(date), account: name } => {
                 let query = QueryMsg::Account { date, address: context.address(&name)? };

@@ -71,14 +71,14 @@ pub fn date(context: &Context, response: &DateResponse) -> Result<Table, Failure
     ]))
 }
 
-pub fn loans(context: &Context, loans: &[WithHealth<LoanResponse>]) -> Result<Table, Failure> {
+pub fn loans(context: &Context, loans: &[WithHealth<LoanResponse>], now: u64) -> Result<Table, Failure> {
     let mut rows = Vec::new();
     for WithHealth { inner: loan, health } in loans {
         rows.push([
             loan.borrower.to_string(),
             context.show_amount(&loan.asset, loan.loan.collateral),
             token(context, "usdm", loan.due)?,
-            ratio(health),
+            if loan.late_after.is_some_and(|time| time < now) { "overdue".into() } else { ratio(health) },
             liquidation_price(health),
             loan.late_after.map_or("not during a recovery".into(), utc),
         ]);

@@ -24,12 +24,9 @@ pub struct Solvency {
 
 impl Solvency {
     pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
-        let chain = &chain.pinned().await?;
+        let (network, chain) = (context.network()?, &chain.pinned().await?);
         let response: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
-        Ok(Self {
-            backing: Reserves::query(chain, context.network()?, response.usdm_supply).await?,
-            response,
-        })
+        Ok(Self { backing: Reserves::query(chain, network, response.usdm_supply).await?, response })
     }
 
     pub fn table(&self, context: &Context) -> Result<Table, Failure> {
