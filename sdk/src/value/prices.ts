@@ -15,7 +15,7 @@ export type PriceStatus = "current" | "held" | "stale" | "paused" | "unknown";
 
 /** The last reported price of a whole token, in 10^-18 USD. */
 export type LastPrice = {
-  /** The median report, or the frozen price during a pause. */
+  /** The median report. */
   usd: bigint;
   /** The lowest report, which values collateral. */
   low: bigint;
@@ -62,12 +62,12 @@ function priceOf(inspection: InspectResponse, decimals: number, lastMedian?: str
   if (!price) return undefined;
   const code = mintRefusal(inspection)?.code;
   const reported = parseUnits(lastMedian ?? price.median, 18);
-  // A price may be paused because its reports are false, so they count only towards `low`.
-  const usd = code === "paused" ? parseUnits(price.median, 18) : reported;
+  // A price may be paused because its reports are false, so they can only lower it.
+  const usd = code === "paused" ? lower(reported, parseUnits(price.median, 18)) : reported;
   // The anchor trails every small fall, which matters only beyond 1%.
   const lags = held || parseUnits(anchor ?? "0", 18) - usd > usd / 100n;
   const status = code === "paused" ? code : code ? "stale" : lags ? "held" : "current";
-  const low = lower(reported, parseUnits(price.band.low, 18));
+  const low = lower(usd, parseUnits(price.band.low, 18));
   return { usd, low, decimals, age: price.age, status, stale: code !== undefined };
 }
 

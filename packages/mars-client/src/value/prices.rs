@@ -42,7 +42,7 @@ impl Status {
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LastPrice {
-    /// The median report, or the frozen price during a pause.
+    /// The median report.
     pub usd: Decimal,
     /// The lowest report, which values collateral.
     pub low: Decimal,
@@ -78,13 +78,13 @@ impl LastPrice {
         let reported = last_median.unwrap_or(price.median);
         let lags = inspection.held.is_some() || inspection.anchor > Some(reported.saturating_mul(MAX_LAG));
         let (usd, status) = match mint.and_then(|verdict| verdict.refusal.as_ref()).map(|it| it.code) {
-            // A price may be paused because its reports are false, so they count only towards `low`.
-            Some(RefusalCode::Paused) => (price.median, Status::Paused),
+            // A price may be paused because its reports are false, so they can only lower it.
+            Some(RefusalCode::Paused) => (reported.min(price.median), Status::Paused),
             Some(_) => (reported, Status::Stale),
             None if lags => (reported, Status::Held),
             None => (reported, Status::Current),
         };
-        Some(Self { usd, low: reported.min(price.band.low), decimals, age: price.age, status })
+        Some(Self { usd, low: usd.min(price.band.low), decimals, age: price.age, status })
     }
 
     /// In µUSD, rounded down.
