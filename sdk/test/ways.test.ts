@@ -33,7 +33,7 @@ test.each(vectors.choices)("$name", (vector) => {
   expect(quotes[0]?.lead?.toString()).toBe(lead);
   const best = quotes.find((each) => !each.otherAssets);
   const unavailable = treasury ? [{ way: "mint" as const, refusal: { code: treasury } as Refusal }] : [];
-  const limit = best && lossLimit({ unavailable }, best);
+  const limit = best && lossLimit({ quotes, unavailable }, best);
   expect(best && limit && lossOf(best) <= limit ? best.way : null).toBe(takes);
   expect(quotes.map(warningsOf)[0]).toEqual(vector.warnings);
   expect(takes ? undefined : smallerHelps({ quotes, unavailable }, limit)).toBe(vector.smaller_helps);

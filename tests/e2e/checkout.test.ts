@@ -135,7 +135,7 @@ test("a mint that trails a rising price is not paid blindly", async () => {
   assert.deepEqual((await mars.payInvoice(link, { with: "BTC" })).warnings, ["loss"]);
 
   await marsd("tx oracle pause BTC --from guardian");
-  await assert.rejects(marsd(pay), { code: 6, stderr: /\[paused\]/ });
+  await assert.rejects(marsd(pay), { code: 6, stderr: /BTC is paused/ });
   await assert.rejects(mars.payInvoice(link, { with: "BTC" }), /paused/);
 });
 

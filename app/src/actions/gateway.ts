@@ -156,7 +156,7 @@ function throughGateway(network: Network, { pay, get, addresses }: Crossing): Qu
       ...quotes.map((quote) => ({
         way: quote.way,
         best: quote.way === best?.way,
-        outcome: outcome(quote, direct, lossLimit({ unavailable }, quote)),
+        outcome: outcome(quote, direct, lossLimit({ quotes, unavailable }, quote)),
       })),
       ...unavailable,
     ],

@@ -57,7 +57,12 @@ export function trade(
         ...quotes.map((quote) => ({
           way: quote.way,
           best: quote.way === best?.way,
-          outcome: outcomeOf(network, quote, side, way ? MAX_LOSS : lossLimit({ unavailable }, quote)),
+          outcome: outcomeOf(
+            network,
+            quote,
+            side,
+            way ? MAX_LOSS : lossLimit({ quotes, unavailable }, quote),
+          ),
         })),
         ...unavailable,
       ],

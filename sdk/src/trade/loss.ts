@@ -53,15 +53,16 @@ export const treasuryRefusal = ({ unavailable }: Refusals): Comparison["unavaila
   );
 
 /**
- * The default limit on the loss of the best quote. While the treasury refuses, a swap may lose only 1% against the
- * oracle: waiting is cheaper.
+ * The default limit on the loss of the best quote. A swap may lose only 1% against the oracle while the treasury
+ * refuses, because waiting is cheaper, and while an exit may be worth more than its stale prices say.
  */
 export function lossLimit(
-  comparison: Refusals,
+  comparison: Refusals & { quotes: Pick<TradeQuote, "stale">[] },
   { way, distance }: Pick<TradeQuote, "way" | "distance">,
 ): bigint {
   const isPoorSwap = way === "swap" && (distance === undefined || distance > WARN_LOSS);
-  return isPoorSwap && treasuryRefusal(comparison) ? WARN_LOSS : MAX_LOSS;
+  const isAvoidable = treasuryRefusal(comparison) || comparison.quotes.some(({ stale }) => stale.length > 0);
+  return isPoorSwap && isAvoidable ? WARN_LOSS : MAX_LOSS;
 }
 
 /** For a trade that has no quote or loses more than `maxLoss`: whether a smaller amount would go through. */

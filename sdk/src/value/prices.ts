@@ -25,6 +25,8 @@ export type LastPrice = {
   status: Exclude<PriceStatus, "unknown">;
   /** Whether the status is `stale` or `paused`. */
   stale: boolean;
+  /** During a pause, the price that the contracts use. `usd` is lower if the reports have been since. */
+  frozen?: bigint;
 };
 
 /** By the key of the asset. An asset whose price is unknown has no entry. */
@@ -68,7 +70,8 @@ function priceOf(inspection: InspectResponse, decimals: number, lastMedian?: str
   const lags = held || parseUnits(anchor ?? "0", 18) - usd > usd / 100n;
   const status = code === "paused" ? code : code ? "stale" : lags ? "held" : "current";
   const low = lower(usd, parseUnits(price.band.low, 18));
-  return { usd, low, decimals, age: price.age, status, stale: code !== undefined };
+  const frozen = code === "paused" && { frozen: parseUnits(price.median, 18) };
+  return { usd, low, decimals, age: price.age, status, stale: code !== undefined, ...frozen };
 }
 
 /** One asset's price, which is undefined if it is unknown. For USDM, use `USDM_PRICE`. */

@@ -25,7 +25,7 @@ export function PriceNotes({ assets }: { assets: Asset[] }) {
   if (prices === undefined) return null;
   const isReportedLower = ({ key }: Asset) => {
     const price = prices.get(key);
-    return price?.status === "paused" && price.low < (price.usd * 95n) / 100n;
+    return price?.frozen !== undefined && price.usd < (price.frozen * 99n) / 100n;
   };
   return Object.entries(NOTES).map(([status, note]) => {
     const affected = assets.filter((asset) => reliability(prices, [asset]).status === status);
@@ -35,7 +35,9 @@ export function PriceNotes({ assets }: { assets: Asset[] }) {
         <p key={status} className="note warn">
           {note(symbols, formatDuration(reliability(prices, affected).age))}{" "}
           {affected.some(isReportedLower) &&
-            t("Feeders have since reported much less, which may or may not be true.")}
+            t(
+              "The latest reports are below the paused price. If they are false, the assets are worth more than shown.",
+            )}
         </p>
       )
     );

@@ -64,6 +64,15 @@ pub struct Unavailable {
     pub fits: Option<Uint128>,
 }
 
+impl Unavailable {
+    fn new(way: Way, refusal: Option<Refusal>) -> Box<Self> {
+        Box::new(Self { way, refusal, fits: None })
+    }
+}
+
+/// What one way pays, or why it cannot.
+type Attempt = Result<Offer, Box<Unavailable>>;
+
 /// Every way that applies to a pair of assets.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
@@ -91,17 +100,15 @@ impl Comparison {
         self.choose(None, self.loss_limit())
     }
 
-    /// The default limit on the loss of the best quote. While the treasury refuses, a swap may lose only 1% against
-    /// the oracle: waiting is cheaper.
+    /// The default limit on the loss of the best quote. A swap may lose only 1% against the oracle while the
+    /// treasury refuses, because waiting is cheaper, and while an exit may be worth more than its stale prices say.
     pub fn loss_limit(&self) -> i64 {
         let is_poor_swap = |best: &Quote| {
             best.offer.way == Way::Swap && best.distance.is_none_or(|distance| distance > WARN_LOSS)
         };
-        if self.quotes.first().is_some_and(is_poor_swap) && self.treasury_refusal().is_some() {
-            WARN_LOSS
-        } else {
-            MAX_LOSS
-        }
+        let is_avoidable =
+            self.treasury_refusal().is_some() || self.quotes.iter().any(|quote| !quote.stale.is_empty());
+        if self.quotes.first().is_some_and(is_poor_swap) && is_avoidable { WARN_LOSS } else { MAX_LOSS }
     }
 
     /// The treasury's way that would normally take this trade, if it refuses for now.
@@ -157,13 +164,12 @@ pub async fn compare(
 ) -> Result<Comparison> {
     // The treasury comes first, and so wins a tie: no other trader can move its price.
     let mut results = treasury::offers(chain, network, pays, wanted).await?;
-    results
-        .push(swap.map_or(Err(Unavailable { way: Way::Swap, refusal: None, fits: None }), SwapQuote::offer));
+    results.push(swap.map_or_else(|| Err(Unavailable::new(Way::Swap, None)), SwapQuote::offer));
     let offers: Vec<Offer> = results.iter().flatten().cloned().collect();
     let amounts = offers.iter().flat_map(|offer| &offer.gets).chain([pays]);
     let assets: Vec<Asset> = amounts.map(|each| each.asset.clone()).collect();
     let prices = Prices::query(chain, network, &assets).await?;
-    let mut unavailable: Vec<_> = results.into_iter().filter_map(Result::err).collect();
+    let mut unavailable: Vec<_> = results.into_iter().filter_map(Result::err).map(|it| *it).collect();
     for each in &mut unavailable {
         each.fits = treasury::fit(chain, network, &prices, pays, wanted, each).await?;
     }
@@ -182,8 +188,8 @@ fn offered<R>(
     way: Way,
     Simulation { receipt, refusal }: Simulation<R>,
     gets: impl FnOnce(R) -> Vec<AssetAmount>,
-) -> Result<Offer, Unavailable> {
-    receipt.map(|receipt| Offer::new(way, gets(receipt))).ok_or(Unavailable { way, refusal, fits: None })
+) -> Attempt {
+    receipt.map(|receipt| Offer::new(way, gets(receipt))).ok_or_else(|| Unavailable::new(way, refusal))
 }
 
 /// The token of the network's contract with this name.

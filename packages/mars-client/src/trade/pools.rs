@@ -5,7 +5,7 @@ use mars_types::swap::{Hop, HopReceipt, PoolResponse, QueryMsg, SwapReceipt};
 use mars_types::{AssetUnchecked, Simulation};
 use serde::Serialize;
 
-use super::{Offer, Unavailable, Way, offered};
+use super::{Attempt, Offer, Way, offered};
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::route::{self, Goal};
@@ -25,7 +25,7 @@ pub struct SwapQuote {
 }
 
 impl SwapQuote {
-    pub(super) fn offer(&self) -> Result<Offer, Unavailable> {
+    pub(super) fn offer(&self) -> Attempt {
         let offer = offered(Way::Swap, self.simulation.clone(), |receipt| vec![receipt.ask])?;
         Ok(Offer { route: self.route.clone(), impact: self.price_impact.map(points), ..offer })
     }

@@ -4,7 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_types::treasury::{BasketReceipt, BasketTerms, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 
-use super::{Offer, Prices, Unavailable, Way, offered, token};
+use super::{Attempt, Offer, Prices, Unavailable, Way, offered, token};
 use crate::Result;
 use crate::chain::Chain;
 use crate::network::Network;
@@ -21,7 +21,7 @@ pub async fn offers(
     network: &Network,
     pays: &AssetAmount,
     wanted: &Asset,
-) -> Result<Vec<Result<Offer, Unavailable>>> {
+) -> Result<Vec<Attempt>> {
     let treasury = &network.contract("treasury")?.address;
     let (usdm, xms) = (token(network, "usdm")?, token(network, "xms")?);
     let only = |amount: Uint128| vec![AssetAmount { asset: wanted.clone(), amount }];
@@ -43,7 +43,7 @@ pub async fn offers(
         let simulation: Simulation<BasketReceipt> = chain.smart(treasury, &query).await?;
         let Simulation { receipt, refusal } = simulation;
         let offer = receipt.map(|receipt| Offer::exit(network, &receipt)).transpose()?;
-        results.push(offer.ok_or(Unavailable { way: Way::Exit, refusal, fits: None }));
+        results.push(offer.ok_or_else(|| Unavailable::new(Way::Exit, refusal)));
     }
     Ok(results)
 }

@@ -34,7 +34,7 @@ pub struct Trade {
     #[arg(long)]
     way: Option<WayArg>,
     /// Maximum loss against the oracle's prices, and maximum price impact, in percent [default: 5; without --way, 1 for
-    /// a swap while the treasury refuses]
+    /// a swap while the treasury refuses or has a stale price]
     #[arg(long, value_name = "PERCENT")]
     max_loss: Option<Percent>,
     #[command(flatten)]

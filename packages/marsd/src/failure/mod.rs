@@ -239,7 +239,9 @@ impl Failure {
                     "check marsd query tx {other}; sending it again would do the same twice"
                 ));
             }
-            Error::NotIncluded { .. } => "nothing happened and no fee was paid; it is safe to send it again",
+            Error::NotIncluded { .. } => {
+                "it did nothing and paid no fee; send it again, unless you have already repeated it"
+            }
             Error::Keyring(KeyringError::NoKeyOf { .. }) => {
                 "marsd keys list shows all keys; --generate-only prints a transaction for a key that is elsewhere"
             }

@@ -111,6 +111,9 @@ impl Pay {
         due: Uint128,
     ) -> Result<Quote, Failure> {
         context.subject.pays(&offer.asset);
+        context
+            .subject
+            .receives(&context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))?);
         let least = least.result().map_err(Failure::would_refuse)?;
         let (loss, max) = (warn::of_deposit(context, chain, &least).await, self.impact.max_impact);
         if loss > Some(max.points()) {
