@@ -5,8 +5,8 @@ import { staged } from "./stage";
 const stage = staged();
 
 test("without a wallet everything can be read, and Keplr is suggested", async () => {
-  const page = await stage().open("/mint", { wallet: null });
-  await sees(page, "Daily limit");
+  const page = await stage().open("/mint?pay=5USDC", { wallet: null });
+  await sees(page, "Mint at the treasury");
   await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
   await sees(page, "No wallet was found in this browser.");
 });

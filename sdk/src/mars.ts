@@ -60,7 +60,7 @@ export type QuoteOptions = {
 export type TradeOptions = QuoteOptions & {
   /**
    * The largest loss to accept, as `lossOf` gives it, in basis points. Default: 500, which is 5%, or 100 for a swap
-   * while the treasury refuses or has a stale price, unless `way` asks for it.
+   * while the treasury refuses or an exit's prices are not current, unless `way` asks for it.
    */
   maxLoss?: bigint;
   /** Takes this way instead of the best. */

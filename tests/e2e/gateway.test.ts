@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 
 import {
-  type AssetAmount, type GatewayAction, formatUnits, gatewayCall, lossOf, parseLink, quoteGateway, quoteGatewayPayment, showAmount,
+  type AssetAmount, type GatewayAction, formatUnits, gatewayCall, lossLimit, lossOf, parseLink, quoteGateway, quoteGatewayPayment, showAmount,
 } from "mars-sdk";
 
 import { asDao, enterStageTwo, feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
@@ -113,6 +113,15 @@ test("with several assets in the treasury", async (t) => {
   await t.test("the pool wins if the exit is better only with what it forfeits", async () => {
     const quote = await sale("290000USDM", 0n);
     assert.deepEqual([quote.way, quote.direct?.way], ["swap", "exit"]);
+  });
+
+  await t.test("a poor swap needs consent while the exit's prices are in doubt", async () => {
+    await feed("BTC=30000");
+    await assert.rejects(actionOf("sell-memo 450000USDM USDC"), { code: 6, stderr: /maximum of 1 %; an exit is worth.*treasury exit/s });
+    assert.equal((await sale("450000USDM", 0n)).way, "swap");
+    const found = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: 450_000_000_000n });
+    assert.equal(lossLimit(found, found.best ?? assert.fail()), 100n);
+    await feed();
   });
 
   await t.test("a payment survives a fall in its coin's price, and returns the change", async () => {

@@ -9,7 +9,7 @@ import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { Refused, receiptOf } from "../refusal.js";
 import { assertCoin, gatewayFeatures } from "../trade/gateway.js";
-import { quoteTrade, type TradeQuote, treasuryRefusal } from "../trade/index.js";
+import { quoteTrade, type TradeQuote } from "../trade/index.js";
 import { NoRoute, type TradeRequest, toleranceOf } from "../trade/ways.js";
 import { type InvoiceDetails, invoiceDetails } from "./details.js";
 
@@ -85,8 +85,8 @@ export async function quotePayment(
     };
   }
   if (!swap) {
-    const refusal =
-      unavailable.find(({ way }) => way === "swap")?.refusal ?? treasuryRefusal({ unavailable })?.refusal;
+    const refusalOf = (wanted: string) => unavailable.find(({ way }) => way === wanted)?.refusal;
+    const refusal = refusalOf("swap") ?? refusalOf("mint");
     throw refusal ? new Refused(refusal) : new NoRoute(pay, usdm);
   }
   // Unlike a trade, a swap that barely beats the treasury keeps its whole tolerance: the buyer is waiting at a till.

@@ -2,7 +2,10 @@ import { findRefusal, type Refusal } from "../refusal.js";
 import { NodeError } from "../rpc.js";
 import type { Pending } from "./follow.js";
 
-/** The transaction is in no block and never will be. It cost nothing, and it is safe to try again. */
+/**
+ * The transaction is in no block and never will be. It cost nothing, and it is safe to try again, unless it was
+ * `replaced` by your own repetition of it.
+ */
 export class NotSent extends Error {
   override name = "NotSent";
   readonly reason: "no fee" | "expired" | "rejected" | "replaced" | "busy" | "wrong chain";

@@ -75,6 +75,11 @@ export async function quoteGateway(
   const quotes = rank(prices, get, offers, request.exact)
     // Without a price, the part of a basket that is delivered may be worth nothing.
     .map((quote) => (quote.forfeits.length > 0 ? { ...quote, distance: quote.distance ?? 10_000n } : quote))
+    // The prices of the whole basket decide what an exit pays, and `lossLimit` depends on them.
+    .map((quote) => {
+      const { stale, held = [] } = offers.find(({ way }) => way === quote.way) ?? quote;
+      return { ...quote, stale, held };
+    })
     .map((quote) => withLimits(network, request, quote));
   const [best] = quotes;
   const isBeaten = !best || (here.best !== undefined && beats(here.best, best));

@@ -46,23 +46,24 @@ export function warningsOf(quote: Figures): Warning[] {
   return found.filter((each) => each !== false);
 }
 
+const NOT_WORTH_WAITING = ["not_listed", "too_small", "below_stable_gate"];
+
 /** The treasury's way that would normally take this trade, if it refuses for now. */
 export const treasuryRefusal = ({ unavailable }: Refusals): Comparison["unavailable"][number] | undefined =>
   unavailable.find(
-    ({ way, refusal }) => way !== "swap" && refusal && !["not_listed", "too_small"].includes(refusal.code),
+    ({ way, refusal }) => way !== "swap" && refusal && !NOT_WORTH_WAITING.includes(refusal.code),
   );
 
 /**
- * The default limit on the loss of the best quote. A swap may lose only 1% against the oracle while the treasury
- * refuses, because waiting is cheaper, and while an exit may be worth more than its stale prices say.
+ * The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses, because waiting is
+ * cheaper, and while an exit pays assets whose last reports the contracts do not use, and which may be false.
  */
 export function lossLimit(
-  comparison: Refusals & { quotes: Pick<TradeQuote, "stale">[] },
-  { way, distance }: Pick<TradeQuote, "way" | "distance">,
+  comparison: Refusals & { quotes: Pick<TradeQuote, "stale" | "held">[] },
+  { way }: Pick<TradeQuote, "way">,
 ): bigint {
-  const isPoorSwap = way === "swap" && (distance === undefined || distance > WARN_LOSS);
-  const isAvoidable = treasuryRefusal(comparison) || comparison.quotes.some(({ stale }) => stale.length > 0);
-  return isPoorSwap && isAvoidable ? WARN_LOSS : MAX_LOSS;
+  const isExitInDoubt = comparison.quotes.some(({ stale, held = [] }) => stale.length + held.length > 0);
+  return way === "swap" && (treasuryRefusal(comparison) || isExitInDoubt) ? WARN_LOSS : MAX_LOSS;
 }
 
 /** For a trade that has no quote or loses more than `maxLoss`: whether a smaller amount would go through. */

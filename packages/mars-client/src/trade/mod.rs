@@ -100,20 +100,24 @@ impl Comparison {
         self.choose(None, self.loss_limit())
     }
 
-    /// The default limit on the loss of the best quote. A swap may lose only 1% against the oracle while the
-    /// treasury refuses, because waiting is cheaper, and while an exit may be worth more than its stale prices say.
+    /// The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses, because waiting
+    /// is cheaper, and while [the exit is in doubt](Self::is_exit_in_doubt).
     pub fn loss_limit(&self) -> i64 {
-        let is_poor_swap = |best: &Quote| {
-            best.offer.way == Way::Swap && best.distance.is_none_or(|distance| distance > WARN_LOSS)
-        };
-        let is_avoidable =
-            self.treasury_refusal().is_some() || self.quotes.iter().any(|quote| !quote.stale.is_empty());
-        if self.quotes.first().is_some_and(is_poor_swap) && is_avoidable { WARN_LOSS } else { MAX_LOSS }
+        let swaps = self.quotes.first().is_some_and(|best| best.offer.way == Way::Swap);
+        let is_avoidable = self.treasury_refusal().is_some() || self.is_exit_in_doubt();
+        if swaps && is_avoidable { WARN_LOSS } else { MAX_LOSS }
     }
 
-    /// The treasury's way that would normally take this trade, if it refuses for now.
+    /// Whether an exit pays assets whose last reports the contracts do not use, and which may be false.
+    pub fn is_exit_in_doubt(&self) -> bool {
+        self.quotes.iter().any(|quote| !quote.stale.is_empty() || !quote.held.is_empty())
+    }
+
+    /// The treasury's way that would normally take this trade, if it refuses for now. A depegged coin is not worth
+    /// the wait.
     pub fn treasury_refusal(&self) -> Option<&Unavailable> {
-        let is_temporary = |it: &Refusal| !matches!(it.code, RefusalCode::NotListed | RefusalCode::TooSmall);
+        use RefusalCode::{BelowStableGate, NotListed, TooSmall};
+        let is_temporary = |it: &Refusal| !matches!(it.code, NotListed | TooSmall | BelowStableGate);
         self.unavailable
             .iter()
             .find(|each| each.way != Way::Swap && each.refusal.as_ref().is_some_and(is_temporary))

@@ -64,6 +64,17 @@ pub fn alternatives(context: &Context, comparison: &Comparison, pay: &Asset) -> 
     fits.into_iter().chain(exit).collect()
 }
 
+/// Why a swap may lose less than usual, if the exit is the reason.
+pub fn doubt(comparison: &Comparison) -> Option<String> {
+    let exit = comparison.quotes.iter().find(|quote| quote.offer.way == Way::Exit)?;
+    comparison.is_exit_in_doubt().then(|| {
+        format!(
+            "an exit is worth {} at the last reports, but more if those are wrong",
+            dollars(exit.gets_value)
+        )
+    })
+}
+
 /// The failure of a trade that can lose more than allowed. Both figures are in basis points.
 pub fn poor_price(loss: i64, max_loss: i64, cause: Option<String>, mut options: Vec<String>) -> Failure {
     options.push(format!("accept the loss with --max-loss {}", loss.unsigned_abs().div_ceil(100)));

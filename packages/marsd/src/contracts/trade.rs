@@ -34,7 +34,7 @@ pub struct Trade {
     #[arg(long)]
     way: Option<WayArg>,
     /// Maximum loss against the oracle's prices, and maximum price impact, in percent [default: 5; without --way, 1 for
-    /// a swap while the treasury refuses or has a stale price]
+    /// a swap while the treasury refuses or an exit's prices are not current]
     #[arg(long, value_name = "PERCENT")]
     max_loss: Option<Percent>,
     #[command(flatten)]
@@ -143,7 +143,7 @@ fn explain(
             let cause = refused.and_then(|it| {
                 Some(format!("the treasury {} [{}]", cannot(context, it), it.refusal.as_ref()?.code))
             });
-            poor_price(loss, max_loss, cause, options)
+            poor_price(loss, max_loss, cause.or_else(|| loss::doubt(comparison)), options)
         }
     }
 }

@@ -43,7 +43,8 @@ pub struct SaleArgs {
     way: Option<WayArg>,
     #[command(flatten)]
     impact: ImpactArgs,
-    /// Maximum loss of an exit, in percent [default: 5; if it forfeits assets, 0.5 or a lower --max-impact]
+    /// Maximum loss of an exit, in percent [default: 5; if it forfeits assets, 0.5 or a lower --max-impact].
+    /// While the exit's prices are not current, it also limits a swap [default: 1]
     #[arg(long, value_name = "PERCENT")]
     max_loss: Option<Percent>,
 }
@@ -116,6 +117,15 @@ impl SaleArgs {
             best.mark_partial();
         }
         self.check(context, &best, &forfeits)?;
+        let max_loss = self.max_loss.map_or(trade::WARN_LOSS, Percent::points);
+        if self.way.is_none()
+            && best.offer.way == Way::Swap
+            && best.loss() > max_loss
+            && here.is_exit_in_doubt()
+        {
+            let options = loss::alternatives(context, &here, &sold.asset);
+            return Err(poor_price(best.loss(), max_loss, loss::doubt(&here), options));
+        }
         let gets = Amount { value: best.offer.gets.iter().map(|each| each.amount).sum(), asset };
         Ok(Quoted { pays, gets, way: best.offer.way, route: best.offer.route, lead: best.lead, forfeits })
     }
