@@ -46,12 +46,10 @@ export function warningsOf(quote: Figures): Warning[] {
   return found.filter((each) => each !== false);
 }
 
-const NOT_WORTH_WAITING = ["not_listed", "too_small", "below_stable_gate"];
-
 /** The treasury's way that would normally take this trade, if it refuses for now. */
 export const treasuryRefusal = ({ unavailable }: Refusals): Comparison["unavailable"][number] | undefined =>
   unavailable.find(
-    ({ way, refusal }) => way !== "swap" && refusal && !NOT_WORTH_WAITING.includes(refusal.code),
+    ({ way, refusal }) => way !== "swap" && refusal && !["not_listed", "too_small"].includes(refusal.code),
   );
 
 /**
@@ -60,10 +58,14 @@ export const treasuryRefusal = ({ unavailable }: Refusals): Comparison["unavaila
  */
 export function lossLimit(
   comparison: Refusals & { quotes: Pick<TradeQuote, "stale" | "held">[] },
-  { way }: Pick<TradeQuote, "way">,
+  { way, distance }: Pick<TradeQuote, "way" | "distance">,
 ): bigint {
   const isExitInDoubt = comparison.quotes.some(({ stale, held = [] }) => stale.length + held.length > 0);
-  return way === "swap" && (treasuryRefusal(comparison) || isExitInDoubt) ? WARN_LOSS : MAX_LOSS;
+  const code = treasuryRefusal(comparison)?.refusal?.code;
+  // Whoever gets a fair price for a depegged coin should not wait.
+  const isFair = distance !== undefined && distance <= WARN_LOSS;
+  const shouldWait = code !== undefined && (code !== "below_stable_gate" || !isFair);
+  return way === "swap" && (shouldWait || isExitInDoubt) ? WARN_LOSS : MAX_LOSS;
 }
 
 /** For a trade that has no quote or loses more than `maxLoss`: whether a smaller amount would go through. */

@@ -103,9 +103,14 @@ impl Comparison {
     /// The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses, because waiting
     /// is cheaper, and while [the exit is in doubt](Self::is_exit_in_doubt).
     pub fn loss_limit(&self) -> i64 {
-        let swaps = self.quotes.first().is_some_and(|best| best.offer.way == Way::Swap);
-        let is_avoidable = self.treasury_refusal().is_some() || self.is_exit_in_doubt();
-        if swaps && is_avoidable { WARN_LOSS } else { MAX_LOSS }
+        let Some(swap) = self.quotes.first().filter(|best| best.offer.way == Way::Swap) else {
+            return MAX_LOSS;
+        };
+        let refusal = self.treasury_refusal().and_then(|it| it.refusal.as_ref());
+        // Whoever gets a fair price for a depegged coin should not wait.
+        let is_fair = swap.distance.is_some_and(|distance| distance <= WARN_LOSS);
+        let should_wait = refusal.is_some_and(|it| it.code != RefusalCode::BelowStableGate || !is_fair);
+        if should_wait || self.is_exit_in_doubt() { WARN_LOSS } else { MAX_LOSS }
     }
 
     /// Whether an exit pays assets whose last reports the contracts do not use, and which may be false.
@@ -113,11 +118,9 @@ impl Comparison {
         self.quotes.iter().any(|quote| !quote.stale.is_empty() || !quote.held.is_empty())
     }
 
-    /// The treasury's way that would normally take this trade, if it refuses for now. A depegged coin is not worth
-    /// the wait.
+    /// The treasury's way that would normally take this trade, if it refuses for now.
     pub fn treasury_refusal(&self) -> Option<&Unavailable> {
-        use RefusalCode::{BelowStableGate, NotListed, TooSmall};
-        let is_temporary = |it: &Refusal| !matches!(it.code, NotListed | TooSmall | BelowStableGate);
+        let is_temporary = |it: &Refusal| !matches!(it.code, RefusalCode::NotListed | RefusalCode::TooSmall);
         self.unavailable
             .iter()
             .find(|each| each.way != Way::Swap && each.refusal.as_ref().is_some_and(is_temporary))
