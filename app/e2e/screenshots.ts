@@ -98,7 +98,7 @@ const SHOTS: Shot[] = [
       // No amount: this chain has no IBC, so the form would report that the transfer fails.
       const recipient = addressOn("orbit", await stage.chain.addressOf("minter"));
       await page.getByLabel(say("To an address on {to}")).fill(recipient);
-      await sees(page, say("{amount} arrived on {to}"));
+      await sees(page, say("{amount} arrived on {to}").replace("{amount}", "").trim());
     },
   },
   { name: "pay", path: "/pay", ready: "Payment link" },
