@@ -117,7 +117,7 @@ test("with several assets in the treasury", async (t) => {
 
   await t.test("a poor swap needs consent while the exit's prices are in doubt", async () => {
     await feed("BTC=30000");
-    await assert.rejects(actionOf("sell-memo 450000USDM USDC"), { code: 6, stderr: /maximum of 1 %; an exit is worth.*treasury exit/s });
+    await assert.rejects(actionOf("sell-memo 450000USDM USDC"), { code: 6, stderr: /treasury exit.*maximum of 1 %; an exit is worth/ });
     assert.equal((await sale("450000USDM", 0n)).way, "swap");
     const found = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: 450_000_000_000n });
     assert.equal(lossLimit(found, found.best ?? assert.fail()), 100n);
