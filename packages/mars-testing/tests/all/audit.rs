@@ -1,8 +1,10 @@
-//! Checks docs/contribute/test-coverage.md and the other pages against the sources.
+//! Checks tests/coverage.md and pages of the manual against the sources.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+
+const COVERAGE: &str = "packages/mars-testing/tests/coverage.md";
 
 pub fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -37,7 +39,7 @@ fn tests(source: &str) -> BTreeSet<&str> {
 
 #[test]
 fn every_test_named_in_the_tables_exists() {
-    let text = read("docs/contribute/test-coverage.md");
+    let text = read(COVERAGE);
     // The introduction explains the format of the names.
     let names = named(text.split_once("\n## ").unwrap().1);
     assert!(names.len() > 170, "{}", names.len());
@@ -55,10 +57,7 @@ fn every_test_named_in_the_tables_exists() {
             missing.push(name);
         }
     }
-    assert!(
-        missing.is_empty(),
-        "docs/contribute/test-coverage.md names tests that do not exist or do not run: {missing:#?}"
-    );
+    assert!(missing.is_empty(), "{COVERAGE} names tests that do not exist or do not run: {missing:#?}");
 }
 
 #[test]
