@@ -1,4 +1,5 @@
-//! No call uses more storage gas than the same call of cw20-base.
+//! No call reads or writes more often than in cw20-base, or writes more bytes, except that `send` and
+//! `send_from` read once more.
 
 use std::cell::Cell;
 
@@ -55,7 +56,7 @@ fn deps<'a>(storage: &'a mut Meter, (api, querier): &'a (MockApi, MockQuerier)) 
 }
 
 #[test]
-fn no_call_costs_more_than_in_cw20_base() {
+fn storage_use_exceeds_cw20_base_only_by_one_read_in_a_send() {
     let chain = (MockApi::default(), MockQuerier::new(&[]));
     let [minter, holder, spender, receiver] =
         ["minter", "holder", "spender", "receiver"].map(|role| chain.0.addr_make(role));
