@@ -89,3 +89,9 @@ test.each([
 ])("a release may add %s", (_, ...edit) => {
   expect(breaksOfEdit(...edit)).toEqual([]);
 });
+
+test("a break is found behind typeof", () => {
+  const [files, path] = [released("0.18.0.tar.xz"), "dist/explain.d.ts"];
+  const edited = { ...files, [path]: files[path].replace(/(const FORMATS: {)/, "$1 later: string;") };
+  expect(breaks(files, edited)).toEqual(["mars-sdk explainRefusal.parameter 2.formats.later: now required"]);
+});

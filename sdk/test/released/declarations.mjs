@@ -145,6 +145,8 @@ function read(node, named) {
       const found = named(name ?? `${left.name}.${right.name}`).type;
       return parts ? type("generic", [found, ...parts]) : found;
     }
+    case "TSTypeQuery":
+      return named(node.exprName.name).type;
     case "TSUnionType":
       return type("union", node.types.map(of));
     case "TSIntersectionType":
