@@ -1,6 +1,6 @@
 import { allSources, assetKey } from "mars-sdk";
 import { t } from "../../i18n";
-import { afterMessage, type Backing, type Risk, risksOf } from "../../proposal/backing";
+import { afterMessage, type Backing, type Risk, risksOf } from "../../proposal/backing-settings";
 import { useAnswer, useApp } from "../../state/hooks";
 
 const WORDS: Record<Risk, string> = {
