@@ -4,8 +4,8 @@ import { isAddressOf } from "../actions/addresses";
 import type { Exchange } from "../actions/exchange";
 import { lossWarning } from "../actions/loss";
 import { chainName } from "../chain/name";
-import UnseenTokens from "../features/account/unseen-tokens";
 import { ExchangeForm } from "../features/forms/exchange";
+import UnseenTokens from "../features/forms/unseen-tokens";
 import { t } from "../i18n";
 import { useAccount, useApp, useTitle } from "../state/hooks";
 

@@ -7,10 +7,10 @@ import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfe
 import { chainName } from "../chain/name";
 import { type Reach, withNode } from "../chain/reach";
 import { Funding } from "../features/account/funding";
+import { OnChain, useAddressOn } from "../features/account/other-chains";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ManualReturn } from "../features/transfers/manual-return";
-import { OnChain, useAddressOn } from "../features/transfers/other-chains";
 import { OwedRefunds } from "../features/transfers/owed-refunds";
 import { TransferForm } from "../features/transfers/transfer-form";
 import { Transfers } from "../features/transfers/transfers";

@@ -1,6 +1,5 @@
 import { lazy, Suspense, useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
-import { Connect } from "../features/account/connect";
 import { rich, t } from "../i18n";
 import type { PageEntry } from "../navigation";
 import { useAccount, useApp, useStore } from "../state/hooks";
@@ -8,6 +7,7 @@ import { Boundary } from "../ui/boundary";
 import { Icon } from "../ui/marks";
 import { Missing } from "../ui/missing";
 import { Sheet } from "../ui/sheet";
+import { AccountButton } from "./account-button";
 import { Footer } from "./footer";
 import { NodeStatus, NodeTrouble } from "./node-status";
 
@@ -34,7 +34,7 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
           <More pages={pages} />
         </nav>
         <NodeStatus />
-        <Connect />
+        <AccountButton />
       </header>
       <main id="main">
         <NodeTrouble />

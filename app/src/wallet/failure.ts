@@ -1,7 +1,7 @@
 import { type Calls, findRefusal, type Network, NodeError, type Refusal, Unreachable } from "mars-sdk";
 import { NotSent, TransactionFailed } from "mars-sdk/signing";
 
-import { AccountChanged } from "./link";
+import { AccountChanged } from "./account-changed";
 
 /** Why a transaction did not happen. */
 export type Failure =

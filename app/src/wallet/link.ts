@@ -2,6 +2,7 @@ import type { Network } from "mars-sdk";
 
 import { t } from "../i18n";
 import { deviceStore } from "../state/storage";
+import { AccountChanged } from "./account-changed";
 import { EXTENSIONS, type Keplr, type WalletName } from "./keplr";
 
 export type Account = { name: string; address: string; wallet: WalletName };
@@ -10,9 +11,6 @@ export type Wallet =
   | { state: "asking"; wallet: WalletName }
   | { state: "refused"; wallet: WalletName; reason: string }
   | { state: "connected"; account: Account };
-
-/** The wallet now has another account than the one that the page showed. */
-export class AccountChanged extends Error {}
 
 const REMEMBERED = "mars.wallet";
 /** Extensions add themselves to the page some time after it loads: how often to look, and every how many milliseconds. */

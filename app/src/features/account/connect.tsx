@@ -1,62 +1,38 @@
-import { balance } from "mars-sdk";
-import { lazy, Suspense, useState } from "react";
-import { Link } from "wouter";
+import { useState } from "react";
 import { rich, t } from "../../i18n";
-import { formatSignificant, UNKNOWN } from "../../money/amount";
-import { useAccount, useAnswers, useApp, useWallet } from "../../state/hooks";
-import { CopyButton } from "../../ui/copy-button";
-import { AssetMark } from "../../ui/marks";
+import { useApp, useWallet } from "../../state/hooks";
 import { Sheet } from "../../ui/sheet";
+import type { Wallet } from "../../wallet/link";
 import { isHandheld, KeplrLink } from "./keplr-link";
-import { ShowToken } from "./show-token";
 import { TestAccounts } from "./test-accounts";
 
-const UnseenTokens = lazy(() => import("./unseen-tokens"));
+export const connectLabel = (wallet: Wallet): string =>
+  wallet.state === "asking" ? t("Open {wallet}", { wallet: wallet.wallet }) : t("Connect wallet");
 
-/** The connected account, or the button to connect one. */
+/** The button to connect a wallet. Show it only while there is no account. */
 export function Connect({ className = "button quiet" }: { className?: string }) {
   const wallet = useWallet();
-  const [open, set] = useState<"choice" | "account">();
-  const connected = wallet.state === "connected";
+  const [open, set] = useState(false);
   return (
     <>
       <button
         type="button"
-        className={connected ? "button quiet account" : className}
+        className={className}
         disabled={wallet.state === "asking"}
-        onClick={() => set(connected ? "account" : "choice")}
+        onClick={() => set(true)}
       >
-        {connected ? (
-          <Name />
-        ) : wallet.state === "asking" ? (
-          t("Open {wallet}", { wallet: wallet.wallet })
-        ) : (
-          t("Connect wallet")
-        )}
+        {connectLabel(wallet)}
       </button>
-      {open === "account" && connected && (
-        <Sheet title={t("Your account")} close={() => set(undefined)}>
-          <Balances close={() => set(undefined)} />
-        </Sheet>
-      )}
-      {open === "choice" && !connected && (
-        <Sheet title={t("Connect a wallet")} close={() => set(undefined)}>
-          <Choice />
-        </Sheet>
-      )}
+      {open && <WalletSheet close={() => set(false)} />}
     </>
   );
 }
 
-function Name() {
-  const account = useAccount();
-  return (
-    <>
-      <span>{account?.name}</span>
-      <span className="dim">…{account?.address.slice(-5)}</span>
-    </>
-  );
-}
+export const WalletSheet = ({ close }: { close: () => void }) => (
+  <Sheet title={t("Connect a wallet")} close={close}>
+    <Choice />
+  </Sheet>
+);
 
 function Choice() {
   const { link, network } = useApp();
@@ -94,51 +70,6 @@ function Choice() {
           <b>{t("{wallet} could not be connected.", { wallet: wallet.wallet })}</b> {wallet.reason}
         </p>
       )}
-    </div>
-  );
-}
-
-function Balances({ close }: { close: () => void }) {
-  const { network, link } = useApp();
-  const account = useAccount();
-
-  const address = account?.address ?? "";
-  const balances = useAnswers(network.assets.map((asset) => balance(address, asset)));
-  const test = account?.wallet === "Test account";
-
-  return (
-    <div className="stack">
-      <ul className="balances">
-        {network.assets.map((asset, at) => (
-          <li key={asset.key}>
-            <AssetMark symbol={asset.symbol} />
-            <span>{asset.symbol}</span>
-            {"cw20" in asset.id && <ShowToken token={asset.id.cw20} />}
-            <b>
-              {balances[at]?.value === undefined
-                ? UNKNOWN
-                : formatSignificant(balances[at].value, asset.decimals)}
-            </b>
-          </li>
-        ))}
-      </ul>
-      {balances.some(({ error }) => error !== undefined) && (
-        <p className="note bad">{t("The balances could not be updated.")}</p>
-      )}
-      <Suspense>
-        <UnseenTokens />
-      </Suspense>
-      <p className="address">{address}</p>
-      <div className="row">
-        <Link href="/send" className="button quiet" onClick={close}>
-          {t("Send")}
-        </Link>
-        <CopyButton text={address}>{t("Copy address")}</CopyButton>
-        <button type="button" className="button quiet" onClick={() => link.disconnect()}>
-          {t("Disconnect")}
-        </button>
-      </div>
-      {test && <TestAccounts />}
     </div>
   );
 }

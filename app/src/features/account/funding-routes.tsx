@@ -6,7 +6,7 @@ import { useApp } from "../../state/hooks";
 import { useForeignAssets, useReach } from "../../state/use-reach";
 import { CopyButton } from "../../ui/copy-button";
 import { SheetButton } from "../../ui/sheet-button";
-import { useAddressOn } from "../transfers/other-chains";
+import { useAddressOn } from "./other-chains";
 
 /** How coins from elsewhere reach the protocol's chain, and how they go back. */
 export default function FundingRoutes() {

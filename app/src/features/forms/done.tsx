@@ -6,9 +6,9 @@ import { formatCount } from "../../money/amount";
 import { useAccount, useApp } from "../../state/hooks";
 import type { Progress } from "../../wallet/transactions";
 import { ShowToken } from "../account/show-token";
-import { Journey } from "../transfers/journey";
+import { Journey } from "./journey";
 import { Receipt } from "./receipt";
-import { Reference } from "./transaction-status";
+import { Reference } from "./reference";
 
 /** What a transaction did. One that sent something to another chain is not over until that arrives. */
 export default function Done({ step: { events, hash, height } }: { step: Progress & { stage: "done" } }) {

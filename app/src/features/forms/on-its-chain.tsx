@@ -2,7 +2,7 @@ import type { Asset } from "mars-sdk";
 import { lazy, type ReactNode, Suspense } from "react";
 import { chainOf } from "../../money/located";
 
-const OnChain = lazy(async () => ({ default: (await import("../transfers/other-chains")).OnChain }));
+const OnChain = lazy(async () => ({ default: (await import("../account/other-chains")).OnChain }));
 
 /** Shows its children, such as a balance, on the chain of an asset. */
 export function OnItsChain({ asset, children }: { asset: Asset; children: ReactNode }) {

@@ -4,7 +4,7 @@ import { partiesOf } from "../../chain/receipt";
 import { listOf, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { Row } from "../../ui/row";
-import { ShopRow } from "../payments/shop-row";
+import { ShopRow } from "./shop-row";
 
 /** The shop, the full addresses and the fee of a transaction. */
 export function Receipt({ events, withSender = false }: { events: Event[]; withSender?: boolean }) {

@@ -1,14 +1,14 @@
 import { lazy, Suspense, useEffect } from "react";
-import { Link } from "wouter";
 
 import { type Explanation, explain } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
-import { useApp, useNow } from "../../state/hooks";
+import { useNow } from "../../state/hooks";
 import { Steps } from "../../ui/steps";
 import type { Failure } from "../../wallet/failure";
 import type { Progress } from "../../wallet/transactions";
 import { FeeHelp } from "../account/funding";
+import { Reference } from "./reference";
 
 export { busy } from "../../wallet/transactions";
 
@@ -58,12 +58,6 @@ export function TransactionStatus({ step }: { step: Progress }) {
       )}
     </div>
   );
-}
-
-/** A link to the transaction, or its hash if it is on another chain, for which the app has no page. */
-export function Reference({ hash, children }: { hash: string; children: string }) {
-  const home = useApp().home === undefined;
-  return home ? <Link href={`/tx/${hash}`}>{children}</Link> : <span className="address">{hash}</span>;
 }
 
 type FailedProps = { why: Failure; hash?: string | undefined; tried?: boolean };

@@ -23,12 +23,12 @@ import { formatExact } from "../../money/amount";
 import type { Foreign } from "../../money/located";
 import { useAccount, useAnswer, useNow, useProgress } from "../../state/hooks";
 import { GetAsset } from "../account/get-asset";
+import { useAddressOn, useHome } from "../account/other-chains";
 import { ActionButton, ActionStatus } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
+import { Journey, useFate } from "../forms/journey";
 import { useQuote } from "../forms/use-trade";
 import { useValued } from "../forms/use-valued";
-import { Journey, useFate } from "../transfers/journey";
-import { useAddressOn, useHome } from "../transfers/other-chains";
 import { useSent } from "../transfers/transfers";
 
 type Attempt = { signed: SignedInvoice; asset: Foreign };

@@ -7,9 +7,9 @@ import { located } from "../../chain/reach";
 import { t } from "../../i18n";
 import { isForeign } from "../../money/located";
 import { useApp } from "../../state/hooks";
+import { OnChain, useAddressOn } from "../account/other-chains";
 import { ExchangeForm } from "../forms/exchange";
 import { useTreasuryWarning } from "../treasury/use-treasury-warning";
-import { OnChain, useAddressOn } from "./other-chains";
 import { Outbox } from "./outbox";
 import { Transfers } from "./transfers";
 

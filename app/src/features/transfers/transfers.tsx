@@ -4,7 +4,7 @@ import { type Packet, sentPackets } from "../../chain/packets";
 import { t } from "../../i18n";
 import { type Answered, useAccount, useApp, useLoad, useStore } from "../../state/hooks";
 import { Answer } from "../figures/answer";
-import { Journey } from "./journey";
+import { Journey } from "../forms/journey";
 
 /** Transfers shown, the newest ones. */
 const SHOWN = 5;

@@ -14,7 +14,7 @@ import { formatTime } from "../../money/time";
 import { type Answered, type App, useAccount, useApp, useLoad, useNow } from "../../state/hooks";
 import { useReach } from "../../state/use-reach";
 import { Row } from "../../ui/row";
-import { appOf, OnChain, useHome } from "./other-chains";
+import { appOf, OnChain, useHome } from "../account/other-chains";
 
 /** How often a transfer that is on its way is looked up, in milliseconds. */
 const EVERY = 3_000;

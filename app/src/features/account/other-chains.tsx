@@ -6,7 +6,7 @@ import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { openApp } from "../../open-app";
 import { type App, AppContext, useApp, useStore } from "../../state/hooks";
-import { Connect } from "../account/connect";
+import { Connect } from "./connect";
 
 /** The apps of other chains. They stay open, so that transactions there are followed after leaving the page. */
 const opened = new Map<string, App>();

@@ -2,7 +2,7 @@ import { tokenBalance } from "mars-sdk";
 import { formatAmount } from "../../actions/preview";
 import { listOf, rich, t } from "../../i18n";
 import { useAccount, useAnswers, useApp } from "../../state/hooks";
-import { ActionButton, ActionStatus } from "../forms/lazy-action";
+import { ActionButton, ActionStatus } from "./lazy-action";
 
 const PLACE = "to coins";
 

@@ -1,0 +1,2 @@
+/** The wallet now has another account than the one that the page showed. */
+export class AccountChanged extends Error {}
