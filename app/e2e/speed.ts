@@ -1,5 +1,5 @@
 // How fast the first pages are that people see. Other programs on the machine distort all times, so this has a job
-// of its own, `app-speed`, and the best of several tries counts.
+// of its own, `app-speed`, and the median of several tries counts.
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -43,25 +43,24 @@ async function measure(path: string): Promise<Report> {
   return JSON.parse(output) as Report;
 }
 
-/** Categories below their minimum, with the audits that cost points. */
-function shortcomings({ categories, audits }: Report): string[] {
+/** Categories whose median is below their minimum, with the audits that cost points in that try. */
+function shortcomings(reports: Report[]): string[] {
   return (Object.keys(MINIMUM) as Category[]).flatMap((name) => {
-    const { score, auditRefs } = categories[name];
-    console.log(`${name}: ${Math.round(score * 100)}`);
-    if (score * 100 >= MINIMUM[name]) return [];
-    const costly = auditRefs.filter(({ id, weight }) => weight > 0 && (audits[id]?.score ?? 1) < 0.9);
+    const points = ({ categories }: Report) => Math.round(categories[name].score * 100);
+    const middle = median(reports, points);
+    console.log(`${name}: ${points(middle)}, the median of ${reports.map(points).join(", ")}`);
+    if (points(middle) >= MINIMUM[name]) return [];
+    const { categories, audits } = middle;
+    const costly = categories[name].auditRefs.filter(
+      ({ id, weight }) => weight > 0 && (audits[id]?.score ?? 1) < 0.9,
+    );
     const details = costly.map(({ id }) => `${audits[id]?.title} ${audits[id]?.displayValue ?? ""}`.trim());
-    return [`${name} ${Math.round(score * 100)}: ${details.join(", ")}`];
+    return [`${name} ${points(middle)}: ${details.join(", ")}`];
   });
 }
 
-const PAGES = ["/", "/mint"];
-
-test.each(PAGES)("%s in Lighthouse, as on a slow phone", { retry: 2 }, async (path) => {
-  expect(shortcomings(await measure(path))).toEqual([]);
-});
-
-test.each(PAGES)("%s shows its figures or its form within a second", { retry: 4 }, async (path) => {
+/** In milliseconds. */
+async function loadTime(path: string): Promise<number> {
   const page = await stage.open(path, { wallet: null });
   await page
     .getByText(/1 USDM pays|You pay/)
@@ -69,5 +68,29 @@ test.each(PAGES)("%s shows its figures or its form within a second", { retry: 4 
     .waitFor();
   const time = await page.evaluate(() => performance.now());
   await stage.closePages();
-  expect(time).toBeLessThan(1_000);
+  return time;
+}
+
+/** One after another, so that they do not slow each other. */
+async function tries<T>(count: number, run: () => Promise<T>): Promise<T[]> {
+  const results: T[] = [];
+  while (results.length < count) results.push(await run());
+  return results;
+}
+
+/** Of an odd number of results. */
+const median = <T>(results: T[], value: (result: T) => number): T =>
+  results.toSorted((a, b) => value(a) - value(b))[(results.length - 1) / 2] ?? expect.unreachable();
+
+const PAGES = ["/", "/mint"];
+
+test.each(PAGES)("%s in Lighthouse, as on a slow phone", async (path) => {
+  expect(shortcomings(await tries(3, () => measure(path)))).toEqual([]);
+});
+
+test.each(PAGES)("%s shows its figures or its form within a second", async (path) => {
+  const times = await tries(5, () => loadTime(path));
+  const middle = median(times, (time) => time);
+  console.log(`${Math.round(middle)} ms, the median of ${times.map(Math.round).join(", ")}`);
+  expect(middle).toBeLessThan(1_000);
 });
