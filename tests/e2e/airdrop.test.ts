@@ -15,7 +15,15 @@ after(chain.disconnect);
 async function propose(text: string, ...flags: string[]): Promise<string> {
   const file = join(home, "proposal.toml");
   writeFileSync(file, text);
-  const { receipt } = await result<{ receipt: { proposal: string } }>("tx", "gov", "propose", file, "--from", "voter", ...flags);
+  const { receipt } = await result<{ receipt: { proposal: string } }>(
+    "tx",
+    "gov",
+    "propose",
+    file,
+    "--from",
+    "voter",
+    ...flags,
+  );
   return receipt.proposal;
 }
 
@@ -28,12 +36,21 @@ test("verify passes only while everyone on the list can be paid", async () => {
     assert.match(message, cause);
     assert.equal(status, exit.config);
   };
-  const veto = (id: string) => output("tx", "gov", "veto", id, "--reason", "Only a trial", "--from", "guardian");
+  const veto = (id: string) =>
+    output("tx", "gov", "veto", id, "--reason", "Only a trial", "--from", "guardian");
 
   await withVotes();
   await output("tx", "token", "send", "governance", "17XMS", "--gift", "--from", "trader");
   writeFileSync(table, `address,amount\n${chain.address("staker")},9\n${chain.address("trader")},8\n`);
-  const { root } = await result<{ root: string }>("airdrop", "build", table, "--label", label, "--folder", list);
+  const { root } = await result<{ root: string }>(
+    "airdrop",
+    "build",
+    table,
+    "--label",
+    label,
+    "--folder",
+    list,
+  );
   const built = readFileSync(join(list, "proposal.toml"), "utf8");
 
   const right = await propose(built);
@@ -56,7 +73,9 @@ test("verify passes only while everyone on the list can be paid", async () => {
   await refuses(/has 1 XMS for open claims of 8 XMS: it is short by 7 XMS/);
 
   const send = { to: "airdrop", amount: "7XMS", msg: { fund: { label } } };
-  const topUp = await propose(JSON.stringify({ title: "Top up", description: "The rest", messages: [{ send }] }));
+  const topUp = await propose(
+    JSON.stringify({ title: "Top up", description: "The rest", messages: [{ send }] }),
+  );
   assert.match(await output(...verify, "--proposal", topUp), /sends 7 XMS, enough/);
   await enact(topUp);
   assert.match(await output(...verify), /has 8 XMS, enough/);

@@ -11,10 +11,17 @@ import * as protocol from "./protocol.ts";
 
 test("marsd: mints with an asset that only the treasury lists", async () => {
   const file = join(home, "without-usdc.json");
-  writeFileSync(file, JSON.stringify(chain.network, (key, value) =>
-    key === "assets" ? value.filter((asset: { base: string }) => asset.base !== "uusdc") : value));
+  writeFileSync(
+    file,
+    JSON.stringify(chain.network, (key, value) =>
+      key === "assets" ? value.filter((asset: { base: string }) => asset.base !== "uusdc") : value,
+    ),
+  );
   for (const amount of ["1.5USDC", "1500000uusdc", "1500000native:uusdc"]) {
-    assert.match(await output("tx", "treasury", "mint", amount, "--from", "minter", "--network", file), /paid +1\.5 USDC/);
+    assert.match(
+      await output("tx", "treasury", "mint", amount, "--from", "minter", "--network", file),
+      /paid +1\.5 USDC/,
+    );
   }
 });
 

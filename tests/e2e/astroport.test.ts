@@ -19,7 +19,16 @@ const coin = (denom: string) => ({ native_token: { denom } });
 const pairCode = await code("astroport_pair");
 const tokenCode = chain.contracts.usdm.code_id;
 const factory = await instantiate(await code("astroport_factory"), {
-  pair_configs: [{ code_id: pairCode, pair_type: { xyk: {} }, total_fee_bps: 30, maker_fee_bps: 0, is_disabled: false, is_generator_disabled: false }],
+  pair_configs: [
+    {
+      code_id: pairCode,
+      pair_type: { xyk: {} },
+      total_fee_bps: 30,
+      maker_fee_bps: 0,
+      is_disabled: false,
+      is_generator_disabled: false,
+    },
+  ],
   token_code_id: tokenCode,
   whitelist_code_id: tokenCode,
   owner: founder,
@@ -33,14 +42,23 @@ const factory = await instantiate(await code("astroport_factory"), {
 async function createPair(usdm: object): Promise<string> {
   const pair = await instantiate(tokenCode, { name: "Pair", symbol: "PAIR", minter: founder });
   const config = {
-    pair_info: { asset_infos: [usdm, coin("uusdc")], contract_addr: pair, liquidity_token: "share", pair_type: { xyk: {} } },
+    pair_info: {
+      asset_infos: [usdm, coin("uusdc")],
+      contract_addr: pair,
+      liquidity_token: "share",
+      pair_type: { xyk: {} },
+    },
     factory_addr: factory,
     block_time_last: 0,
     price0_cumulative_last: "0",
     price1_cumulative_last: "0",
     track_asset_balances: false,
   };
-  await chain.mars.rpc.call("dev_setContractState", [pair, Buffer.from("config").toString("hex"), encodeMessage(config)]);
+  await chain.mars.rpc.call("dev_setContractState", [
+    pair,
+    Buffer.from("config").toString("hex"),
+    encodeMessage(config),
+  ]);
   await chain.mars.rpc.call("dev_setContractCode", [pair, pairCode]);
   const usdc = [{ denom: "uusdc", amount: DEPTH }];
   const order = { action: { mint: { min_out: DEPTH } }, deadline: (await chain.now()) + 600, owner: founder };
@@ -53,7 +71,12 @@ const swap = (pair: string, denom: string, amount: string) =>
   execute(pair, { swap: { offer_asset: { info: coin(denom), amount }, ...terms } }, [{ denom, amount }]);
 
 /** Buys USDM, and sells it back for what the pair has quoted. */
-async function roundTrip(pair: string, info: object, held: () => Promise<bigint>, sell: (amount: string) => Promise<unknown>) {
+async function roundTrip(
+  pair: string,
+  info: object,
+  held: () => Promise<bigint>,
+  sell: (amount: string) => Promise<unknown>,
+) {
   const usdm = await held();
   await swap(pair, "uusdc", TRADE);
   assert.equal(await held(), usdm + BOUGHT);
@@ -68,14 +91,26 @@ async function roundTrip(pair: string, info: object, held: () => Promise<bigint>
 test("a pair trades USDM as a coin", async () => {
   const pair = await createPair(coin("uusdm"));
   await give(pair, [{ denom: "uusdm", amount: DEPTH }]);
-  await roundTrip(pair, coin("uusdm"), () => chain.coins(founder, "uusdm"), (amount) => swap(pair, "uusdm", amount));
+  await roundTrip(
+    pair,
+    coin("uusdm"),
+    () => chain.coins(founder, "uusdm"),
+    (amount) => swap(pair, "uusdm", amount),
+  );
 });
 
 test("a pair trades USDM as a token, and nobody can turn its reserve into coins", async () => {
   const info = { token: { contract_addr: protocol.usdm } };
   const pair = await createPair(info);
-  await execute(protocol.usdm, { transfer: { recipient: pair, amount: DEPTH } }, [{ denom: "uusdm", amount: DEPTH }]);
+  await execute(protocol.usdm, { transfer: { recipient: pair, amount: DEPTH } }, [
+    { denom: "uusdm", amount: DEPTH },
+  ]);
   await execute(protocol.usdm, { top_up: { account: pair } });
-  await roundTrip(pair, info, () => chain.tokens(founder, protocol.usdm), (amount) =>
-    execute(protocol.usdm, { send: { contract: pair, amount, msg: encodeMessage({ swap: terms }) } }));
+  await roundTrip(
+    pair,
+    info,
+    () => chain.tokens(founder, protocol.usdm),
+    (amount) =>
+      execute(protocol.usdm, { send: { contract: pair, amount, msg: encodeMessage({ swap: terms }) } }),
+  );
 });

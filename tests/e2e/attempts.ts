@@ -11,16 +11,30 @@ import { type Refusal, refusalIn } from "./refusal.ts";
 /** Values that change with time are given as a range. */
 type Expected = Pick<Refusal, "code"> & Record<"value" | "limit", string | [min: bigint, max: bigint]>;
 
-function assertRefusal({ code, value, limit }: Pick<Refusal, "code" | "value" | "limit">, expected: Expected): void {
+function assertRefusal(
+  { code, value, limit }: Pick<Refusal, "code" | "value" | "limit">,
+  expected: Expected,
+): void {
   assert.equal(code, expected.code);
-  for (const [name, got, want] of [["value", value, expected.value], ["limit", limit, expected.limit]] as const) {
+  for (const [name, got, want] of [
+    ["value", value, expected.value],
+    ["limit", limit, expected.limit],
+  ] as const) {
     if (typeof want === "string") assert.equal(got, want, name);
-    else assert(BigInt(got) >= want[0] && BigInt(got) <= want[1], `${name} ${got} is not between ${want.join(" and ")}`);
+    else
+      assert(
+        BigInt(got) >= want[0] && BigInt(got) <= want[1],
+        `${name} ${got} is not between ${want.join(" and ")}`,
+      );
   }
 }
 
 /** Checks that `marsd tx ARGS --from ROLE` is rejected in all three situations and changes nothing. */
-export async function refusedEverywhere(role: chain.Role, args: readonly string[], expected: Expected): Promise<void> {
+export async function refusedEverywhere(
+  role: chain.Role,
+  args: readonly string[],
+  expected: Expected,
+): Promise<void> {
   const command = ["tx", ...args, "--from", role];
   const caller = chain.address(role);
   const books = await protocol.books(caller);

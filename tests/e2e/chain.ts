@@ -23,15 +23,35 @@ interface Contract {
 }
 
 type ContractName =
-  | "usdm" | "xms" | "oracle" | "treasury" | "swap" | "staking" | "collector" | "governance"
-  | "vesting" | "genesis" | "sale" | "incentives" | "airdrop" | "membership" | "payments" | "bridge" | "fixed-income";
+  | "usdm"
+  | "xms"
+  | "oracle"
+  | "treasury"
+  | "swap"
+  | "staking"
+  | "collector"
+  | "governance"
+  | "vesting"
+  | "genesis"
+  | "sale"
+  | "incentives"
+  | "airdrop"
+  | "membership"
+  | "payments"
+  | "bridge"
+  | "fixed-income";
 
 interface Network {
   chain_id: string;
   bech32_prefix: string;
   fees: { fee_tokens: { denom: string; average_gas_price?: number; fixed_min_gas_price?: number }[] };
   apis: { rpc: { address: string }[] };
-  assets: { base: string; symbol: string; display: string; denom_units: { denom: string; exponent: number }[] }[];
+  assets: {
+    base: string;
+    symbol: string;
+    display: string;
+    denom_units: { denom: string; exponent: number }[];
+  }[];
   mars: { contracts: Record<ContractName, Contract> };
 }
 
@@ -68,7 +88,16 @@ export const gasPrice = GasPrice.fromString(
 export const gasFactor = 2;
 
 export type Role =
-  | "minter" | "trader" | "staker" | "voter" | "keeper" | "guardian" | "feeder1" | "feeder2" | "feeder3" | "deployer";
+  | "minter"
+  | "trader"
+  | "staker"
+  | "voter"
+  | "keeper"
+  | "guardian"
+  | "feeder1"
+  | "feeder2"
+  | "feeder3"
+  | "deployer";
 
 interface Account {
   index: number;
@@ -133,11 +162,16 @@ export async function connectWith(wallet: OfflineSigner): Promise<SigningCosmWas
 /** Sends coins of the minter to each of these addresses, in one transaction. `each` is sorted by denom. */
 export async function fund(addresses: string[], each: Coin[]): Promise<void> {
   const minter = address("minter");
-  const total = each.map(({ denom, amount }) => ({ denom, amount: String(BigInt(amount) * BigInt(addresses.length)) }));
+  const total = each.map(({ denom, amount }) => ({
+    denom,
+    amount: String(BigInt(amount) * BigInt(addresses.length)),
+  }));
   const outputs = addresses.map((address) => ({ address, coins: each }));
   const value = MsgMultiSend.fromPartial({ inputs: [{ address: minter, coins: total }], outputs });
   const client = await connect("minter");
-  assertIsDeliverTxSuccess(await client.signAndBroadcast(minter, [{ typeUrl: MsgMultiSend.typeUrl, value }], gasFactor));
+  assertIsDeliverTxSuccess(
+    await client.signAndBroadcast(minter, [{ typeUrl: MsgMultiSend.typeUrl, value }], gasFactor),
+  );
   client.disconnect();
 }
 

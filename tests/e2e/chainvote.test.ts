@@ -60,21 +60,26 @@ test("the keeper votes for a bond that the DAO has created, and again when the D
   }
   const { code_id } = JSON.parse(readFileSync(network, "utf8")).mars.codes.delegator;
   await withVotes();
-  await pass("delegator", (text) => text
-    .replace("code_id = 1", `code_id = ${code_id}`)
-    .replace(/^home = .*/m, `home = "${protocol.governance}"`)
-    .replace("denom-of-the-asset", chain.feeDenom)
-    .replace(/^venue = .*/m, "venue = { chain = {} }"));
+  await pass("delegator", (text) =>
+    text
+      .replace("code_id = 1", `code_id = ${code_id}`)
+      .replace(/^home = .*/m, `home = "${protocol.governance}"`)
+      .replace("denom-of-the-asset", chain.feeDenom)
+      .replace(/^venue = .*/m, "venue = { chain = {} }"),
+  );
   await output("network", "update", "--network", network);
 
   const proposal = await submitToChain();
-  const ballot = async () => (await result<{ ballots: unknown[] }>("query", "delegator", "show", "delegator-name")).ballots.at(-1);
+  const ballot = async () =>
+    (await result<{ ballots: unknown[] }>("query", "delegator", "show", "delegator-name")).ballots.at(-1);
   await once("vote");
   assert.deepEqual(await ballot(), { proposal, option: "no", counted: true });
   assert.deepEqual(await due("vote"), []);
 
   const approve = (id: number) =>
-    pass("delegator-vote", (text) => text.replaceAll('"bond"', '"delegator-name"').replaceAll("proposal = 1", `proposal = ${id}`));
+    pass("delegator-vote", (text) =>
+      text.replaceAll('"bond"', '"delegator-name"').replaceAll("proposal = 1", `proposal = ${id}`),
+    );
   await assert.rejects(approve(proposal + 1), /inactive proposal/);
   await approve(proposal);
   assert.deepEqual(await ballot(), { proposal, option: "yes", counted: true });

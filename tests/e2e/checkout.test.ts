@@ -7,7 +7,16 @@ import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 
 import { Secp256k1HdWallet } from "@cosmjs/amino";
-import { fetchRate, gatewayCall, localPrice, Mars, maxIn, parseLink, quoteGatewayPayment, quotePayment } from "mars-sdk";
+import {
+  fetchRate,
+  gatewayCall,
+  localPrice,
+  Mars,
+  maxIn,
+  parseLink,
+  quoteGatewayPayment,
+  quotePayment,
+} from "mars-sdk";
 import { Sender } from "mars-sdk/signing";
 
 import { enterStageTwo, feed, mars, marsd, minter, result } from "./mainnet.ts";
@@ -38,11 +47,19 @@ async function payTwice(price: string): Promise<{ spent: bigint; change: bigint 
 await marsd("tx payments open Cafe --till voter --from staker");
 
 test("the buyer and the receipt see both amounts, and the shop's own id still finds the payment", async () => {
-  const link = await invoice("85,50MXN --rate 17.1 --description Tacos --return-url https://cafe.example/7", "tacos");
+  const link = await invoice(
+    "85,50MXN --rate 17.1 --description Tacos --return-url https://cafe.example/7",
+    "tacos",
+  );
   const price = { currency: "MXN", amount: "85.50", rate: "17.1" };
-  assert.deepEqual((await mars.payInvoice(link)).details, { description: "Tacos", returnUrl: "https://cafe.example/7", price });
+  assert.deepEqual((await mars.payInvoice(link)).details, {
+    description: "Tacos",
+    returnUrl: "https://cafe.example/7",
+    price,
+  });
   const { stdout, stderr } = await marsd(`tx payments pay ${link} --from minter`);
-  for (const shown of [stderr, stdout]) assert.match(shown, / 5 USDM.*85\.50 MXN at 17\.1 per USDM.*"Tacos".*cafe\.example/s);
+  for (const shown of [stderr, stdout])
+    assert.match(shown, / 5 USDM.*85\.50 MXN at 17\.1 per USDM.*"Tacos".*cafe\.example/s);
   await marsd("tx payments refund 1 tacos 1USDM --from staker");
   assert.match((await marsd("query payments invoice 1 tacos")).stdout, /tacos\._d +5 USDM +1 USDM/);
   await assert.rejects(invoice("85.50MXN --rate 18", "tacos"), { stderr: /duplicate/ });
@@ -51,9 +68,15 @@ test("the buyer and the receipt see both amounts, and the shop's own id still fi
 test("an id that was paid cannot be issued again, with or without details", async () => {
   const links = [await invoice("5USDM", "twin"), await invoice("5USDM --reference 7", "twin")];
   await marsd(`tx payments pay ${links[0]} --with 6USDM --from minter`);
-  await assert.rejects(invoice("85.50MXN --rate 17.1", "twin"), { code: 6, stderr: /twin has already been paid/ });
+  await assert.rejects(invoice("85.50MXN --rate 17.1", "twin"), {
+    code: 6,
+    stderr: /twin has already been paid/,
+  });
   await assert.rejects(invoice("5USDM", "tacos"), { code: 6, stderr: /tacos\._d has already been paid/ });
-  await assert.rejects(marsd(`tx payments pay ${links[1]} --with 4USDM --from minter`), { code: 6, stderr: /4 USDM.*5 USDM/ });
+  await assert.rejects(marsd(`tx payments pay ${links[1]} --with 4USDM --from minter`), {
+    code: 6,
+    stderr: /4 USDM.*5 USDM/,
+  });
   await marsd(`tx payments pay ${links[1]} --from minter`);
   assert.match((await marsd("query payments invoice 1 twin")).stderr, /twin\._d was paid too/);
 });
@@ -79,7 +102,9 @@ test("no client pays a link whose details were removed or swapped, even through 
 
 test("a source's rate is used only while it is current, and its API key is never shown", async (t) => {
   let [timestamp, status] = [Math.floor(Date.now() / 1000), 200];
-  const server = createServer((_, response) => response.writeHead(status).end(JSON.stringify({ base: "USD", timestamp, rates: { JPY: 150 } })));
+  const server = createServer((_, response) =>
+    response.writeHead(status).end(JSON.stringify({ base: "USD", timestamp, rates: { JPY: 150 } })),
+  );
   t.after(() => server.close());
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/?key=SECRET`;
@@ -99,13 +124,19 @@ test("a source's rate is used only while it is current, and its API key is never
 
 test("USDC is minted at par, and never beyond --with", async () => {
   assert.deepEqual(await payTwice("200000USDM"), Array(2).fill({ spent: 200_000_000_000n, change: 0n }));
-  await assert.rejects(marsd(`tx payments pay ${await invoice("5USDM")} --with 4USDC --from minter`), { code: 6, stderr: /costs 5 USDC/ });
+  await assert.rejects(marsd(`tx payments pay ${await invoice("5USDM")} --with 4USDC --from minter`), {
+    code: 6,
+    stderr: /costs 5 USDC/,
+  });
 });
 
 test("a buyer who needs their USDM for the fee can mint and pay", async () => {
   const wallet = await Secp256k1HdWallet.generate(12, { prefix: "mars" });
   for (const convert of [true, false]) {
-    const buyer = await Sender.of(new Mars({ ...network.file, mars: { ...network.file.mars, convert } }), wallet);
+    const buyer = await Sender.of(
+      new Mars({ ...network.file, mars: { ...network.file.mars, convert } }),
+      wallet,
+    );
     await marsd(`tx bank send ${buyer.address} 20USDC,1USDM --from minter`);
     await buyer.send(await mars.payInvoice(await invoice("20USDM"), { with: "USDC" }));
     assert.equal(await held("USDC", buyer.address), 0n);
@@ -129,9 +160,15 @@ test("a mint that trails a rising price is not paid blindly", async () => {
   await feed("BTC=72000");
   const link = await invoice("1000USDM");
   const pay = `tx payments pay ${link} --with 1BTC --from trader --dry-run`;
-  await assert.rejects(marsd(pay), { code: 6, stderr: /minting loses 13\.\d+ %, more than the maximum of 5 %/ });
+  await assert.rejects(marsd(pay), {
+    code: 6,
+    stderr: /minting loses 13\.\d+ %, more than the maximum of 5 %/,
+  });
   assert.match((await marsd(`${pay} --max-impact 14`)).stderr, /warning: this mint turns/);
-  assert.match((await marsd(`query gateway pay-memo ${link} BTC --owner trader`)).stderr, /warning: this mint turns/);
+  assert.match(
+    (await marsd(`query gateway pay-memo ${link} BTC --owner trader`)).stderr,
+    /warning: this mint turns/,
+  );
   assert.deepEqual((await mars.payInvoice(link, { with: "BTC" })).warnings, ["loss"]);
 
   await marsd("tx oracle pause BTC --from guardian");
@@ -141,7 +178,8 @@ test("a mint that trails a rising price is not paid blindly", async () => {
 
 test("USDC is swapped when the pool is cheaper, with the whole tolerance", async () => {
   await minter.send(await mars.swap("100000 USDM", "USDC"));
-  for (const { spent, change } of await payTwice("100USDM")) assert(spent < 100_000_000n && change === 0n, `${spent}`);
+  for (const { spent, change } of await payTwice("100USDM"))
+    assert(spent < 100_000_000n && change === 0n, `${spent}`);
   const { way, pays, maxPaid } = await quotePayment(mars, network, signed(await invoice("100USDM")), usdc);
   assert.deepEqual([way, maxPaid.amount], ["swap", maxIn(pays.amount, 50n)]);
 });

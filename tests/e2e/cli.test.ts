@@ -29,15 +29,27 @@ describe("marsd", () => {
       [exit.usage, "usage", ["tx", "swap", "sell", "1USDC", "USDC", "--from", "minter"]],
       [exit.config, "config", ["tx", "bank", "send", trader, "1umars", "--from", "stranger"]],
       [exit.config, "config", ["query", "treasury", "solvency", "--network", "no-such-network"]],
-      [exit.unreachable, "unreachable", ["query", "bank", "balances", minter, "--node", "http://127.0.0.1:9"]],
-      [exit.unreachable, "unreachable", ["tx", "bank", "send", trader, "1umars", "--from", "minter", "--chain-id", "mars-1"]],
+      [
+        exit.unreachable,
+        "unreachable",
+        ["query", "bank", "balances", minter, "--node", "http://127.0.0.1:9"],
+      ],
+      [
+        exit.unreachable,
+        "unreachable",
+        ["tx", "bank", "send", trader, "1umars", "--from", "minter", "--chain-id", "mars-1"],
+      ],
       [exit.notFound, "not_found", ["query", "tx", unknownHash]],
       [exit.notFound, "not_found", ["query", "wasm", "contract", trader]],
       [exit.notFound, "not_found", ["explain", "mars", "no_such_code"]],
     ];
     for (const [status, kind, args] of cases) {
       const failed = await failure(...args);
-      assert.deepEqual({ status: failed.status, kind: failed.kind }, { status, kind }, `marsd ${args.join(" ")}`);
+      assert.deepEqual(
+        { status: failed.status, kind: failed.kind },
+        { status, kind },
+        `marsd ${args.join(" ")}`,
+      );
       assert(failed.message.length > 0 && failed.txhash === null);
     }
     assert.equal((await marsd(["tx", "treasury", "conjure"])).status, exit.usage);
@@ -45,14 +57,35 @@ describe("marsd", () => {
 
   test("reports the chain's error code for an insufficient fee", async () => {
     const { status, code, codespace, message } = await failure(
-      "tx", "bank", "send", trader, "1umars", "--from", "minter", "--gas", "100000", "--fees", "1umars");
+      "tx",
+      "bank",
+      "send",
+      trader,
+      "1umars",
+      "--from",
+      "minter",
+      "--gas",
+      "100000",
+      "--fees",
+      "1umars",
+    );
     assert.deepEqual({ status, code, codespace }, { status: exit.rejected, code: 13, codespace: "sdk" });
     assert.match(message, /insufficient fee/);
   });
 
   test("reports a transaction that ran out of gas in its block", async () => {
     const { status, code, codespace, txhash } = await failure(
-      "tx", "treasury", "mint", "1USDC", "--from", "minter", "--min-out", "1USDM", "--gas", "100000");
+      "tx",
+      "treasury",
+      "mint",
+      "1USDC",
+      "--from",
+      "minter",
+      "--min-out",
+      "1USDM",
+      "--gas",
+      "100000",
+    );
     assert.deepEqual({ status, code, codespace }, { status: exit.failed, code: 11, codespace: "sdk" });
     assert.equal((await chain.outcome(txhash ?? "")).code, 11);
   });
@@ -63,23 +96,51 @@ describe("marsd", () => {
     t.after(node.close);
     const balance = await chain.coins(trader, chain.feeDenom);
     const { status, kind, txhash } = await failure(
-      "tx", "bank", "send", trader, "7umars", "--from", "minter", "--timeout", "0s", "--node", node.url);
+      "tx",
+      "bank",
+      "send",
+      trader,
+      "7umars",
+      "--from",
+      "minter",
+      "--timeout",
+      "0s",
+      "--node",
+      node.url,
+    );
     assert.deepEqual({ status, kind }, { status: exit.timedOut, kind: "timed_out" });
     assert(txhash);
-    const tx = await chain.eventually("the transaction", 60, async () => (await chain.reader.getTx(txhash)) ?? undefined);
+    const tx = await chain.eventually(
+      "the transaction",
+      60,
+      async () => (await chain.reader.getTx(txhash)) ?? undefined,
+    );
     assert.equal(tx.code, 0);
     assert.equal(await chain.coins(trader, chain.feeDenom), balance + 7n);
     assert.equal((await result<Receipt>("query", "tx", txhash)).code, 0);
   });
 
   test("reads the same balances as CosmJS", async () => {
-    const { balances } = await result<{ balances: { denom: string; amount: string }[] }>("query", "bank", "balances", minter);
-    for (const { denom, amount } of balances) assert.equal(BigInt(amount), await chain.coins(minter, denom), denom);
+    const { balances } = await result<{ balances: { denom: string; amount: string }[] }>(
+      "query",
+      "bank",
+      "balances",
+      minter,
+    );
+    for (const { denom, amount } of balances)
+      assert.equal(BigInt(amount), await chain.coins(minter, denom), denom);
     assert(balances.some(({ denom }) => denom === "uusdc"));
   });
 
   test("stores, instantiates, executes and migrates a contract, and removes its admin", async () => {
-    const stored = await result<Receipt>("tx", "wasm", "store", file("artifacts/usdm_cw20.wasm"), "--from", "trader");
+    const stored = await result<Receipt>(
+      "tx",
+      "wasm",
+      "store",
+      file("artifacts/usdm_cw20.wasm"),
+      "--from",
+      "trader",
+    );
     const code = stored.receipt["code_id"] ?? "";
     const { checksum } = await chain.reader.getCodeDetails(Number(code));
     assert.equal(stored.receipt["checksum"], checksum);
@@ -92,8 +153,24 @@ describe("marsd", () => {
 
     const salt = `salt ${code}`;
     const { address } = await result<{ address: string }>(
-      "query", "wasm", "build-address", checksum, "trader", salt, "--ascii");
-    const predicted = await result<Receipt>("tx", "wasm", "instantiate2", code, init, salt, "--ascii", ...instance);
+      "query",
+      "wasm",
+      "build-address",
+      checksum,
+      "trader",
+      salt,
+      "--ascii",
+    );
+    const predicted = await result<Receipt>(
+      "tx",
+      "wasm",
+      "instantiate2",
+      code,
+      init,
+      salt,
+      "--ascii",
+      ...instance,
+    );
     assert.equal(predicted.receipt["contract"], address);
 
     const mint = JSON.stringify({ mint: { recipient: trader, amount: "12" } });
@@ -102,7 +179,16 @@ describe("marsd", () => {
     const { data } = await result<{ data: object }>("query", "wasm", "contract-state", "smart", token, query);
     assert.deepEqual(data, { balance: "12" });
 
-    const { status, code: refusal } = await failure("tx", "wasm", "migrate", token, code, "{}", "--from", "trader");
+    const { status, code: refusal } = await failure(
+      "tx",
+      "wasm",
+      "migrate",
+      token,
+      code,
+      "{}",
+      "--from",
+      "trader",
+    );
     assert.deepEqual({ status, refusal }, { status: exit.rejected, refusal: "not_newer" });
 
     await output("tx", "wasm", "set-contract-admin", token, "--no-admin", "--from", "trader");
@@ -111,21 +197,51 @@ describe("marsd", () => {
 
   test("manages token allowances, and burns tokens", async () => {
     const allowance = async () =>
-      BigInt((await result<{ allowance: string }>("query", "token", "allowance", "minter", "trader", "USDM")).allowance);
-    const supply = async () => BigInt((await result<{ total_supply: string }>("query", "token", "info", "USDM")).total_supply);
+      BigInt(
+        (await result<{ allowance: string }>("query", "token", "allowance", "minter", "trader", "USDM"))
+          .allowance,
+      );
+    const supply = async () =>
+      BigInt((await result<{ total_supply: string }>("query", "token", "info", "USDM")).total_supply);
     await withUsdm("minter", 3_000_000n);
     const before = await supply();
-    await output("tx", "token", "increase-allowance", "trader", "3USDM", "--expires", "1h", "--from", "minter");
+    await output(
+      "tx",
+      "token",
+      "increase-allowance",
+      "trader",
+      "3USDM",
+      "--expires",
+      "1h",
+      "--from",
+      "minter",
+    );
     assert.equal(await allowance(), 3_000_000n);
     await output("tx", "token", "send", "trader", "1USDM", "--owner", "minter", "--from", "trader");
     await output("tx", "token", "burn", "0.000001USDM", "--owner", "minter", "--from", "trader");
     await output("tx", "token", "burn", "0.000001USDM", "--from", "trader");
     assert.deepEqual([await allowance(), await supply()], [1_999_999n, before - 2n]);
-    const { allowances } = await result<{ allowances: { spender: string }[] }>("query", "token", "allowances", "minter", "USDM");
+    const { allowances } = await result<{ allowances: { spender: string }[] }>(
+      "query",
+      "token",
+      "allowances",
+      "minter",
+      "USDM",
+    );
     assert(allowances.some(({ spender }) => spender === trader));
     await output("tx", "token", "decrease-allowance", "trader", "5USDM", "--from", "minter");
     assert.equal(await allowance(), 0n);
-    const { kind } = await failure("tx", "token", "send", "trader", "1USDM", "--owner", "minter", "--from", "trader");
+    const { kind } = await failure(
+      "tx",
+      "token",
+      "send",
+      "trader",
+      "1USDM",
+      "--owner",
+      "minter",
+      "--from",
+      "trader",
+    );
     assert.equal(kind, "rejected");
   });
 

@@ -46,7 +46,8 @@ export async function moveTo(target: number): Promise<void> {
 }
 
 /** Moves the time to the start of the next epoch. */
-export const skipEpoch = async () => moveTo((Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch);
+export const skipEpoch = async () =>
+  moveTo((Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch);
 
 /** Calls `probe` until it returns a value, and skips to the next epoch whenever it does not. */
 export async function skipEpochsUntil<T>(what: string, probe: () => Promise<T | false>): Promise<T> {

@@ -34,7 +34,10 @@ const execute = (contract: string, msg: object): EncodeObject => ({
 /** The attributes of the only event of this type. */
 function attributes(events: ExecuteResult["events"], type: string): Record<string, string> {
   const [event, ...more] = events.filter((event) => event.type === type);
-  assert(event && more.length === 0, `one event ${type} in ${JSON.stringify(events.map(({ type }) => type))}`);
+  assert(
+    event && more.length === 0,
+    `one event ${type} in ${JSON.stringify(events.map(({ type }) => type))}`,
+  );
   return Object.fromEntries(event.attributes.map(({ key, value }) => [key, value]));
 }
 
@@ -50,7 +53,11 @@ async function rejected(code: number, broadcast: Promise<unknown>): Promise<stri
 }
 
 /** Checks that a transaction is in a block and failed with this code. */
-async function failed(codespace: string, code: number, { transactionHash }: DeliverTxResponse): Promise<string> {
+async function failed(
+  codespace: string,
+  code: number,
+  { transactionHash }: DeliverTxResponse,
+): Promise<string> {
   const outcome = await chain.outcome(transactionHash);
   assert.deepEqual({ codespace: outcome.codespace, code: outcome.code }, { codespace, code });
   return outcome.log;
@@ -90,7 +97,8 @@ for (const mode of chain.signModes) {
     });
 
     test("sends coins and pays exactly the given fee", async () => {
-      const balances = () => Promise.all([chain.coins(trader, chain.feeDenom), chain.coins(staker, chain.feeDenom)]);
+      const balances = () =>
+        Promise.all([chain.coins(trader, chain.feeDenom), chain.coins(staker, chain.feeDenom)]);
       const [traderBefore, stakerBefore] = await balances();
       const fee = feeFor(120_000);
       const sent = await client.sendTokens(trader, staker, [coin(1_234_567, chain.feeDenom)], fee, "rent");
@@ -116,10 +124,17 @@ for (const mode of chain.signModes) {
     });
 
     test("instantiates it under its own admin", async () => {
-      const created = await client.instantiate(trader, code, { minter: trader }, `usdm of ${mode}`, "auto", { admin: trader });
+      const created = await client.instantiate(trader, code, { minter: trader }, `usdm of ${mode}`, "auto", {
+        admin: trader,
+      });
       token = created.contractAddress;
       assert.deepEqual(await client.getContract(token), {
-        address: token, codeId: code, creator: trader, admin: trader, label: `usdm of ${mode}`, ibcPortId: undefined,
+        address: token,
+        codeId: code,
+        creator: trader,
+        admin: trader,
+        label: `usdm of ${mode}`,
+        ibcPortId: undefined,
       });
       assert.deepEqual(await client.getContracts(code), [token]);
       assert((await client.getContractsByCreator(trader)).includes(token));
@@ -129,20 +144,28 @@ for (const mode of chain.signModes) {
       const salt = toUtf8(`salt ${code}`);
       const { checksum } = await client.getCodeDetails(code);
       const expected = instantiate2Address(fromHex(checksum), trader, salt, chain.network.bech32_prefix);
-      const create = () => client.instantiate2(trader, code, salt, { minter: trader }, "second", feeFor(400_000));
+      const create = () =>
+        client.instantiate2(trader, code, salt, { minter: trader }, "second", feeFor(400_000));
       assert.equal((await create()).contractAddress, expected);
       assert.equal((await client.getContract(expected)).admin, undefined);
       await assert.rejects(create(), /contract address already exists/);
     });
 
     test("executes the contract, and reads its event, a smart query and a raw query", async () => {
-      const minted = await client.execute(trader, token, { mint: { recipient: trader, amount: "5000000" } }, "auto");
+      const minted = await client.execute(
+        trader,
+        token,
+        { mint: { recipient: trader, amount: "5000000" } },
+        "auto",
+      );
       const event = attributes(minted.events, "wasm");
       assert.equal(event["_contract_address"], token);
       assert.deepEqual([event["action"], event["to"], event["amount"]], ["mint", trader, "5000000"]);
       assert.equal(attributes(minted.events, "execute")["_contract_address"], token);
 
-      assert.deepEqual(await client.queryContractSmart(token, { balance: { address: trader } }), { balance: "5000000" });
+      assert.deepEqual(await client.queryContractSmart(token, { balance: { address: trader } }), {
+        balance: "5000000",
+      });
       const raw = await client.queryContractRaw(token, toUtf8("token_info"));
       assert(raw);
       assert.equal(JSON.parse(fromUtf8(raw)).total_supply, "5000000");
@@ -155,8 +178,9 @@ for (const mode of chain.signModes) {
         msg: { transfer: { recipient: staker, amount } },
       });
       const done = await client.executeMultiple(trader, [transfer("1000000"), transfer("500000")], "auto");
-      const amounts = done.events.filter(({ type }) => type === "wasm").map(({ attributes }) =>
-        attributes.find(({ key }) => key === "amount")?.value);
+      const amounts = done.events
+        .filter(({ type }) => type === "wasm")
+        .map(({ attributes }) => attributes.find(({ key }) => key === "amount")?.value);
       assert.deepEqual(amounts, ["1000000", "500000"]);
       assert.equal(await chain.tokens(staker, token), 1_500_000n);
 
@@ -169,14 +193,20 @@ for (const mode of chain.signModes) {
     test("estimates gas close to the gas used", async () => {
       const message = execute(token, { transfer: { recipient: staker, amount: "1" } });
       const simulated = await client.simulate(trader, [message], "");
-      const { code, gasUsed } = await client.signAndBroadcast(trader, [message], feeFor(Math.ceil(simulated * 1.4)));
+      const { code, gasUsed } = await client.signAndBroadcast(
+        trader,
+        [message],
+        feeFor(Math.ceil(simulated * 1.4)),
+      );
       assert.equal(code, 0);
       const ratio = Number(gasUsed) / simulated;
       assert(ratio > 0.8 && ratio < 1.2, `simulated ${simulated}, used ${gasUsed}`);
 
       const broke = execute(token, { transfer: { recipient: staker, amount: "9000000" } });
-      await assert.rejects(client.simulate(trader, [broke], ""), (error: Error) =>
-        refusalIn(error.message).code === "balance");
+      await assert.rejects(
+        client.simulate(trader, [broke], ""),
+        (error: Error) => refusalIn(error.message).code === "balance",
+      );
     });
 
     test("finds transactions by their events", async () => {
@@ -203,10 +233,16 @@ for (const mode of chain.signModes) {
         const tx = await client.sign(trader, [message], feeFor(300_000), "", { ...signerData, ...changes });
         return client.broadcastTx(TxRaw.encode(tx).finish());
       };
-      assert.match(await rejected(32, signed({ sequence: sequence + 5 })), new RegExp(`expected ${sequence}, got ${sequence + 5}`));
+      assert.match(
+        await rejected(32, signed({ sequence: sequence + 5 })),
+        new RegExp(`expected ${sequence}, got ${sequence + 5}`),
+      );
       await rejected(4, signed({ chainId: "another-chain" }));
       const cheap = { amount: [coin(1, chain.feeDenom)], gas: "300000" };
-      assert.match(await rejected(13, client.signAndBroadcast(trader, [message], cheap)), /required: \d+umars/);
+      assert.match(
+        await rejected(13, client.signAndBroadcast(trader, [message], cheap)),
+        /required: \d+umars/,
+      );
       const late = BigInt(await client.getHeight()) - 1n;
       await rejected(30, client.signAndBroadcast(trader, [message], feeFor(300_000), "", late));
       await rejected(12, client.signAndBroadcast(trader, [message], feeFor(300_000), "m".repeat(257)));
@@ -222,13 +258,23 @@ for (const mode of chain.signModes) {
       const fee = feeFor(90_000);
       await failed("sdk", 11, await client.signAndBroadcast(trader, [message], fee));
       assert.equal(await chain.tokens(staker, token), balance);
-      assert.equal(await chain.coins(trader, chain.feeDenom), coinsBefore - BigInt(fee.amount[0]?.amount ?? 0));
+      assert.equal(
+        await chain.coins(trader, chain.feeDenom),
+        coinsBefore - BigInt(fee.amount[0]?.amount ?? 0),
+      );
     });
 
     test("receives an error for a contract that does not exist", async () => {
       await assert.rejects(client.getContract(nobody), new RegExp(`${nobody}|not found`));
-      await assert.rejects(client.queryContractSmart(nobody, { token_info: {} }), /no such contract|not found/);
-      const log = await failed("wasm", 22, await client.signAndBroadcast(trader, [execute(nobody, {})], feeFor(300_000)));
+      await assert.rejects(
+        client.queryContractSmart(nobody, { token_info: {} }),
+        /no such contract|not found/,
+      );
+      const log = await failed(
+        "wasm",
+        22,
+        await client.signAndBroadcast(trader, [execute(nobody, {})], feeFor(300_000)),
+      );
       assert.match(log, /no such contract/);
     });
 
@@ -240,7 +286,10 @@ for (const mode of chain.signModes) {
       const migrated = await client.migrate(trader, token, next.codeId, {}, "auto");
       assert.equal(attributes(migrated.events, "migrate")["code_id"], String(next.codeId));
       assert.equal((await client.getContract(token)).codeId, next.codeId);
-      assert.deepEqual((await client.getContractCodeHistory(token)).map(({ codeId }) => codeId), [code, next.codeId]);
+      assert.deepEqual(
+        (await client.getContractCodeHistory(token)).map(({ codeId }) => codeId),
+        [code, next.codeId],
+      );
       assert.equal(await chain.tokens(staker, token), 1_500_001n, "migration keeps balances");
     });
 

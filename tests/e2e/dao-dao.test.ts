@@ -12,11 +12,21 @@ import * as protocol from "./protocol.ts";
 
 /** Its founder has staked 400 of 1,000 tokens. */
 async function createDao(): Promise<Record<"token" | "core" | "staking" | "proposals", string>> {
-  const token = await instantiate(chain.contracts.usdm.code_id, { name: "Vote", symbol: "VOTE", minter: founder });
+  const token = await instantiate(chain.contracts.usdm.code_id, {
+    name: "Vote",
+    symbol: "VOTE",
+    minter: founder,
+  });
   await execute(token, { mint: { recipient: founder, amount: "1000" } });
-  const module = async (label: string, msg: object) =>
-    ({ code_id: await code(label), msg: encodeMessage(msg), funds: [], label });
-  const staking_contract = { new: { staking_code_id: await code("cw20_stake"), unstaking_duration: { height: 1 } } };
+  const module = async (label: string, msg: object) => ({
+    code_id: await code(label),
+    msg: encodeMessage(msg),
+    funds: [],
+    label,
+  });
+  const staking_contract = {
+    new: { staking_code_id: await code("cw20_stake"), unstaking_duration: { height: 1 } },
+  };
   const core = await instantiate(await code("dao_dao_core"), {
     name: "Other DAO",
     description: "Other DAO",
@@ -49,7 +59,9 @@ test("a DAO DAO treasury mints and exits through the gateway", async () => {
   async function enact(proposal_id: number, denom: string, action: object): Promise<bigint[]> {
     const msg = encodeMessage({ order: { action, deadline: (await chain.now()) + 600, owner: core } });
     const call = { contract_addr: chain.mars.network.address("gateway"), msg, funds: [{ denom, amount }] };
-    await execute(proposals, { propose: { title: "Order", description: "", msgs: [{ wasm: { execute: call } }] } });
+    await execute(proposals, {
+      propose: { title: "Order", description: "", msgs: [{ wasm: { execute: call } }] },
+    });
     await execute(proposals, { vote: { proposal_id, vote: "yes" } });
     await execute(proposals, { execute: { proposal_id } });
     return Promise.all(["uusdc", "uusdm"].map((held) => chain.coins(core, held)));
@@ -67,16 +79,35 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
   const asset = { cw20: token };
   const { treasury, governance } = protocol;
   const code_id = await store(new URL("artifacts/mars_delegator.wasm", chain.repository));
-  const settings = { owner: governance, treasury, home: treasury, asset, venue: { contract: { staking, proposals } } };
+  const settings = {
+    owner: governance,
+    treasury,
+    home: treasury,
+    asset,
+    venue: { contract: { staking, proposals } },
+  };
   await decideMessages("Create a delegator", [
-    { wasm: { instantiate: { admin: governance, code_id, msg: encodeMessage(settings), funds: [], label: "delegator" } } },
+    {
+      wasm: {
+        instantiate: {
+          admin: governance,
+          code_id,
+          msg: encodeMessage(settings),
+          funds: [],
+          label: "delegator",
+        },
+      },
+    },
   ]);
   const [delegator = assert.fail("no delegator")] = await chain.reader.getContracts(code_id);
   const ofDelegator = (msg: object) => ({ contractAddress: delegator, msg });
   await decide(
     "List VOTE",
     { contractAddress: protocol.oracle, msg: { set_source: { asset, source: { fixed: { price: "1" } } } } },
-    { contractAddress: treasury, msg: { register_asset: { asset, level: "de_fi", decimals: 6, cap: "1000" } } },
+    {
+      contractAddress: treasury,
+      msg: { register_asset: { asset, level: "de_fi", decimals: 6, cap: "1000" } },
+    },
   );
   // With this gift, the treasury is large enough to accept the tokens, and can do without them.
   await execute(treasury, { fund_surplus: {} }, [{ denom: "uusdc", amount: "110000000000" }]);
@@ -88,7 +119,10 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
     { contractAddress: treasury, msg: { spend: { asset, amount: "600", recipient: delegator } } },
     ofDelegator({ stake: { amount: "600" } }),
   );
-  assert.deepEqual([await protocol.held(asset), (await query(delegator, { holdings: {} })).staked], [0n, "600"]);
+  assert.deepEqual(
+    [await protocol.held(asset), (await query(delegator, { holdings: {} })).staked],
+    [0n, "600"],
+  );
 
   await decide(
     "Propose and support",
@@ -105,7 +139,11 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
   assert.deepEqual(await tally(), { status: "passed", yes: "600", no: "400", abstain: "0" });
 
   await decide("Leave", ofDelegator({ unstake: { amount: "600" } }));
-  await chain.eventually("unbonding", 90, async () => (await query(delegator, { holdings: {} })).claimable === "600");
+  await chain.eventually(
+    "unbonding",
+    90,
+    async () => (await query(delegator, { holdings: {} })).claimable === "600",
+  );
   await execute(delegator, { claim: {} });
   await execute(delegator, { give_back: {} });
   assert.equal(await protocol.held(asset), 600n);

@@ -26,7 +26,11 @@ export async function reached(id: string, status: string): Promise<void> {
   const { ends, eta } = await proposal(id);
   const time = { succeeded: ends, ready: eta }[status];
   if (time && (await clock.canMove())) await clock.moveTo(time);
-  await chain.eventually(`proposal ${id} to be ${status}`, 60, async () => (await proposal(id)).status === status);
+  await chain.eventually(
+    `proposal ${id} to be ${status}`,
+    60,
+    async () => (await proposal(id)).status === status,
+  );
 }
 
 /** Stakes all XMS of the voter, once, which is enough to pass any proposal. */
@@ -43,12 +47,19 @@ async function stake(): Promise<void> {
     const { height } = await client.execute(voter, contract, msg, chain.gasFactor);
     client.disconnect();
     // A proposal counts the voting power at the previous height.
-    await chain.eventually("the block after the stake", 30, async () => (await chain.reader.getHeight()) > height);
+    await chain.eventually(
+      "the block after the stake",
+      30,
+      async () => (await chain.reader.getHeight()) > height,
+    );
   }
 }
 
 /** Proposes calls of contracts, and enacts them. */
-export async function decide(title: string, ...calls: { contractAddress: string; msg: object }[]): Promise<void> {
+export async function decide(
+  title: string,
+  ...calls: { contractAddress: string; msg: object }[]
+): Promise<void> {
   const messages = calls.map(({ contractAddress, msg }) => ({
     wasm: { execute: { contract_addr: contractAddress, msg: encodeMessage(msg), funds: [] } },
   }));

@@ -15,7 +15,9 @@ describe("the deployment", () => {
     const state = async () => ({
       sequence: await chain.reader.getSequence(chain.address("deployer")),
       codes: (await chain.reader.getCodes()).length,
-      contracts: await Promise.all(Object.values(chain.contracts).map(({ address }) => chain.reader.getContract(address))),
+      contracts: await Promise.all(
+        Object.values(chain.contracts).map(({ address }) => chain.reader.getContract(address)),
+      ),
       assets: await protocol.assets(),
     });
     const before = await state();

@@ -23,7 +23,8 @@ const COINGECKO_IDS: Record<string, string> = { bitcoin: "BTC", "usd-coin": "USD
 
 /** The price of a market like `BTC-USD`, `XBTUSD` or `btcusdt`, if it exists. */
 function quote(prices: Record<string, number>, market: string | null | undefined): string | undefined {
-  const [, base = "", unit = ""] = /^(\w+?)-?(USDT?)$/.exec(market?.toUpperCase().replace("XBT", "BTC") ?? "") ?? [];
+  const [, base = "", unit = ""] =
+    /^(\w+?)-?(USDT?)$/.exec(market?.toUpperCase().replace("XBT", "BTC") ?? "") ?? [];
   const [price, per] = [prices[base], unit === "USD" ? 1 : prices[unit]];
   return price && per ? (price / per).toFixed(8) : undefined;
 }
@@ -36,13 +37,20 @@ function respond(prices: Record<string, number>, url: URL, headers: IncomingHttp
     case `/coinbase/products/${market}/ticker`: {
       if (!headers["user-agent"]) return [400, { message: "User-Agent header is required." }];
       const price = market === "USDC-USD" ? undefined : quote(prices, market);
-      return price ? [200, { price, time: new Date().toISOString().replace("Z", "123456Z") }] : [404, { message: "NotFound" }];
+      return price
+        ? [200, { price, time: new Date().toISOString().replace("Z", "123456Z") }]
+        : [404, { message: "NotFound" }];
     }
     case "/kraken/0/public/Ticker": {
       const price = quote(prices, query.get("pair"));
       // Kraken responds with its own name of the pair.
       const name = String(query.get("pair")).replace("XBTUSD", "XXBTZUSD").replace("USDTUSD", "USDTZUSD");
-      return [200, price ? { error: [], result: { [name]: { c: [price, "0.001"] } } } : { error: ["EQuery:Unknown asset pair"] }];
+      return [
+        200,
+        price
+          ? { error: [], result: { [name]: { c: [price, "0.001"] } } }
+          : { error: ["EQuery:Unknown asset pair"] },
+      ];
     }
     case `/bitstamp/api/v2/ticker/${market}/`: {
       const last = quote(prices, market);
@@ -51,11 +59,16 @@ function respond(prices: Record<string, number>, url: URL, headers: IncomingHttp
     case "/okx/api/v5/market/ticker": {
       const last = quote(prices, query.get("instId"));
       if (!last) return [200, { code: "51001", msg: "Instrument ID does not exist", data: [] }];
-      return [200, { code: "0", msg: "", data: [{ instId: query.get("instId"), last, ts: String(Date.now()) }] }];
+      return [
+        200,
+        { code: "0", msg: "", data: [{ instId: query.get("instId"), last, ts: String(Date.now()) }] },
+      ];
     }
     case "/binance/api/v3/ticker/price": {
       const price = quote(prices, query.get("symbol"));
-      return price ? [200, { symbol: query.get("symbol"), price }] : [400, { code: -1121, msg: "Invalid symbol." }];
+      return price
+        ? [200, { symbol: query.get("symbol"), price }]
+        : [400, { code: -1121, msg: "Invalid symbol." }];
     }
     case "/coingecko/api/v3/simple/price": {
       if (!headers["user-agent"]) return [403, { status: { error_code: 403 } }];
@@ -67,7 +80,12 @@ function respond(prices: Record<string, number>, url: URL, headers: IncomingHttp
       if (!headers.authorization?.startsWith("Bearer ")) return [401, { error: "no key" }];
       const id = String(query.get("ids[]"));
       const usd = prices[id];
-      return usd ? [200, { parsed: [{ id, price: { price: (usd * 1e8).toFixed(0), expo: -8, publish_time: seconds } }] }] : [404, {}];
+      return usd
+        ? [
+            200,
+            { parsed: [{ id, price: { price: (usd * 1e8).toFixed(0), expo: -8, publish_time: seconds } }] },
+          ]
+        : [404, {}];
     }
     default:
       return [404, {}];
@@ -90,7 +108,10 @@ export async function mockExchanges(): Promise<Exchanges> {
     mocks.requests.push({ service, url, headers });
     const failure = mocks.failing[service];
     const [status, body] = failure ? [failure, {}] : respond(mocks.prices, new URL(url, mocks.url), headers);
-    response.writeHead(status, { "content-type": "application/json", ...(status === 429 && { "retry-after": "60" }) });
+    response.writeHead(status, {
+      "content-type": "application/json",
+      ...(status === 429 && { "retry-after": "60" }),
+    });
     response.end(JSON.stringify(body));
   });
   return mocks;

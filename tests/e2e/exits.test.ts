@@ -33,8 +33,10 @@ const claims = async (): Promise<Claim[]> =>
 const toTreasury = (msg: object) => ({ contractAddress: protocol.treasury, msg });
 
 /** The attributes of all events of this type in the output of `marsd`. */
-const eventsOf = ({ events }: Receipt, type: string) => events.filter((event) => event.type === `wasm-${type}`)
-  .map(({ attributes }) => Object.fromEntries(attributes.map(({ key, value }) => [key, value])));
+const eventsOf = ({ events }: Receipt, type: string) =>
+  events
+    .filter((event) => event.type === `wasm-${type}`)
+    .map(({ attributes }) => Object.fromEntries(attributes.map(({ key, value }) => [key, value])));
 
 describe("the redemption queue", () => {
   let claim: Claim;
@@ -46,8 +48,21 @@ describe("the redemption queue", () => {
   });
 
   test("marsd: queues the part of a redemption that exceeds the budget of the epoch", async () => {
-    const [usdmBefore, xmsBefore] = [await chain.tokens(trader, protocol.usdm), await chain.tokens(trader, protocol.xms)];
-    const sent = await result<Receipt>("tx", "treasury", "redeem", "20000USDM", "--queue", "--min-out", "1uxms", "--from", "trader");
+    const [usdmBefore, xmsBefore] = [
+      await chain.tokens(trader, protocol.usdm),
+      await chain.tokens(trader, protocol.xms),
+    ];
+    const sent = await result<Receipt>(
+      "tx",
+      "treasury",
+      "redeem",
+      "20000USDM",
+      "--queue",
+      "--min-out",
+      "1uxms",
+      "--from",
+      "trader",
+    );
     const [paid] = eventsOf(sent, "mars_redeem");
     const [queued] = eventsOf(sent, "mars_claim_queued");
     assert(paid && queued, "one part is paid, the other is queued");
@@ -71,13 +86,21 @@ describe("the redemption queue", () => {
 
   test("marsd: anyone can settle the queue when the budget has refilled", async () => {
     // It refills once per second of block time, and blocks are faster than that.
-    await chain.eventually("a budget to pay from", 30, async () => BigInt((await protocol.epoch()).epoch_budget.level) > 0n);
+    await chain.eventually(
+      "a budget to pay from",
+      30,
+      async () => BigInt((await protocol.epoch()).epoch_budget.level) > 0n,
+    );
     const before = { ...(await protocol.solvency()), xms: await chain.tokens(trader, protocol.xms) };
     const sent = await result<Receipt>("tx", "treasury", "settle", "--from", "keeper");
     const [settled, ...more] = eventsOf(sent, "mars_claim_settled");
     assert(settled && more.length === 0);
     const [burned, paid] = [BigInt(settled["burned"] ?? ""), BigInt(settled["paid"] ?? "")];
-    assert.equal(paid, (burned * (10_000n - rules.redeemFee) * 10n ** 18n) / (10_000n * protocol.atomics(settled["price"] ?? "")));
+    assert.equal(
+      paid,
+      (burned * (10_000n - rules.redeemFee) * 10n ** 18n) /
+        (10_000n * protocol.atomics(settled["price"] ?? "")),
+    );
     const now = await protocol.solvency();
     assert.equal(BigInt(now.queue), BigInt(before.queue) - burned);
     assert.equal(BigInt(now.usdm_supply), BigInt(before.usdm_supply) - burned);
@@ -91,7 +114,10 @@ describe("the redemption queue", () => {
     const cancel = ["tx", "treasury", "cancel", String(claim.id), "--gas", "500000", "--from"];
     const { status, code } = await refused(...cancel, "keeper");
     assert.deepEqual({ status, code }, { status: exit.failed, code: "unauthorized" });
-    const before = { usdm: await chain.tokens(trader, protocol.usdm), supply: (await protocol.solvency()).usdm_supply };
+    const before = {
+      usdm: await chain.tokens(trader, protocol.usdm),
+      supply: (await protocol.solvency()).usdm_supply,
+    };
     await output("tx", "treasury", "cancel", String(claim.id), "--from", "trader");
     const fee = ceilDiv(waiting * rules.redeemFee, 10_000n);
     assert.equal(await chain.tokens(trader, protocol.usdm), before.usdm + waiting - fee);
@@ -106,7 +132,9 @@ describe("the exit window", () => {
     const sent = await result<Receipt>("tx", "treasury", "exit", "100USDM", "--from", "trader");
     const [claimed] = eventsOf(sent, "mars_basket_claimed");
     assert.equal(claimed?.["usdm"], "100000000");
-    const paid = Object.fromEntries((claimed["paid"] ?? "").split(",").map((entry) => entry.split(" ").reverse()));
+    const paid = Object.fromEntries(
+      (claimed["paid"] ?? "").split(",").map((entry) => entry.split(" ").reverse()),
+    );
     const usdc = BigInt(paid["native:uusdc"] ?? "0");
     assert(usdc > 0n && usdc <= (100_000_000n * (10_000n - rules.exitFee)) / 10_000n, `${usdc} uusdc`);
     assert.equal(await chain.coins(trader, "uusdc"), usdcBefore + usdc);
@@ -129,11 +157,21 @@ describe("liquidity of the treasury", () => {
 
   test("marsd: anyone can allocate a slice of assets to a pool, with newly minted USDM", async () => {
     const state = async () => ({
-      ...(await protocol.position(usdmUsdc)), pool: await protocol.pool(usdmUsdc), held: await protocol.held(uusdc),
+      ...(await protocol.position(usdmUsdc)),
+      pool: await protocol.pool(usdmUsdc),
+      held: await protocol.held(uusdc),
       supply: BigInt((await protocol.solvency()).usdm_supply),
     });
     const before = await state();
-    const sent = await result<Receipt>("tx", "treasury", "allocate", String(usdmUsdc), "500USDC", "--from", "keeper");
+    const sent = await result<Receipt>(
+      "tx",
+      "treasury",
+      "allocate",
+      String(usdmUsdc),
+      "500USDC",
+      "--from",
+      "keeper",
+    );
     const [allocated] = eventsOf(sent, "mars_allocated");
     assert(allocated);
     const [usdm = 0n, usdc = 0n] = (allocated["amounts"] ?? "").split(",").map(BigInt);
@@ -144,7 +182,10 @@ describe("liquidity of the treasury", () => {
     assert.equal(now.supply, before.supply + usdm + BigInt(allocated["reward"] ?? ""));
     assert.equal(BigInt(now.minted), BigInt(before.minted) + usdm);
     assert.equal(BigInt(now.lp), BigInt(before.lp) + BigInt(allocated["lp"] ?? ""));
-    assert.deepEqual(now.pool.reserves.map(BigInt), before.pool.reserves.map((reserve, at) => BigInt(reserve) + [usdm, usdc][at]!));
+    assert.deepEqual(
+      now.pool.reserves.map(BigInt),
+      before.pool.reserves.map((reserve, at) => BigInt(reserve) + [usdm, usdc][at]!),
+    );
     assert.equal(await chain.tokens(protocol.treasury, now.pool.lp_token), BigInt(now.lp));
   });
 
@@ -152,7 +193,15 @@ describe("liquidity of the treasury", () => {
     const other = await failure("tx", "treasury", "allocate", String(usdmUsdc), "1BTC", "--from", "keeper");
     assert.equal(other.status, exit.usage);
     assert.match(other.message, /does not hold BTC/);
-    const { code } = await refused("tx", "treasury", "allocate", String(usdmUsdc), "100000USDC", "--from", "keeper");
+    const { code } = await refused(
+      "tx",
+      "treasury",
+      "allocate",
+      String(usdmUsdc),
+      "100000USDC",
+      "--from",
+      "keeper",
+    );
     assert.equal(code, "slice_limit");
   });
 });
@@ -161,7 +210,10 @@ describe("recovery", () => {
   before(() => decide("Exchange USDM for the assets", toTreasury({ declare_recovery: {} })));
 
   test("stops minting and redemption", async () => {
-    for (const trade of [["mint", "1USDC"], ["redeem", "1USDM"]]) {
+    for (const trade of [
+      ["mint", "1USDC"],
+      ["redeem", "1USDM"],
+    ]) {
       const { code } = await refused("tx", "treasury", ...trade, "--from", "trader");
       assert.equal(code, "recovery", trade.join(" "));
     }
@@ -171,13 +223,20 @@ describe("recovery", () => {
     const { claims_open } = await chain.reader.queryContractSmart(protocol.treasury, { recovery: {} });
     assert.equal(claims_open, false);
     const { lp, pool, held, supply } = {
-      ...(await protocol.position(usdmUsdc)), pool: await protocol.pool(usdmUsdc), held: await protocol.held(uusdc),
+      ...(await protocol.position(usdmUsdc)),
+      pool: await protocol.pool(usdmUsdc),
+      held: await protocol.held(uusdc),
       supply: BigInt((await protocol.solvency()).usdm_supply),
     };
-    const [usdm = 0n, usdc = 0n] = pool.reserves.map((reserve) => (BigInt(reserve) * BigInt(lp)) / BigInt(pool.lp_supply));
+    const [usdm = 0n, usdc = 0n] = pool.reserves.map(
+      (reserve) => (BigInt(reserve) * BigInt(lp)) / BigInt(pool.lp_supply),
+    );
     assert.deepEqual(await due("unwind"), [`recovery needs the liquidity in pool ${usdmUsdc}`]);
     await output("tx", "treasury", "unwind", String(usdmUsdc), "--from", "keeper");
-    assert.deepEqual([(await protocol.position(usdmUsdc)).lp, (await protocol.position(usdmUsdc)).minted], ["0", "0"]);
+    assert.deepEqual(
+      [(await protocol.position(usdmUsdc)).lp, (await protocol.position(usdmUsdc)).minted],
+      ["0", "0"],
+    );
     assert.equal(await protocol.held(uusdc), held + usdc);
     assert.equal(BigInt((await protocol.solvency()).usdm_supply), supply - usdm);
   });

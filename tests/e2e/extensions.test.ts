@@ -7,9 +7,19 @@ import { after, before, describe, test } from "node:test";
 import { setupWasmExtension } from "@cosmjs/cosmwasm";
 import { toBech32, toUtf8 } from "@cosmjs/encoding";
 import {
-  type BankExtension, QueryClient, setupAuthExtension, setupAuthzExtension, setupBankExtension, setupDistributionExtension,
-  setupFeegrantExtension, setupGovExtension, setupIbcExtension, setupMintExtension, setupSlashingExtension,
-  setupStakingExtension, setupTxExtension,
+  type BankExtension,
+  QueryClient,
+  setupAuthExtension,
+  setupAuthzExtension,
+  setupBankExtension,
+  setupDistributionExtension,
+  setupFeegrantExtension,
+  setupGovExtension,
+  setupIbcExtension,
+  setupMintExtension,
+  setupSlashingExtension,
+  setupStakingExtension,
+  setupTxExtension,
 } from "@cosmjs/stargate";
 import { Comet38Client } from "@cosmjs/tendermint-rpc";
 import { Any } from "cosmjs-types/google/protobuf/any";
@@ -27,15 +37,28 @@ const trader = chain.address("trader");
 
 const comet = await Comet38Client.connect(chain.rpc);
 const client = QueryClient.withExtensions(
-  comet, setupAuthExtension, setupAuthzExtension, setupBankExtension, setupDistributionExtension, setupFeegrantExtension,
-  setupGovExtension, setupIbcExtension, setupMintExtension, setupSlashingExtension, setupStakingExtension,
-  setupTxExtension, setupWasmExtension,
+  comet,
+  setupAuthExtension,
+  setupAuthzExtension,
+  setupBankExtension,
+  setupDistributionExtension,
+  setupFeegrantExtension,
+  setupGovExtension,
+  setupIbcExtension,
+  setupMintExtension,
+  setupSlashingExtension,
+  setupStakingExtension,
+  setupTxExtension,
+  setupWasmExtension,
 );
 
 /** Checks that a query fails with this text. */
 const fails = (query: Promise<unknown>, text: RegExp) => assert.rejects(query, text);
 /** Checks that a list in the response is empty. */
-async function empty<K extends string>(list: K, query: Promise<Record<K, readonly unknown[]>>): Promise<void> {
+async function empty<K extends string>(
+  list: K,
+  query: Promise<Record<K, readonly unknown[]>>,
+): Promise<void> {
   assert.deepEqual((await query)[list], []);
 }
 
@@ -50,7 +73,10 @@ describe("CosmJS' query extensions", () => {
   test("bank", async () => {
     const { bank }: BankExtension = client;
     const fees = await bank.balance(trader, chain.feeDenom);
-    assert.deepEqual((await bank.allBalances(trader)).find(({ denom }) => denom === chain.feeDenom), fees);
+    assert.deepEqual(
+      (await bank.allBalances(trader)).find(({ denom }) => denom === chain.feeDenom),
+      fees,
+    );
     assert.equal((await bank.balance(stranger, chain.feeDenom)).amount, "0");
     assert.deepEqual(await bank.allBalances(stranger), []);
     const { supply } = await bank.totalSupply();
@@ -76,10 +102,20 @@ describe("CosmJS' query extensions", () => {
     signing.disconnect();
     const account = await chain.reader.getAccount(trader);
     assert(account?.pubkey, "the trader has already signed a transaction");
-    const send = MsgSend.fromPartial({ fromAddress: trader, toAddress: stranger, amount: [{ denom: chain.feeDenom, amount: "1" }] });
-    const message = Any.fromPartial({ typeUrl: "/cosmos.bank.v1beta1.MsgSend", value: MsgSend.encode(send).finish() });
+    const send = MsgSend.fromPartial({
+      fromAddress: trader,
+      toAddress: stranger,
+      amount: [{ denom: chain.feeDenom, amount: "1" }],
+    });
+    const message = Any.fromPartial({
+      typeUrl: "/cosmos.bank.v1beta1.MsgSend",
+      value: MsgSend.encode(send).finish(),
+    });
     const { gasInfo, result } = await client.tx.simulate([message], "", account.pubkey, account.sequence);
-    assert(gasInfo !== undefined && gasInfo.gasUsed > 50_000n && gasInfo.gasUsed < 150_000n, String(gasInfo?.gasUsed));
+    assert(
+      gasInfo !== undefined && gasInfo.gasUsed > 50_000n && gasInfo.gasUsed < 150_000n,
+      String(gasInfo?.gasUsed),
+    );
     assert(result?.events.some(({ type }) => type === "transfer"));
     await fails(client.tx.getTx(noHash), /not found/);
   });
@@ -188,7 +224,10 @@ describe("CosmJS' query extensions", () => {
     };
     let hasIbc = false;
     before(async () => {
-      hasIbc = await transfer.params().then(() => true, () => false);
+      hasIbc = await transfer.params().then(
+        () => true,
+        () => false,
+      );
     });
     for (const [name, query] of Object.entries(queries)) {
       test(name, async () => {

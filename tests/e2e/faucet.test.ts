@@ -20,7 +20,10 @@ describe("faucet", () => {
   test("sends nothing more to the same address for a while", async () => {
     await new FaucetClient(url).credit(stranger, chain.feeDenom);
     assert.equal(await chain.coins(stranger, chain.feeDenom), 10_000_000n);
-    const status = await (await fetch(`${url}/status`)).json() as { chainId: string; availableTokens: string[] };
+    const status = (await (await fetch(`${url}/status`)).json()) as {
+      chainId: string;
+      availableTokens: string[];
+    };
     assert.equal(status.chainId, chain.network.chain_id);
     assert(status.availableTokens.includes(chain.feeDenom));
   });

@@ -23,7 +23,9 @@ interface Finding {
 }
 
 /** Starts the mocks. `config` writes a keeper file whose presets all lead to them. */
-async function exchanges(t: TestContext): Promise<{ mocks: Exchanges; config: (...sections: string[]) => string[] }> {
+async function exchanges(
+  t: TestContext,
+): Promise<{ mocks: Exchanges; config: (...sections: string[]) => string[] }> {
   const mocks = await mockExchanges();
   t.after(mocks.close);
   const config = (...sections: string[]): string[] => {
@@ -37,7 +39,8 @@ async function exchanges(t: TestContext): Promise<{ mocks: Exchanges; config: (.
 const feeder = (key: string, ...nodes: string[]): string =>
   `[chain]\nnodes = ${JSON.stringify(nodes)}\nkey = "keeper"\nmax_gas_price = "0.1umars"\nmax_daily_spend = "50MARS"\n` +
   `[feed]\nkeys = ["${key}"]`;
-const asset = (name: string, ...sources: string[]): string => `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [${sources}]`;
+const asset = (name: string, ...sources: string[]): string =>
+  `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [${sources}]`;
 
 async function check(config: string[]): Promise<Finding[]> {
   const { stdout, stderr } = await marsd(["keeper", "check", ...config, "--output", "json"], undefined, env);
@@ -45,11 +48,15 @@ async function check(config: string[]): Promise<Finding[]> {
 }
 
 const problems = (found: Finding[]): string[] =>
-  found.filter(({ ok }) => !ok).map(({ about }) => about.replace(chain.address("feeder1"), "feeder1")).sort();
+  found
+    .filter(({ ok }) => !ok)
+    .map(({ about }) => about.replace(chain.address("feeder1"), "feeder1"))
+    .sort();
 
 async function reported(role: chain.Role): Promise<string | undefined> {
   const { feeds } = await chain.reader.queryContractSmart(protocol.oracle, { feeds: { asset: unfed.asset } });
-  return (feeds as { feeder: string; price: string }[]).find((feed) => feed.feeder === chain.address(role))?.price;
+  return (feeds as { feeder: string; price: string }[]).find((feed) => feed.feeder === chain.address(role))
+    ?.price;
 }
 
 describe("a feeder", { concurrency: true }, () => {
@@ -59,19 +66,29 @@ describe("a feeder", { concurrency: true }, () => {
     const { config } = await exchanges(t);
     const found = await check(config(await output("keeper", "example")));
     assert.deepEqual(problems(found), ["BUSD by feeder1", "XMS by feeder1"]);
-    assert.deepEqual(found.flatMap(({ about }) => /^price of (.*)/.exec(about)?.[1] ?? []), ["BTC", "USDC"]);
+    assert.deepEqual(
+      found.flatMap(({ about }) => /^price of (.*)/.exec(about)?.[1] ?? []),
+      ["BTC", "USDC"],
+    );
   });
 
   test("reads every preset in US dollars, with keys from the environment", async (t) => {
     const { mocks, config } = await exchanges(t);
-    const keyed = ['{ preset = "coingecko", key_env = "PRICE_KEY" }', '{ preset = "pyth", market = "BTC", key_env = "PRICE_KEY" }'];
+    const keyed = [
+      '{ preset = "coingecko", key_env = "PRICE_KEY" }',
+      '{ preset = "pyth", market = "BTC", key_env = "PRICE_KEY" }',
+    ];
     const btc = asset("BTC", '"coinbase", "kraken", "bitstamp", "okx", "binance"', ...keyed);
-    const found = await check(config(feeder("feeder1"), btc, '[[quote]]\nname = "USDT"\nmin_sources = 1\nsources = ["kraken"]'));
+    const found = await check(
+      config(feeder("feeder1"), btc, '[[quote]]\nname = "USDT"\nmin_sources = 1\nsources = ["kraken"]'),
+    );
     assert.deepEqual(
       found.filter(({ about }) => about.startsWith("BTC from")),
       SERVICES.map((service) => ({ about: `BTC from ${service}`, text: "60000 USD", ok: true })),
     );
-    const keys = mocks.requests.flatMap(({ headers }) => headers.authorization ?? headers["x-cg-demo-api-key"] ?? []);
+    const keys = mocks.requests.flatMap(
+      ({ headers }) => headers.authorization ?? headers["x-cg-demo-api-key"] ?? [],
+    );
     assert.deepEqual(keys.sort(), ["Bearer paid-for", "paid-for"]);
   });
 
@@ -80,24 +97,44 @@ describe("a feeder", { concurrency: true }, () => {
     mocks.prices["BTC"] = 6e12;
     const btc = asset("BTC", '"kraken"', '{ preset = "kraken", market = "XBTUSD", name = "again" }');
     const found = problems(await check(config(feeder("feeder1"), btc, btc)));
-    assert.deepEqual(found, ["BTC", "BTC from again", "BTC from kraken", "BUSD by feeder1", "USDC by feeder1", "XMS by feeder1"]);
+    assert.deepEqual(found, [
+      "BTC",
+      "BTC from again",
+      "BTC from kraken",
+      "BUSD by feeder1",
+      "USDC by feeder1",
+      "XMS by feeder1",
+    ]);
   });
 
   test("fails with the cause if it could report nothing", async (t) => {
     const { config } = await exchanges(t);
-    const { status, stderr } = await marsd(["keeper", "once", "feed", ...config(feeder("staker"), asset("MARS", '"kraken"'))]);
+    const { status, stderr } = await marsd([
+      "keeper",
+      "once",
+      "feed",
+      ...config(feeder("staker"), asset("MARS", '"kraken"')),
+    ]);
     assert.equal(status, exit.notFound);
     assert.match(stderr, /MARS from kraken: no price: .*Unknown asset pair/);
   });
 
   test("reports a large move in one run, through a lagging and a public node", async (t) => {
     const { mocks, config } = await exchanges(t);
-    const nodes = [await unreliableNode(chain.rpc, { lag: 5, alwaysLags: true }), await unreliableNode(chain.rpc, PUBLIC_NODE)];
+    const nodes = [
+      await unreliableNode(chain.rpc, { lag: 5, alwaysLags: true }),
+      await unreliableNode(chain.rpc, PUBLIC_NODE),
+    ];
     for (const node of nodes) t.after(node.close);
     for (const price of [1.25, 1]) {
       mocks.prices["MARS"] = price;
       await chain.catchUp(5);
-      await output("keeper", "once", "feed", ...config(feeder("staker", ...nodes.map(({ url }) => url)), asset("MARS", '"bitstamp"')));
+      await output(
+        "keeper",
+        "once",
+        "feed",
+        ...config(feeder("staker", ...nodes.map(({ url }) => url)), asset("MARS", '"bitstamp"')),
+      );
       assert.equal(await reported("staker"), String(price));
     }
   });
@@ -132,7 +169,10 @@ describe("a feeder", { concurrency: true }, () => {
     const metrics = await (await fetch(`http://${address}/metrics`)).text();
     stop.abort();
     const { stderr } = await running;
-    assert.deepEqual([asked("kraken"), asked("binance"), stderr.match(/HTTP status 429/g)?.length], [1, 1, 1]);
+    assert.deepEqual(
+      [asked("kraken"), asked("binance"), stderr.match(/HTTP status 429/g)?.length],
+      [1, 1, 1],
+    );
     assert.match(metrics, /mars_keeper_price_usd\{asset="MARS",source="kraken"\} 1\n/);
     assert.doesNotMatch(metrics + stderr, /paid-for/);
   });

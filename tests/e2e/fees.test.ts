@@ -36,22 +36,33 @@ interface Congestion {
   noIndex?: boolean;
 }
 
-async function congested(t: TestContext, { initial = 40, surge = 400, includes = "latest", refusesFirst, noIndex = false }: Congestion = {}) {
+async function congested(
+  t: TestContext,
+  { initial = 40, surge = 400, includes = "latest", refusesFirst, noIndex = false }: Congestion = {},
+) {
   const versions: Version[] = [];
-  const include = (version?: Version) => chain.reader.broadcastTx(version?.bytes ?? assert.fail("not sent"), 30_000, 100);
+  const include = (version?: Version) =>
+    chain.reader.broadcastTx(version?.bytes ?? assert.fail("not sent"), 30_000, 100);
   let broadcasts = 0;
   const proxy = await unreliableNode(chain.rpc, {
     noIndex,
     intercept: async ({ params: { path, tx } = {} }) => {
       if (path === "/feemarket.feemarket.v1.Query/GasPrice") {
         const price = `${broadcasts === 0 ? initial : surge}${"0".repeat(15)}`;
-        return { response: { code: 0, value: field(1, field(1, "umars"), field(2, price)).toString("base64") } };
+        return {
+          response: { code: 0, value: field(1, field(1, "umars"), field(2, price)).toString("base64") },
+        };
       }
       if (tx === undefined) return undefined;
       const bytes = Buffer.from(tx, "base64");
-      const [hash, { fee }] = [createHash("sha256").update(bytes).digest("hex").toUpperCase(), decodeTxRaw(bytes).authInfo];
-      if (versions.at(-1)?.hash !== hash) versions.push({ bytes, hash, fee: Number(fee?.amount[0]?.amount), gas: Number(fee?.gasLimit) });
-      if (++broadcasts === 1 && refusesFirst) return { code: 13, codespace: "sdk", log: "the mempool is crowded: insufficient fee" };
+      const [hash, { fee }] = [
+        createHash("sha256").update(bytes).digest("hex").toUpperCase(),
+        decodeTxRaw(bytes).authInfo,
+      ];
+      if (versions.at(-1)?.hash !== hash)
+        versions.push({ bytes, hash, fee: Number(fee?.amount[0]?.amount), gas: Number(fee?.gasLimit) });
+      if (++broadcasts === 1 && refusesFirst)
+        return { code: 13, codespace: "sdk", log: "the mempool is crowded: insufficient fee" };
       if (broadcasts === 2 && includes !== "none") await include(versions.at(includes === "first" ? 0 : -1));
       return { code: 0, codespace: "", log: "" };
     },
@@ -72,11 +83,14 @@ function payment({ url }: { url: string }, amount = 7): { send: string[]; totals
   };
 }
 
-const hashOf = async (...args: string[]): Promise<string> => (await result<{ txhash: string }>(...args)).txhash;
+const hashOf = async (...args: string[]): Promise<string> =>
+  (await result<{ txhash: string }>(...args)).txhash;
 
 before(async () => {
   while (payers.length < PAYERS) {
-    payers.push((await result<{ address: string }>("keys", "add", `payer${payers.length}`, "--no-backup")).address);
+    payers.push(
+      (await result<{ address: string }>("keys", "add", `payer${payers.length}`, "--no-backup")).address,
+    );
   }
   await chain.fund(payers, coins(FUNDS, "umars"));
 });
@@ -147,14 +161,27 @@ describe("marsd", { concurrency: 8 }, () => {
 
 describe("the keeper", () => {
   /** Has a keeper burn lost coins. Returns the gas prices that it offered, and checks its record of fees. */
-  async function offers(t: TestContext, maxDailySpend: string, maxPrice = "0.3umars", congestion: Congestion = {}): Promise<string[]> {
+  async function offers(
+    t: TestContext,
+    maxDailySpend: string,
+    maxPrice = "0.3umars",
+    congestion: Congestion = {},
+  ): Promise<string[]> {
     const [node, key, file] = [await congested(t, congestion), nextPayer(), join(home, "keeper.toml")];
     await output("tx", "treasury", "mint", "3USDC", "--from", "minter");
     await output("tx", "token", "to-coins", "2USDM", "--from", "minter");
     const minter = await chain.connect("minter");
-    await minter.sendTokens(chain.address("minter"), chain.mars.network.address("usdm"), coins(2_000_000, "uusdm"), chain.gasFactor);
+    await minter.sendTokens(
+      chain.address("minter"),
+      chain.mars.network.address("usdm"),
+      coins(2_000_000, "uusdm"),
+      chain.gasFactor,
+    );
     minter.disconnect();
-    writeFileSync(file, `[chain]\nnodes = ["${node.url}"]\nkey = "${key}"\nmax_gas_price = "${maxPrice}"\nmax_daily_spend = "${maxDailySpend}"\n`);
+    writeFileSync(
+      file,
+      `[chain]\nnodes = ["${node.url}"]\nkey = "${key}"\nmax_gas_price = "${maxPrice}"\nmax_daily_spend = "${maxDailySpend}"\n`,
+    );
     await output("keeper", "once", "burn", "--config", file);
     const record = readFileSync(join(home, "locks", `${chain.network.chain_id}-${key}.spent`), "utf8");
     assert.equal(Number(record.split(/\s+/)[1]), FUNDS - Number(await chain.coins(key, "umars")));

@@ -5,7 +5,16 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 
 import {
-  type AssetAmount, type GatewayAction, formatUnits, gatewayCall, lossLimit, lossOf, parseLink, quoteGateway, quoteGatewayPayment, showAmount,
+  type AssetAmount,
+  type GatewayAction,
+  formatUnits,
+  gatewayCall,
+  lossLimit,
+  lossOf,
+  parseLink,
+  quoteGateway,
+  quoteGatewayPayment,
+  showAmount,
 } from "mars-sdk";
 
 import { asDao, enterStageTwo, feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
@@ -18,7 +27,10 @@ const actionOf = async (line: string): Promise<GatewayAction> =>
   JSON.parse((await result<{ memo: string }>(`query gateway ${line} --owner minter`)).memo).mars.action;
 
 /** Returns by how much the order changes the minter's balance of `symbol`. */
-async function place({ pays, action }: { pays: AssetAmount; action: GatewayAction }, symbol: string): Promise<bigint> {
+async function place(
+  { pays, action }: { pays: AssetAmount; action: GatewayAction },
+  symbol: string,
+): Promise<bigint> {
   const before = await held(symbol);
   await minter.send((deadline) => [gatewayCall(network, pays, { action, deadline, owner: minter.address })]);
   return (await held(symbol)) - before;
@@ -26,9 +38,17 @@ async function place({ pays, action }: { pays: AssetAmount; action: GatewayActio
 
 /** The clients round slippage differently, so only round amounts can be compared with a tolerance. */
 async function sale(sold: string, tolerance = 50n) {
-  const { best, direct } = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: network.amount(sold).amount, tolerance });
+  const { best, direct } = await quoteGateway(mars, network, {
+    pay: usdm,
+    get: usdc,
+    amount: network.amount(sold).amount,
+    tolerance,
+  });
   assert(best);
-  assert.deepEqual(await actionOf(`sell-memo ${sold} USDC --slippage ${formatUnits(tolerance, 2)} --max-loss 9`), best.action);
+  assert.deepEqual(
+    await actionOf(`sell-memo ${sold} USDC --slippage ${formatUnits(tolerance, 2)} --max-loss 9`),
+    best.action,
+  );
   return { ...best, direct };
 }
 
@@ -58,7 +78,9 @@ test("marsd places orders on this chain", async () => {
   await marsd("tx gateway order 1000USDC USDM --from minter");
   await marsd("tx gateway order 1000USDM USDC --way exit --from minter");
   assert.equal(await held("USDC"), before - 500_000n);
-  await assert.rejects(marsd("tx gateway order 1USDM USDC --forward noble1a --from minter"), { stderr: /--channel/ });
+  await assert.rejects(marsd("tx gateway order 1USDM USDC --forward noble1a --from minter"), {
+    stderr: /--channel/,
+  });
 });
 
 test("an invoice costs exactly its amount in USDC or USDM, and is quoted only while it is unpaid", async () => {
@@ -88,7 +110,11 @@ async function everyOrderFits(t: TestContext, prices?: string): Promise<void> {
       `tx wasm execute gateway ${JSON.stringify({ order })} --amount ${paid} --gas 1000000 --from minter`,
     );
     t.diagnostic(`${Object.keys(order.action)}: ${gas_used} gas`);
-    assert.equal(/wasm-mars_epoch/.test(JSON.stringify(events)), paid === "20USDC", "only minting closes an epoch");
+    assert.equal(
+      /wasm-mars_epoch/.test(JSON.stringify(events)),
+      paid === "20USDC",
+      "only minting closes an epoch",
+    );
   }
 }
 
@@ -107,7 +133,9 @@ test("with several assets in the treasury", async (t) => {
     await assert.rejects(marsd("query gateway sell-memo 5000000USDM USDC --owner minter"), {
       stderr: /BTC if you exit on this chain.*forfeits 5\.96\d+ BTC.*maximum of 0\.5 %.*--max-loss/s,
     });
-    await assert.rejects(actionOf("sell-memo 5000000USDM USDC --max-impact 0.1"), { stderr: /can lose .* maximum of 0\.1 %/ });
+    await assert.rejects(actionOf("sell-memo 5000000USDM USDC --max-impact 0.1"), {
+      stderr: /can lose .* maximum of 0\.1 %/,
+    });
   });
 
   await t.test("the pool wins if the exit is better only with what it forfeits", async () => {
@@ -117,7 +145,10 @@ test("with several assets in the treasury", async (t) => {
 
   await t.test("a poor swap needs consent while the exit's prices are in doubt", async () => {
     await feed("BTC=30000");
-    await assert.rejects(actionOf("sell-memo 450000USDM USDC"), { code: 6, stderr: /treasury exit.*maximum of 1 %; an exit is worth/ });
+    await assert.rejects(actionOf("sell-memo 450000USDM USDC"), {
+      code: 6,
+      stderr: /treasury exit.*maximum of 1 %; an exit is worth/,
+    });
     assert.equal((await sale("450000USDM", 0n)).way, "swap");
     const found = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: 450_000_000_000n });
     assert.equal(lossLimit(found, found.best ?? assert.fail()), 100n);
@@ -142,15 +173,22 @@ test("with several assets in the treasury", async (t) => {
     }
     await mars.rpc.call("dev_setBalance", [minter.address, denoms.map((denom) => `1000000${denom}`).join()]);
     await feed(prices);
-    for (const native of denoms) await minter.send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
+    for (const native of denoms)
+      await minter.send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
     await everyOrderFits(t, prices);
   });
 
   await t.test("an exit that forfeits assets for one without a price counts as a total loss", async () => {
     await asDao("oracle remove-source BTC");
-    const { quotes } = await quoteGateway(mars, network, { pay: usdm, get: network.asset("BTC"), amount: 100_000_000_000n });
+    const { quotes } = await quoteGateway(mars, network, {
+      pay: usdm,
+      get: network.asset("BTC"),
+      amount: 100_000_000_000n,
+    });
     const exit = quotes.find(({ way }) => way === "exit") ?? assert.fail("no exit");
     assert.deepEqual([exit.getsValue, lossOf(exit)], [undefined, 10_000n]);
-    await assert.rejects(actionOf("sell-memo 100000USDM BTC --way exit --max-loss 99"), { stderr: /--max-loss 100/ });
+    await assert.rejects(actionOf("sell-memo 100000USDM BTC --way exit --max-loss 99"), {
+      stderr: /--max-loss 100/,
+    });
   });
 });

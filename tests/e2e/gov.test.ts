@@ -84,18 +84,39 @@ describe("the MarsDAO", () => {
     await reached(id, "active");
     await output("tx", "gov", "vote", id, "for", "--from", "voter");
     await reached(id, "succeeded");
-    assert.match(await output("query", "gov", "proposal", id), /of staking: buy_back_window: [^,]* → 2 days$/m);
+    assert.match(
+      await output("query", "gov", "proposal", id),
+      /of staking: buy_back_window: [^,]* → 2 days$/m,
+    );
 
     const msg = { update_params: { params: { unbonding: 777_600, buy_back_window: 86_400 } } };
-    const all = JSON.stringify({ title: "t", description: "d", messages: [{ execute: { contract: "staking", msg } }] });
+    const all = JSON.stringify({
+      title: "t",
+      description: "d",
+      messages: [{ execute: { contract: "staking", msg } }],
+    });
     const shown = await output("tx", "gov", "propose", file(all), "--from", "voter", "--dry-run");
-    assert.match(shown, new RegExp(`warning: proposal ${id} is open too, and sets buy_back_window to 2 days;`));
+    assert.match(
+      shown,
+      new RegExp(`warning: proposal ${id} is open too, and sets buy_back_window to 2 days;`),
+    );
     await output("tx", "gov", "veto", id, "--reason", "only a test", "--from", "guardian");
   });
 
   test("refuses a field that the contract would ignore", async () => {
-    const text = (await output("tx", "gov", "template", "guardian")).replace("{ guardian =", "{ new_guardian =");
-    const { status, message } = await failure("tx", "gov", "propose", file(text), "--from", "voter", "--allow-failing");
+    const text = (await output("tx", "gov", "template", "guardian")).replace(
+      "{ guardian =",
+      "{ new_guardian =",
+    );
+    const { status, message } = await failure(
+      "tx",
+      "gov",
+      "propose",
+      file(text),
+      "--from",
+      "voter",
+      "--allow-failing",
+    );
     assert.equal(status, exit.usage);
     assert.match(message, /no field "set_guardian.new_guardian"; the nearest valid name is "guardian"/);
   });
@@ -130,7 +151,10 @@ describe("the MarsDAO", () => {
     writeFileSync(path, wasm);
     const stored = await result<Receipt>("tx", "wasm", "store", path, "--from", "deployer");
     const code = stored.receipt["code_id"] ?? assert.fail("no code id in the receipt");
-    const text = (await output("tx", "gov", "template", "migrate")).replace("code_id = 1", `code_id = ${code}`);
+    const text = (await output("tx", "gov", "template", "migrate")).replace(
+      "code_id = 1",
+      `code_id = ${code}`,
+    );
     const id = await propose(text);
     await pass(id);
     assert.equal((await chain.reader.getContract(protocol.oracle)).codeId, Number(code));
@@ -141,35 +165,71 @@ describe("the MarsDAO", () => {
   });
 
   test("lets the treasury vote in another DAO, with voting power delegated to it", async () => {
-    const { pace, params, sources } = await chain.reader.queryContractSmart(protocol.governance, { config: {} });
+    const { pace, params, sources } = await chain.reader.queryContractSmart(protocol.governance, {
+      config: {},
+    });
     const client = await chain.connect("voter");
     const init = {
-      guardian: null, xms: protocol.xms, sources, contracts: [], pace, params: { ...params, delay: 1, voting: 3_600 },
+      guardian: null,
+      xms: protocol.xms,
+      sources,
+      contracts: [],
+      pace,
+      params: { ...params, delay: 1, voting: 3_600 },
     };
     const code = chain.contracts.governance.code_id;
-    const { contractAddress: other } = await client.instantiate(voter, code, init, "another DAO", chain.gasFactor);
+    const { contractAddress: other } = await client.instantiate(
+      voter,
+      code,
+      init,
+      "another DAO",
+      chain.gasFactor,
+    );
     await output("tx", "staking", "stake", "5000000XMS", "--from", "staker");
     const { height } = await result<{ height: string }>(
-      "tx", "staking", "delegate", protocol.treasury, "--from", "staker");
-    await chain.eventually("the block after the delegation", 30, async () =>
-      (await chain.reader.getHeight()) > Number(height));
-    const text = { propose: { title: "A text", description: "To be decided on", messages: [], dry_run: null } };
+      "tx",
+      "staking",
+      "delegate",
+      protocol.treasury,
+      "--from",
+      "staker",
+    );
+    await chain.eventually(
+      "the block after the delegation",
+      30,
+      async () => (await chain.reader.getHeight()) > Number(height),
+    );
+    const text = {
+      propose: { title: "A text", description: "To be decided on", messages: [], dry_run: null },
+    };
     await client.execute(voter, other, text, chain.gasFactor);
     client.disconnect();
-    await chain.eventually("the vote there to begin", 30, async () =>
-      (await chain.reader.queryContractSmart(other, { proposal: { proposal: 1 } })).status === "active");
+    await chain.eventually(
+      "the vote there to begin",
+      30,
+      async () =>
+        (await chain.reader.queryContractSmart(other, { proposal: { proposal: 1 } })).status === "active",
+    );
 
-    const template = (await output("tx", "gov", "template", "vote")).replace("mars1address-of-the-other-dao", other);
+    const template = (await output("tx", "gov", "template", "vote")).replace(
+      "mars1address-of-the-other-dao",
+      other,
+    );
     const id = await propose(template);
     const shown = await output("query", "gov", "proposal", id);
     assert.match(shown, /1\. treasury: call_dao: .*"choice":"for"/);
     await pass(id);
-    const { vote } = await chain.reader.queryContractSmart(other, { vote: { proposal: 1, voter: protocol.treasury } });
+    const { vote } = await chain.reader.queryContractSmart(other, {
+      vote: { proposal: 1, voter: protocol.treasury },
+    });
     assert.deepEqual(vote, { voter: protocol.treasury, choice: "for", power: "5000000000000" });
   });
 
   test("rejects a proposal that would fail, unless --allow-failing is given", async () => {
-    const text = (await output("tx", "gov", "template", "migrate")).replace("code_id = 1", "code_id = 999999");
+    const text = (await output("tx", "gov", "template", "migrate")).replace(
+      "code_id = 1",
+      "code_id = 999999",
+    );
     const { status, message } = await failure("tx", "gov", "propose", file(text), "--from", "voter");
     assert.equal(status, exit.rejected);
     assert.match(message, /it fails: .*--allow-failing/s);
@@ -187,7 +247,10 @@ describe("the MarsDAO", () => {
       refused("tx", "gov", "vote", id, "for", "--from", "trader"),
       refused(...veto, "voter"),
     ]);
-    assert.deepEqual(refusals.map(({ code }) => code), ["voted", "no_power", "unauthorized"]);
+    assert.deepEqual(
+      refusals.map(({ code }) => code),
+      ["voted", "no_power", "unauthorized"],
+    );
     await output(...veto, "guardian");
     assert.equal((await proposal(id)).status, "vetoed");
   });
@@ -199,8 +262,20 @@ describe("the MarsDAO", () => {
     writeFileSync(network, JSON.stringify({ ...chain.network, mars }));
     const patch = 'patch_params = { contract = "staking", params = { unbonding = 691200 } }';
     const path = file(`title = "A repair"\ndescription = "Why"\n[[messages]]\n${patch}\n`);
-    const flags = ["--allow-failing", "--dry-run", "--gas", "1000000", "--from", "voter", "--network", network];
-    assert.match(await output("tx", "gov", "propose", path, ...flags), /patch_params of staking: unbonding 8 days/);
+    const flags = [
+      "--allow-failing",
+      "--dry-run",
+      "--gas",
+      "1000000",
+      "--from",
+      "voter",
+      "--network",
+      network,
+    ];
+    assert.match(
+      await output("tx", "gov", "propose", path, ...flags),
+      /patch_params of staking: unbonding 8 days/,
+    );
   });
 
   test("says when unstaked XMS can be withdrawn", async () => {

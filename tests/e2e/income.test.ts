@@ -43,13 +43,31 @@ describe("fixed income", () => {
   });
 
   test("marsd: a loan that is covered cannot be liquidated", async () => {
-    const { status, code } = await refused("tx", "notes", "liquidate", date, "BTC", "500USDM", "--borrower", "trader", "--from", "minter");
+    const { status, code } = await refused(
+      "tx",
+      "notes",
+      "liquidate",
+      date,
+      "BTC",
+      "500USDM",
+      "--borrower",
+      "trader",
+      "--from",
+      "minter",
+    );
     assert.deepEqual([status, code], [exit.rejected, "healthy"]);
   });
 
   test("marsd: trades in notes have a limit on their price impact", async () => {
-    for (const trade of [["borrow", date, "3000USDM", "--collateral", "0.2BTC"], ["lend", date, "400USDM"], ["repay", date, "BTC"]]) {
-      assert.match((await failure("tx", "notes", ...trade, "--max-impact", "0.02", "--from", "trader")).message, /price impact/);
+    for (const trade of [
+      ["borrow", date, "3000USDM", "--collateral", "0.2BTC"],
+      ["lend", date, "400USDM"],
+      ["repay", date, "BTC"],
+    ]) {
+      assert.match(
+        (await failure("tx", "notes", ...trade, "--max-impact", "0.02", "--from", "trader")).message,
+        /price impact/,
+      );
     }
   });
 
@@ -71,23 +89,38 @@ describe("membership", () => {
     const token = tokens.at(-1) ?? "";
     await output("tx", "membership", "wear", token, "--from", "trader");
     assert.equal((await result<{ boost: number }>("query", "staking", "staker", "trader")).boost, 1_000);
-    assert.equal((await refused("tx", "membership", "transfer", token, "minter", "--from", "trader")).code, "worn");
+    assert.equal(
+      (await refused("tx", "membership", "transfer", token, "minter", "--from", "trader")).code,
+      "worn",
+    );
     await output("tx", "membership", "take-off", token, "--from", "trader");
     await output("tx", "membership", "transfer", token, "minter", "--from", "trader");
   });
 
   test("marsd: lists and counts more tokens than one query returns", async () => {
     await fillPage(protocol.membership, { mint: { drop: 1 } });
-    assert.equal((await result<{ tokens: string[] }>("query", "membership", "tokens", "minter")).tokens.length, 101);
-    const { invariants: [counted] } = await result<protocol.Invariants>("query", "membership", "invariants");
-    assert.deepEqual(counted, { name: "tokens_of_drop_1_are_counted", left: "101", relation: "=", right: "101", holds: true });
+    assert.equal(
+      (await result<{ tokens: string[] }>("query", "membership", "tokens", "minter")).tokens.length,
+      101,
+    );
+    const {
+      invariants: [counted],
+    } = await result<protocol.Invariants>("query", "membership", "invariants");
+    assert.deepEqual(counted, {
+      name: "tokens_of_drop_1_are_counted",
+      left: "101",
+      relation: "=",
+      right: "101",
+      holds: true,
+    });
   });
 });
 
 describe("payments", () => {
   const shop = new ShopServer();
   after(() => shop.kill());
-  const isPaid = (order: Order) => chain.eventually(`order ${order.id} to be paid`, 30, async () => (await shop.booked(order)).paid);
+  const isPaid = (order: Order) =>
+    chain.eventually(`order ${order.id} to be paid`, 30, async () => (await shop.booked(order)).paid);
 
   test("a shop is paid in USDM for BTC, and knows it after a restart", async () => {
     await shop.register("--till", "staker");
@@ -110,19 +143,53 @@ describe("payments", () => {
     const refunded = await usdm(trader);
     await output("tx", "payments", "refund", merchant, coffee.id, "4.5USDM", "--from", "minter");
     assert.equal(await usdm(trader), refunded + 4_500_000n);
-    await chain.eventually("the shop to book the refund", 30, async () => (await shop.booked(coffee)).refunded === "4500000");
+    await chain.eventually(
+      "the shop to book the refund",
+      30,
+      async () => (await shop.booked(coffee)).refunded === "4500000",
+    );
 
     // The merchant's other till signs the id of an order for a cent.
     const dinner = await shop.order({ usdm: "5000" });
-    const cheap = await output("invoice", "0.01USDM", "--merchant", merchant, "--id", dinner.id, "--till", "staker", "--quiet");
+    const cheap = await output(
+      "invoice",
+      "0.01USDM",
+      "--merchant",
+      merchant,
+      "--id",
+      dinner.id,
+      "--till",
+      "staker",
+      "--quiet",
+    );
     await output("tx", "payments", "pay", cheap.trim(), "--with", "0.001BTC", "--from", "trader");
-    await chain.eventually("the shop to see the cent", 30, async () => (await shop.booked(dinner)).received === "10000");
+    await chain.eventually(
+      "the shop to see the cent",
+      30,
+      async () => (await shop.booked(dinner)).received === "10000",
+    );
     assert.equal((await shop.booked(dinner)).paid, false);
-    assert.equal((await refused("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader")).code, "duplicate");
+    assert.equal(
+      (await refused("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader")).code,
+      "duplicate",
+    );
 
     // The till hears of an invoice that nobody could pay.
     const unpayable = async (number: string, id: string, key: string, expires = "15m") =>
-      (await refused("invoice", "5USDM", "--merchant", number, "--id", id, "--till", key, "--expires", expires)).code;
+      (
+        await refused(
+          "invoice",
+          "5USDM",
+          "--merchant",
+          number,
+          "--id",
+          id,
+          "--till",
+          key,
+          "--expires",
+          expires,
+        )
+      ).code;
     assert.equal(await unpayable("9999", "new", "staker"), "not_found");
     assert.equal(await unpayable(merchant, "new", "trader"), "bad_signature");
     assert.equal(await unpayable(merchant, coffee.id, "staker"), "duplicate");
@@ -134,9 +201,14 @@ describe("payments", () => {
     const { merchants } = await result<Merchants>("query", "payments", "merchants");
     const [first] = merchants;
     const total = merchants.length + 100;
-    await fillPage(chain.contracts.payments.address, { open_merchant: { name: "Kiosk", keys: first?.details.keys } });
+    await fillPage(chain.contracts.payments.address, {
+      open_merchant: { name: "Kiosk", keys: first?.details.keys },
+    });
     assert.equal((await result<Merchants>("query", "payments", "merchants")).merchants.length, total);
     const { invariants } = await result<protocol.Invariants>("query", "payments", "invariants");
-    assert.deepEqual([invariants.length, invariants.at(-1)?.name], [total, `refunds_of_merchant_${total}_were_paid`]);
+    assert.deepEqual(
+      [invariants.length, invariants.at(-1)?.name],
+      [total, `refunds_of_merchant_${total}_were_paid`],
+    );
   });
 });

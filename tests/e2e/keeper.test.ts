@@ -58,18 +58,27 @@ describe("the keeper", () => {
 
   test("pays the stakers' share of the sale once it is planned, and leaves running campaigns alone", async () => {
     const end = (await chain.now()) + 15 * DAY;
-    const { drops: [drop] } = await chain.reader.queryContractSmart(protocol.membership, { drops: {} });
+    const {
+      drops: [drop],
+    } = await chain.reader.queryContractSmart(protocol.membership, { drops: {} });
     const emission = { total: String(40_000n * XMS), duration: 180 * DAY };
     await decide(
       "An emission, an airdrop and a reward for members",
       { contractAddress: protocol.staking, msg: { plan_emission: { emission } } },
-      sendXms(airdrop.address, 7n * XMS, { open: { label: "unclaimed", root: "00".repeat(32), leaves: 1, end } }),
-      sendXms(protocol.membership, BigInt(drop.alive) * XMS, { reward: { drop: drop.drop, each: String(XMS), until: end } }),
+      sendXms(airdrop.address, 7n * XMS, {
+        open: { label: "unclaimed", root: "00".repeat(32), leaves: 1, end },
+      }),
+      sendXms(protocol.membership, BigInt(drop.alive) * XMS, {
+        reward: { drop: drop.drop, each: String(XMS), until: end },
+      }),
     );
     const before = await xmsOf(protocol.staking);
     assert.deepEqual(await reasons("launch"), ["the stakers' share of the sale can be paid"]);
     assert.equal(await xmsOf(protocol.staking), before + 40_000n * XMS);
-    assert.deepEqual((await reasons("fees")).filter((why) => why.includes("drop")), []);
+    assert.deepEqual(
+      (await reasons("fees")).filter((why) => why.includes("drop")),
+      [],
+    );
 
     // For the next tests: enough trade for fees of more than $50.
     await output("tx", "swap", "sell", "150000USDC", "XMS", "--max-impact", "10", "--from", "minter");
@@ -79,7 +88,9 @@ describe("the keeper", () => {
 
   test("returns what is left of an airdrop after its end", async () => {
     const before = await xmsOf(dao);
-    assert.deepEqual(await reasons("launch"), ["the unclaimed XMS of airdrop unclaimed can be returned to the owner"]);
+    assert.deepEqual(await reasons("launch"), [
+      "the unclaimed XMS of airdrop unclaimed can be returned to the owner",
+    ]);
     assert.equal(await xmsOf(dao), before + 7n * XMS);
   });
 
@@ -95,7 +106,10 @@ describe("the keeper", () => {
     assert((await chain.coins(protocol.collector, "uusdc")) < usdc, "USDC was converted");
     // If the collector had no XMS before, distributing it is due only now.
     await once("fees");
-    assert((await xmsOf(protocol.staking)) > staked + xms, "stakers got what was collected and what was bought");
+    assert(
+      (await xmsOf(protocol.staking)) > staked + xms,
+      "stakers got what was collected and what was bought",
+    );
   });
 
   test("closes an epoch that is overdue, once", async () => {
@@ -116,7 +130,17 @@ describe("the keeper", () => {
   test("pays the redemption queue when the budget has refilled", async () => {
     const { epoch_budget } = await protocol.epoch();
     const amount = BigInt(epoch_budget.capacity) + 200_000_000n;
-    await output("tx", "treasury", "redeem", `${amount}uusdm`, "--queue", "--min-out", "1uxms", "--from", "minter");
+    await output(
+      "tx",
+      "treasury",
+      "redeem",
+      `${amount}uusdm`,
+      "--queue",
+      "--min-out",
+      "1uxms",
+      "--from",
+      "minter",
+    );
     assert.notEqual((await protocol.solvency()).queue, "0");
     await moveTo((await chain.now()) + 180);
     assert.equal((await once("settle")).length, 1);
@@ -129,19 +153,35 @@ describe("the keeper", () => {
 
     const { can_open } = await result<{ can_open: number[] }>("query", "notes", "dates");
     const date = can_open[0] ?? assert.fail("no date can be opened");
-    for (const buyer of ["minter", "keeper"]) await output("tx", "swap", "buy", "3000USDM", "USDC", "--from", buyer);
+    for (const buyer of ["minter", "keeper"])
+      await output("tx", "swap", "buy", "3000USDM", "USDC", "--from", buyer);
     await output("tx", "notes", "provide", String(date), "3000USDM", "--from", "minter");
-    await output("tx", "notes", "borrow", String(date), "1000USDM", "--collateral", "0.05BTC", "--from", "trader");
+    await output(
+      "tx",
+      "notes",
+      "borrow",
+      String(date),
+      "1000USDM",
+      "--collateral",
+      "0.05BTC",
+      "--from",
+      "trader",
+    );
     assert.deepEqual(await liquidate(), [], "the loan is covered");
 
     const before = await chain.tokens(keeper, protocol.usdm);
     const loan = { date, asset: { native: "sats" }, borrower: chain.address("trader") };
-    const { late_after } = await chain.reader.queryContractSmart(chain.contracts["fixed-income"].address, { loan });
+    const { late_after } = await chain.reader.queryContractSmart(chain.contracts["fixed-income"].address, {
+      loan,
+    });
     await moveTo(late_after + DAY);
     assert.deepEqual(await liquidate(), [], "a bonus of 1 % does not pay for the sale");
     await moveTo(late_after + 5 * DAY);
     // The debt is a little above 1,000 USDM, so a second payment of 500 would leave dust.
-    assert.deepEqual((await liquidate()).map(({ job }) => job), ["liquidate", "liquidate", "liquidate"]);
+    assert.deepEqual(
+      (await liquidate()).map(({ job }) => job),
+      ["liquidate", "liquidate", "liquidate"],
+    );
     assert.equal((await result<{ debt: string }>("query", "notes", "date", String(date))).debt, "0");
     // A bonus of 5 %, less the fees of selling.
     const gain = (await chain.tokens(keeper, protocol.usdm)) - before;
@@ -152,7 +192,8 @@ describe("the keeper", () => {
   test("reports prices although one feeder has no coins, and the others may not report one asset", async () => {
     await withTestSettings();
     await output("keys", "add", "penniless", "--no-backup");
-    const asset = (name: string) => `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [{ command = ["echo", "1"] }]\n`;
+    const asset = (name: string) =>
+      `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [{ command = ["echo", "1"] }]\n`;
     const feed = `[feed]\nkeys = ["penniless", "staker", "voter", "keeper"]\n${asset("BTC")}${asset("MARS")}`;
     assert.equal((await protocol.price(unfed.asset)).price, null);
     const { status, stderr } = await marsd(["keeper", "once", "feed", ...settings(feed)]);
@@ -185,7 +226,8 @@ describe("the keeper", () => {
       `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [${urls.map((url) => `{ url = "${url}", path = "/usd" }`)}]\n`;
     const feed = `[feed]\nkeys = ["keeper"]\n${asset("BTC", local)}${asset("MARS", local, "https://prices.invalid")}`;
     const env = { HTTPS_PROXY: local, HTTP_PROXY: local, NO_PROXY: "" };
-    for (const command of ["check", "plan"]) await marsd(["keeper", command, ...settings(feed)], undefined, env);
+    for (const command of ["check", "plan"])
+      await marsd(["keeper", command, ...settings(feed)], undefined, env);
     assert.deepEqual({ pairs, tunnels }, { pairs: 2, tunnels: ["prices.invalid:443", "prices.invalid:443"] });
   });
 });

@@ -53,21 +53,28 @@ async function gained(holder: string, act: () => Promise<unknown>) {
 
 /** Lets 100 new accounts buy for 1 USDC each, so that the buyers fill more than one page of a query. */
 async function crowdBuys(): Promise<void> {
-  const buyers = await Promise.all(Array.from({ length: 100 }, async (_, index) => {
-    const key = createHash("sha256").update(`buyer ${index}`).digest();
-    const wallet = await DirectSecp256k1Wallet.fromKey(key, chain.network.bech32_prefix);
-    return { wallet, address: (await wallet.getAccounts())[0]?.address ?? "" };
-  }));
+  const buyers = await Promise.all(
+    Array.from({ length: 100 }, async (_, index) => {
+      const key = createHash("sha256").update(`buyer ${index}`).digest();
+      const wallet = await DirectSecp256k1Wallet.fromKey(key, chain.network.bech32_prefix);
+      return { wallet, address: (await wallet.getAccounts())[0]?.address ?? "" };
+    }),
+  );
   const payment = { denom: "uusdc", amount: "1000000" };
-  await chain.fund(buyers.map(({ address }) => address), [{ denom: chain.feeDenom, amount: "100000" }, payment]);
+  await chain.fund(
+    buyers.map(({ address }) => address),
+    [{ denom: chain.feeDenom, amount: "100000" }, payment],
+  );
   const fee = { amount: [{ denom: chain.feeDenom, amount: "10000" }], gas: "300000" };
   // Signing for all at once would block a busy machine until the node closes its idle connections.
   while (buyers.length > 0) {
-    await Promise.all(buyers.splice(0, 10).map(async ({ wallet, address }) => {
-      const client = await chain.connectWith(wallet);
-      await client.execute(address, sale.address, { buy: {} }, fee, "", [payment]);
-      client.disconnect();
-    }));
+    await Promise.all(
+      buyers.splice(0, 10).map(async ({ wallet, address }) => {
+        const client = await chain.connectWith(wallet);
+        await client.execute(address, sale.address, { buy: {} }, fee, "", [payment]);
+        client.disconnect();
+      }),
+    );
   }
 }
 
@@ -83,7 +90,14 @@ describe("the launch", () => {
     await output("tx", "genesis", "deposit", "600000USDC", "--from", "trader");
     const client = await chain.connect("staker");
     const funds = [{ denom: "uusdc", amount: String(deposits.staker) }];
-    await client.execute(chain.address("staker"), genesis.address, { deposit: {} }, chain.gasFactor, "", funds);
+    await client.execute(
+      chain.address("staker"),
+      genesis.address,
+      { deposit: {} },
+      chain.gasFactor,
+      "",
+      funds,
+    );
     client.disconnect();
   });
 
@@ -100,7 +114,10 @@ describe("the launch", () => {
     assert.deepEqual(await due("launch"), ["genesis can launch", "the sale is over"]);
     await output("tx", "genesis", "launch", "--from", "keeper");
     const { status, launched } = await event(genesis.address);
-    assert.deepEqual([status, launched?.accepted, launched?.usdm], ["closed", String(million), String(million)]);
+    assert.deepEqual(
+      [status, launched?.accepted, launched?.usdm],
+      ["closed", String(million), String(million)],
+    );
     assert.equal(BigInt((await protocol.solvency()).usdm_supply), supply + million);
   });
 
@@ -108,7 +125,9 @@ describe("the launch", () => {
     test(`${role} gets half of the deposit back, as much USDM, and a share of the bonus`, async () => {
       const holder = chain.address(role);
       const { weights, launched } = await event(genesis.address);
-      const { weight } = await chain.reader.queryContractSmart(genesis.address, { account: { address: holder } });
+      const { weight } = await chain.reader.queryContractSmart(genesis.address, {
+        account: { address: holder },
+      });
       const bonus = (BigInt(launched?.bonus ?? "") * BigInt(weight)) / BigInt(weights);
       const got = await gained(holder, () => output("tx", "genesis", "claim", "--from", role));
       const half = deposits[role] / 2n;
@@ -123,7 +142,9 @@ describe("the launch", () => {
     const { outcome } = await event(sale.address);
     // 80,000 USDC at 0.2, and a tenth on top.
     assert.deepEqual([outcome?.sold, outcome?.bonus], ["400000000000", "40000000000"]);
-    const got = await gained(chain.address("trader"), () => output("tx", "sale", "claim", "--from", "trader"));
+    const got = await gained(chain.address("trader"), () =>
+      output("tx", "sale", "claim", "--from", "trader"),
+    );
     assert.deepEqual(got, { uusdc: 0n, usdm: 0n, xms: 0n, vesting: 275_000_000_000n });
   });
 
@@ -135,10 +156,13 @@ describe("the launch", () => {
 
   test("marsd: checks the invariants of the sale over all buyers", async () => {
     const { invariants } = await result<protocol.Invariants>("query", "sale", "invariants");
-    assert.deepEqual(invariants.slice(0, 2).map(({ left, relation, right }) => [left, relation, right]), [
-      ["80000000000", "=", "80000000000"],
-      ["80000000000", "<=", "80000000000"],
-    ]);
+    assert.deepEqual(
+      invariants.slice(0, 2).map(({ left, relation, right }) => [left, relation, right]),
+      [
+        ["80000000000", "=", "80000000000"],
+        ["80000000000", "<=", "80000000000"],
+      ],
+    );
   });
 
   test("all invariants hold", async () => {

@@ -16,28 +16,44 @@ import { Sender } from "mars-sdk/signing";
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const home = mkdtempSync(join(tmpdir(), "mars-mainnet-"));
 const binary = process.env["MARSD"] ?? join(root, "target/node/marsd");
-const env = { PATH: process.env["PATH"], HOME: home, MARSD: binary, MARSD_HOME: home, MARSD_KEYRING_BACKEND: "test" };
+const env = {
+  PATH: process.env["PATH"],
+  HOME: home,
+  MARSD: binary,
+  MARSD_HOME: home,
+  MARSD_KEYRING_BACKEND: "test",
+};
 const read = (...path: string[]): string => readFileSync(join(...path), "utf8");
 const run = (program: string, ...args: string[]) => promisify(execFile)(program, args, { env, cwd: home });
 
 /** Runs a command line. If it fails, the error has its `code` and `stderr`. */
-export const marsd = (line: string): Promise<{ stdout: string; stderr: string }> => run(binary, ...line.split(" "));
-export const result = async <T>(line: string): Promise<T> => JSON.parse((await marsd(`${line} --output json`)).stdout);
+export const marsd = (line: string): Promise<{ stdout: string; stderr: string }> =>
+  run(binary, ...line.split(" "));
+export const result = async <T>(line: string): Promise<T> =>
+  JSON.parse((await marsd(`${line} --output json`)).stdout);
 
-const start = "start --memory --step 1s --no-faucet --rpc-port 0 --rest-port 0 --grpc-port 0 --ready-file ready.json";
+const start =
+  "start --memory --step 1s --no-faucet --rpc-port 0 --rest-port 0 --grpc-port 0 --ready-file ready.json";
 const node = spawn(binary, start.split(" "), { env, cwd: home, stdio: "ignore" });
 node.unref();
-process.once("SIGTERM", () => process.exit(1)).on("exit", () => {
-  node.kill("SIGKILL");
-  rmSync(home, { recursive: true, force: true });
-});
-for (; !existsSync(join(home, "ready.json")); await sleep(50)) assert.equal(node.exitCode ?? node.signalCode, null, "the chain stopped");
+process
+  .once("SIGTERM", () => process.exit(1))
+  .on("exit", () => {
+    node.kill("SIGKILL");
+    rmSync(home, { recursive: true, force: true });
+  });
+for (; !existsSync(join(home, "ready.json")); await sleep(50))
+  assert.equal(node.exitCode ?? node.signalCode, null, "the chain stopped");
 const apis = { rpc: [{ address: JSON.parse(read(home, "ready.json")).rpc }] };
-writeFileSync(join(home, "network.json"), JSON.stringify({ ...JSON.parse(read(root, "scripts/network.json")), apis }));
+writeFileSync(
+  join(home, "network.json"),
+  JSON.stringify({ ...JSON.parse(read(root, "scripts/network.json")), apis }),
+);
 await run(join(root, "scripts/store-keys"));
 
 const accounts = read(root, "packages/marsd/assets/accounts");
-const account = (name: string): string => new RegExp(`^(?:\\d+ )?${name} +(.+)`, "m").exec(accounts)?.[1] ?? assert.fail(name);
+const account = (name: string): string =>
+  new RegExp(`^(?:\\d+ )?${name} +(.+)`, "m").exec(accounts)?.[1] ?? assert.fail(name);
 const standIns: Record<string, string> = { feeder4: "faucet", feeder5: "staker" };
 cpSync(join(root, "deploy"), join(home, "deploy"), { recursive: true, dereference: true });
 symlinkSync(join(root, "artifacts"), join(home, "artifacts"));
@@ -49,11 +65,16 @@ writeFileSync(join(home, "deploy/launch.toml"), filled);
 await marsd("deploy deploy/launch.toml --yes");
 
 export const mars = new Mars(JSON.parse(read(home, "network.json")));
-export const minter = await Sender.of(mars, await Secp256k1HdWallet.fromMnemonic(account("mnemonic"), { prefix: "mars" }));
+export const minter = await Sender.of(
+  mars,
+  await Secp256k1HdWallet.fromMnemonic(account("mnemonic"), { prefix: "mars" }),
+);
 
-export const skip = async (seconds: number): Promise<void> => void (await mars.rpc.call("dev_increaseTime", [seconds]));
+export const skip = async (seconds: number): Promise<void> =>
+  void (await mars.rpc.call("dev_increaseTime", [seconds]));
 let truePrices = "XMS=0.25 BTC=60000";
-export const feed = (prices = truePrices) => marsd(`tx oracle feed ${prices} --from feeder1 --from feeder2 --from feeder3`);
+export const feed = (prices = truePrices) =>
+  marsd(`tx oracle feed ${prices} --from feeder1 --from feeder2 --from feeder3`);
 export const asDao = (line: string) => marsd(`tx ${line} --from governance --impersonate`);
 
 /** Gives USDC feeders, narrows the mint limit, and lets up to 20 BTC back USDM. */

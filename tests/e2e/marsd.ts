@@ -17,7 +17,14 @@ process.on("exit", () => rmSync(home, { recursive: true, force: true }));
 
 /** The exit codes of `marsd`, which scripts depend on. */
 export const exit = {
-  success: 0, usage: 2, config: 3, unreachable: 4, notFound: 5, rejected: 6, failed: 7, timedOut: 8,
+  success: 0,
+  usage: 2,
+  config: 3,
+  unreachable: 4,
+  notFound: 5,
+  rejected: 6,
+  failed: 7,
+  timedOut: 8,
 } as const;
 
 export interface Run {
@@ -26,7 +33,12 @@ export interface Run {
   stderr: string;
 }
 
-function spawned(args: readonly string[], input: string, stop?: AbortSignal, env: NodeJS.ProcessEnv = {}): Promise<Run> {
+function spawned(
+  args: readonly string[],
+  input: string,
+  stop?: AbortSignal,
+  env: NodeJS.ProcessEnv = {},
+): Promise<Run> {
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("MARSD"));
   const child = spawn(binary, args, {
     env: {
@@ -67,7 +79,11 @@ async function addKeys(): Promise<void> {
 let keys: Promise<void> | undefined;
 
 /** Runs `marsd` on the chain under test. `stop` sends it SIGTERM, and `env` is added to its environment. */
-export async function marsd(args: readonly string[], stop?: AbortSignal, env?: NodeJS.ProcessEnv): Promise<Run> {
+export async function marsd(
+  args: readonly string[],
+  stop?: AbortSignal,
+  env?: NodeJS.ProcessEnv,
+): Promise<Run> {
   await (keys ??= addKeys());
   return spawned(args, "", stop, env);
 }

@@ -52,7 +52,13 @@ describe("minting USDM", () => {
       outcome = await marsd.output("tx", "treasury", "mint", "100USDC", "--from", "minter", "--dry-run");
     };
     const { sequence } = await chain.reader.getSequence(minter);
-    assert.deepEqual(await changes(minter, dryRun), { uusdc: 0n, usdm: 0n, held: 0n, minted: 0n, supply: 0n });
+    assert.deepEqual(await changes(minter, dryRun), {
+      uusdc: 0n,
+      usdm: 0n,
+      held: 0n,
+      minted: 0n,
+      supply: 0n,
+    });
     assert.equal((await chain.reader.getSequence(minter)).sequence, sequence);
     assert.match(outcome, /100 USDM/);
   });
@@ -63,8 +69,12 @@ describe("minting USDM", () => {
       const { receipt } = await protocol.simulateMint(uusdc, hundred);
       let events: Awaited<ReturnType<typeof client.execute>>["events"] = [];
       const mint = async () => {
-        const msg = { mint: { min_out: String(hundred), deadline: (await chain.now()) + 300, recipient: null } };
-        ({ events } = await client.execute(trader, protocol.treasury, msg, chain.gasFactor, "", [coin(String(hundred), "uusdc")]));
+        const msg = {
+          mint: { min_out: String(hundred), deadline: (await chain.now()) + 300, recipient: null },
+        };
+        ({ events } = await client.execute(trader, protocol.treasury, msg, chain.gasFactor, "", [
+          coin(String(hundred), "uusdc"),
+        ]));
       };
       assert.deepEqual(await changes(trader, mint), hundredMinted);
       client.disconnect();
@@ -84,7 +94,10 @@ describe("minting USDM", () => {
         fee: "0",
         usdm: String(hundred),
       });
-      assert.deepEqual([receipt?.usdm, receipt?.price, receipt?.fee], [minted["usdm"], minted["price"], minted["fee"]]);
+      assert.deepEqual(
+        [receipt?.usdm, receipt?.price, receipt?.fee],
+        [minted["usdm"], minted["price"], minted["fee"]],
+      );
     });
   }
 
@@ -100,11 +113,15 @@ describe("minting USDM", () => {
     const sender = await Sender.of(chain.mars, await chain.signer("trader"));
     const quote = await chain.mars.mint("100 USDC");
     await sender.send(quote);
-    assert.deepEqual(await changes(trader, () => sender.send(quote, { onPlanned: skipEpoch })), hundredMinted);
+    assert.deepEqual(
+      await changes(trader, () => sender.send(quote, { onPlanned: skipEpoch })),
+      hundredMinted,
+    );
   });
 
   test("marsd: mints to another recipient", async () => {
-    const mint = () => marsd.output("tx", "treasury", "mint", "1.5USDC", "--from", "minter", "--recipient", "staker");
+    const mint = () =>
+      marsd.output("tx", "treasury", "mint", "1.5USDC", "--from", "minter", "--recipient", "staker");
     const staker = chain.address("staker");
     const { uusdc, usdm } = await changes(staker, mint);
     assert.deepEqual({ uusdc, usdm }, { uusdc: 0n, usdm: 1_500_000n });
@@ -117,9 +134,15 @@ describe("minting USDM", () => {
       assert.equal(json[key], answer[key], key);
     }
     const table = await marsd.output("query", "treasury", "solvency");
-    const [whole, fraction] = [BigInt(answer.usdm_supply) / 10n ** 6n, BigInt(answer.usdm_supply) % 10n ** 6n];
+    const [whole, fraction] = [
+      BigInt(answer.usdm_supply) / 10n ** 6n,
+      BigInt(answer.usdm_supply) % 10n ** 6n,
+    ];
     const supply = `${whole}${fraction === 0n ? "" : `.${String(fraction).padStart(6, "0").replace(/0+$/, "")}`}`;
-    assert.match(table.replaceAll(/[_,' ](?=\d{3})/g, ""), new RegExp(`\\b${supply.replace(".", "\\.")} ?USDM`));
+    assert.match(
+      table.replaceAll(/[_,' ](?=\d{3})/g, ""),
+      new RegExp(`\\b${supply.replace(".", "\\.")} ?USDM`),
+    );
   });
 
   test("all invariants of the contracts hold", async () => {

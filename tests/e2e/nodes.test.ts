@@ -12,7 +12,14 @@ import { fromBech32, toBech32 } from "@cosmjs/encoding";
 import * as chain from "./chain.ts";
 import { listen } from "./loopback.ts";
 import { exit, failure, home, output, result } from "./marsd.ts";
-import { type Call, type Faults, field, PUBLIC_NODE, type UnreliableNode, unreliableNode } from "./unreliable.ts";
+import {
+  type Call,
+  type Faults,
+  field,
+  PUBLIC_NODE,
+  type UnreliableNode,
+  unreliableNode,
+} from "./unreliable.ts";
 
 const FUNDS = 1_000_000;
 const PAYERS = 13;
@@ -27,7 +34,10 @@ async function node(t: TestContext, faults: Faults): Promise<UnreliableNode> {
 /** The arguments for a network file with these nodes. */
 function through(...nodes: { url: string }[]): string[] {
   const file = join(home, `${randomUUID()}.json`);
-  writeFileSync(file, JSON.stringify({ ...chain.network, apis: { rpc: nodes.map(({ url }) => ({ address: url })) } }));
+  writeFileSync(
+    file,
+    JSON.stringify({ ...chain.network, apis: { rpc: nodes.map(({ url }) => ({ address: url })) } }),
+  );
   return ["--network", file];
 }
 
@@ -35,7 +45,10 @@ function through(...nodes: { url: string }[]): string[] {
 function payment(amount = 7): { send: string[]; received: () => Promise<bigint> } {
   const payer = payers.pop() ?? assert.fail("raise PAYERS");
   const payee = toBech32(fromBech32(payer).prefix, randomBytes(20));
-  return { send: ["tx", "bank", "send", payee, `${amount}umars`, "--from", payer], received: () => chain.coins(payee, "umars") };
+  return {
+    send: ["tx", "bank", "send", payee, `${amount}umars`, "--from", payer],
+    received: () => chain.coins(payee, "umars"),
+  };
 }
 
 async function direct<T>(call: Call): Promise<T> {
@@ -66,14 +79,18 @@ const withQueries = (queries: Record<string, Buffer | ((request: Buffer) => Buff
     const query = queries[path];
     const value = typeof query === "function" ? query(Buffer.from(data, "hex")) : query;
     if (value) return { response: { code: 0, value: value.toString("base64") } };
-    return path.startsWith("/ibc.") ? { response: { code: 6, codespace: "sdk", log: "unknown query path" } } : undefined;
+    return path.startsWith("/ibc.")
+      ? { response: { code: 6, codespace: "sdk", log: "unknown query path" } }
+      : undefined;
   },
 });
 
 describe("marsd with bad nodes", { concurrency: 6 }, () => {
   before(async () => {
     while (payers.length < PAYERS) {
-      payers.push((await result<{ address: string }>("keys", "add", `payer${payers.length}`, "--no-backup")).address);
+      payers.push(
+        (await result<{ address: string }>("keys", "add", `payer${payers.length}`, "--no-backup")).address,
+      );
     }
     await chain.fund(payers, [{ denom: "umars", amount: String(FUNDS) }]);
     await chain.catchUp(5);
@@ -83,7 +100,11 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     "is public": { ...PUBLIC_NODE, loseResponse: 2 },
     "loses the response to every broadcast": { loseResponse: 1 },
     "is pruned and has no index": { noIndex: true, pruned: 100, lag: 2, loseResponse: 2 },
-    "overstates its height, has no index and loses responses": { noIndex: true, loseResponse: 1, intercept: overstated },
+    "overstates its height, has no index and loses responses": {
+      noIndex: true,
+      loseResponse: 1,
+      intercept: overstated,
+    },
     "always lags": { lag: 3, alwaysLags: true },
   };
   for (const [what, faults] of Object.entries(survivable)) {
@@ -100,15 +121,24 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     const hanging = await listen(createServer());
     t.after(hanging.close);
     const [down, foreign] = [await node(t, { down: true }), await node(t, claiming({ network: "other-1" }))];
-    const [dropping, honest] = [await node(t, { dropBroadcast: 1 }), await node(t, { lag: 2, alwaysLags: true })];
+    const [dropping, honest] = [
+      await node(t, { dropBroadcast: 1 }),
+      await node(t, { lag: 2, alwaysLags: true }),
+    ];
     const { send, received } = payment();
     await output(...send, ...through(hanging, down, foreign, dropping, honest));
     assert.deepEqual([await received(), honest.transactions.size, foreign.transactions.size], [7n, 1, 0]);
   });
 
   test("does not sign again if the transaction itself has used the sequence", async (t) => {
-    const refusal = { code: 32, codespace: "sdk", log: "account sequence mismatch, expected 1, got 0: incorrect account sequence" };
-    const proxy = await node(t, { intercept: (call) => (call.params?.tx ? direct(call).then(() => refusal) : undefined) });
+    const refusal = {
+      code: 32,
+      codespace: "sdk",
+      log: "account sequence mismatch, expected 1, got 0: incorrect account sequence",
+    };
+    const proxy = await node(t, {
+      intercept: (call) => (call.params?.tx ? direct(call).then(() => refusal) : undefined),
+    });
     const { send, received } = payment();
     await output(...send, ...through(proxy));
     assert.equal(await received(), 7n);
@@ -170,15 +200,22 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
   test("takes the gas price from a fee market, within a limit", async (t) => {
     const send = [...payment().send, "--dry-run", "--gas", "200000"];
     const price = "400000000000000000";
-    const feemarket = (amount: string) => ({ "/feemarket.feemarket.v1.Query/GasPrice": field(1, field(1, "umars"), field(2, amount)) });
+    const feemarket = (amount: string) => ({
+      "/feemarket.feemarket.v1.Query/GasPrice": field(1, field(1, "umars"), field(2, amount)),
+    });
     const osmosis = (denom: string) => ({
       "/osmosis.txfees.v1beta1.Query/GetEipBaseFee": field(1, price),
       "/osmosis.txfees.v1beta1.Query/BaseDenom": field(1, denom),
     });
-    const on = async (queries: Record<string, Buffer>) => [...send, ...through(await node(t, withQueries(queries)))];
-    const fee = async (...args: string[]) => (await result<{ fee: { amount: string }[] }>(...args)).fee[0]?.amount;
+    const on = async (queries: Record<string, Buffer>) => [
+      ...send,
+      ...through(await node(t, withQueries(queries))),
+    ];
+    const fee = async (...args: string[]) =>
+      (await result<{ fee: { amount: string }[] }>(...args)).fee[0]?.amount;
     const injective = { "/injective.txfees.v1beta1.Query/GetEipBaseFee": field(1, field(1, price)) };
-    for (const market of [feemarket(price), osmosis("umars"), injective]) assert.equal(await fee(...(await on(market))), "100000");
+    for (const market of [feemarket(price), osmosis("umars"), injective])
+      assert.equal(await fee(...(await on(market))), "100000");
     assert.equal(await fee(...(await on(osmosis("uosmo")))), await fee(...send));
     assert.equal(await fee(...(await on(injective)), "--gas-prices", "1umars"), "200000");
     assert.equal(await fee(...(await on(feemarket(`${price}00`)))), "750000");
@@ -188,11 +225,24 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     const trace = ["channel-0", "channel-110000"].map((channel_id) => ({ port_id: "transfer", channel_id }));
     const versions = {
       DenomTrace: field(1, field(1, "transfer/channel-0/transfer/channel-110000"), field(2, "factory/a/b")),
-      Denom: field(1, field(1, "factory/a/b"), ...trace.map((hop) => field(3, field(1, hop.port_id), field(2, hop.channel_id)))),
+      Denom: field(
+        1,
+        field(1, "factory/a/b"),
+        ...trace.map((hop) => field(3, field(1, hop.port_id), field(2, hop.channel_id))),
+      ),
     };
     for (const [query, response] of Object.entries(versions)) {
-      const proxy = await node(t, withQueries({ [`/ibc.applications.transfer.v1.Query/${query}`]: response }));
-      const found = await result<{ denom: object }>("query", "ibc", "denom", `ibc/${"A".repeat(64)}`, ...through(proxy));
+      const proxy = await node(
+        t,
+        withQueries({ [`/ibc.applications.transfer.v1.Query/${query}`]: response }),
+      );
+      const found = await result<{ denom: object }>(
+        "query",
+        "ibc",
+        "denom",
+        `ibc/${"A".repeat(64)}`,
+        ...through(proxy),
+      );
       assert.deepEqual(found.denom, { base: "factory/a/b", trace });
     }
   });
@@ -200,9 +250,14 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
   test("reads every page of channels", async (t) => {
     const channel = (port: string) => field(1, field(6, port), field(7, "channel-0"));
     const page = (request: Buffer) =>
-      request.includes("more") ? channel("transfer") : Buffer.concat([channel("icahost"), field(2, field(1, "more"))]);
+      request.includes("more")
+        ? channel("transfer")
+        : Buffer.concat([channel("icahost"), field(2, field(1, "more"))]);
     const proxy = await node(t, withQueries({ "/ibc.core.channel.v1.Query/Channels": page }));
     const channels = await result<{ port_id: string }[]>("query", "ibc", "channels", ...through(proxy));
-    assert.deepEqual(channels.map(({ port_id }) => port_id), ["icahost", "transfer"]);
+    assert.deepEqual(
+      channels.map(({ port_id }) => port_id),
+      ["icahost", "transfer"],
+    );
   });
 });

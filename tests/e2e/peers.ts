@@ -19,7 +19,8 @@ export const query = (contract: string, msg: object) => chain.reader.queryContra
 export const execute = (contract: string, msg: object, funds: Coin[] = []) =>
   client.execute(founder, contract, msg, chain.gasFactor, "", funds);
 export const give = (to: string, coins: Coin[]) => client.sendTokens(founder, to, coins, chain.gasFactor);
-export const store = async (file: string | URL) => (await client.upload(founder, readFileSync(file), chain.gasFactor)).codeId;
+export const store = async (file: string | URL) =>
+  (await client.upload(founder, readFileSync(file), chain.gasFactor)).codeId;
 export const code = (name: string) => store(join(peers, `${name}.wasm`));
 export const instantiate = async (codeId: number, msg: object) =>
   (await client.instantiate(founder, codeId, msg, "other project", chain.gasFactor)).contractAddress;

@@ -16,7 +16,10 @@ const usdmUsdc = 2;
 const keeper = chain.address("keeper");
 const PEG = '[peg]\ncoin = "USDC"\nmin_trade = "1000USDM"\nmax_trade = "8000USDM"\n';
 
-const wallet = async () => ({ usdc: await chain.coins(keeper, "uusdc"), usdm: await chain.tokens(keeper, protocol.usdm) });
+const wallet = async () => ({
+  usdc: await chain.coins(keeper, "uusdc"),
+  usdm: await chain.tokens(keeper, protocol.usdm),
+});
 
 /** The minter trades until USDM makes up about this percentage of the pool. */
 async function tilt(percent: bigint): Promise<void> {
@@ -33,12 +36,18 @@ async function trades(why: RegExp): Promise<void> {
   assert(done && rest.length === 0);
   assert.match(done.why, why);
   const now = await wallet();
-  assert(BigInt(done.reward) > 0n && now.usdc >= earlier.usdc + BigInt(done.reward), `${earlier.usdc} became ${now.usdc}`);
+  assert(
+    BigInt(done.reward) > 0n && now.usdc >= earlier.usdc + BigInt(done.reward),
+    `${earlier.usdc} became ${now.usdc}`,
+  );
   assert.equal(now.usdm, earlier.usdm, "it keeps no USDM");
 }
 
 const unpause = (...switches: unknown[]) =>
-  decide("Lift the pauses", ...switches.map((one) => ({ contractAddress: protocol.treasury, msg: { unpause: { switch: one } } })));
+  decide(
+    "Lift the pauses",
+    ...switches.map((one) => ({ contractAddress: protocol.treasury, msg: { unpause: { switch: one } } })),
+  );
 
 describe("the keeper's job peg", () => {
   before(async () => {
@@ -99,39 +108,60 @@ describe("the keeper's job guard", () => {
     await withTestSettings();
     await reportUnfedPrice();
     await moveTo((await chain.now()) + 1_800);
-    assert.match(String(await reasons(guard("BTC", "60000"))), /^MARS: its feeders have been silent for \d+ s$/);
+    assert.match(
+      String(await reasons(guard("BTC", "60000"))),
+      /^MARS: its feeders have been silent for \d+ s$/,
+    );
     assert.deepEqual(await reasons(guard("BTC", "60000")), []);
   });
 
   test("pauses minting with an asset that the oracle overvalues, and with no other", async () => {
     assert.deepEqual(await reasons(guard("BTC", "59000")), [], "within the exit's margin");
-    assert.deepEqual(await reasons(guard("BTC", "57000")), ["BTC: the oracle says 60000 USD, the keeper's sources 57000"]);
+    assert.deepEqual(await reasons(guard("BTC", "57000")), [
+      "BTC: the oracle says 60000 USD, the keeper's sources 57000",
+    ]);
     assert.equal((await refused("tx", "treasury", "mint", "0.001BTC", "--from", "trader")).code, "paused");
   });
 
   test("would pause all minting and redemption if the oracle undervalued much of the backing", async () => {
     const planned = await result<Call[]>("keeper", "plan", ...settings(guard("USDC", "1.05")));
-    assert.deepEqual(planned.filter(({ job }) => job === "guard").map(({ why }) => why), [
-      "USDC: the oracle says 1 USD, the keeper's sources 1.05",
-      "minting and then exiting is profitable, because the oracle undervalues USDC",
-      "exits can take XMS for a false shortfall, because the oracle undervalues USDC",
-      "queued claims can take XMS too cheaply, because the oracle undervalues USDC",
-    ]);
+    assert.deepEqual(
+      planned.filter(({ job }) => job === "guard").map(({ why }) => why),
+      [
+        "USDC: the oracle says 1 USD, the keeper's sources 1.05",
+        "minting and then exiting is profitable, because the oracle undervalues USDC",
+        "exits can take XMS for a false shortfall, because the oracle undervalues USDC",
+        "queued claims can take XMS too cheaply, because the oracle undervalues USDC",
+      ],
+    );
   });
 
   test("pauses a coin that came over IBC v2 when its client is frozen", async (t) => {
     const [active, frozen] = [await withIbcV2(chain.rpc, "Active"), await withIbcV2(chain.rpc, "Frozen")];
     for (const node of [active, frozen]) t.after(node.close);
     const asset = { native: `ibc/${"A".repeat(64)}` };
-    const template = await output("tx", "gov", "template", "foreign-asset", asset.native, "--node", active.url);
+    const template = await output(
+      "tx",
+      "gov",
+      "template",
+      "foreign-asset",
+      asset.native,
+      "--node",
+      active.url,
+    );
     assert.match(template, /^# 0x2260, over 08-wasm-1369, active\n/);
     await decide(
       "A coin from Ethereum",
       { contractAddress: protocol.oracle, msg: { set_source: { asset, source: { fixed: { price: "1" } } } } },
-      { contractAddress: protocol.treasury, msg: { register_asset: { asset, level: "stable", decimals: 6, cap: "1000000" } } },
+      {
+        contractAddress: protocol.treasury,
+        msg: { register_asset: { asset, level: "stable", decimals: 6, cap: "1000000" } },
+      },
     );
     const through = (node: string) => reasons(`nodes = ["${node}"]\n[guard]\nkey = "guardian"`);
     assert.deepEqual(await through(active.url), []);
-    assert.deepEqual(await through(frozen.url), ["0x2260 cannot be sent back: its client 08-wasm-1369 is frozen"]);
+    assert.deepEqual(await through(frozen.url), [
+      "0x2260 cannot be sent back: its client 08-wasm-1369 is frozen",
+    ]);
   });
 });

@@ -64,8 +64,7 @@ export async function mintPausedUntil(): Promise<string> {
   return String(pause.until);
 }
 
-export const price = (asset: Asset) =>
-  mars.query(network.query("oracle", { price: { asset } }));
+export const price = (asset: Asset) => mars.query(network.query("oracle", { price: { asset } }));
 
 /** The price of XMS for redemptions. */
 export async function redemptionPrice(): Promise<string> {
@@ -76,8 +75,11 @@ export async function redemptionPrice(): Promise<string> {
 
 /** The violated invariants of all contracts. */
 export async function brokenInvariants(): Promise<unknown[]> {
-  const answers = await Promise.all(Object.values(chain.contracts).map(({ address: contract }) =>
-    mars.query(contractQuery<Invariants>(contract, { invariants: {} }))));
+  const answers = await Promise.all(
+    Object.values(chain.contracts).map(({ address: contract }) =>
+      mars.query(contractQuery<Invariants>(contract, { invariants: {} })),
+    ),
+  );
   return answers.flatMap(({ invariants }) => invariants).filter(({ holds }) => !holds);
 }
 

@@ -49,7 +49,9 @@ describe("redeeming USDM", () => {
 
   test("marsd: pays XMS at the high price less 0.3 %, exactly", async () => {
     const high = await protocol.redemptionPrice();
-    const xms = await paid(minter, () => output("tx", "treasury", "redeem", `${amount}uusdm`, "--from", "minter"));
+    const xms = await paid(minter, () =>
+      output("tx", "treasury", "redeem", `${amount}uusdm`, "--from", "minter"),
+    );
     assert.equal(xms, payout(amount, high));
   });
 
@@ -57,7 +59,13 @@ describe("redeeming USDM", () => {
     test(`CosmJS, sign mode ${mode}: sends USDM with a message, and receives the same amount`, async () => {
       const client = await chain.connect("trader", mode);
       const high = await protocol.redemptionPrice();
-      const hook = { redeem: { min_out: String(payout(amount, high)), deadline: (await chain.now()) + 300, recipient: null } };
+      const hook = {
+        redeem: {
+          min_out: String(payout(amount, high)),
+          deadline: (await chain.now()) + 300,
+          recipient: null,
+        },
+      };
       const msg = Buffer.from(JSON.stringify(hook)).toString("base64");
       let events: ExecuteResult["events"] = [];
       const xms = await paid(trader, async () => {
@@ -70,7 +78,13 @@ describe("redeeming USDM", () => {
       const event = events.find(({ type }) => type === "wasm-mars_redeem");
       const attributes = Object.fromEntries((event?.attributes ?? []).map(({ key, value }) => [key, value]));
       assert.deepEqual(
-        [attributes["sender"], attributes["recipient"], attributes["usdm"], attributes["price"], attributes["xms"]],
+        [
+          attributes["sender"],
+          attributes["recipient"],
+          attributes["usdm"],
+          attributes["price"],
+          attributes["xms"],
+        ],
         [trader, trader, String(amount), high, String(xms)],
       );
     });
@@ -83,7 +97,9 @@ describe("redeeming USDM", () => {
     // and redeemed.
     const min = (BigInt(level) * 99n) / 100n;
     await refusedEverywhere("trader", ["treasury", "redeem", `${asked}uusdm`, "--min-out", "1uxms"], {
-      code: "epoch_budget", value: String(asked), limit: [min, asked],
+      code: "epoch_budget",
+      value: String(asked),
+      limit: [min, asked],
     });
   });
 

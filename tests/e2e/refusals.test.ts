@@ -12,13 +12,20 @@ import { decide } from "./dao.ts";
 import { reportUnfedPrice, unfed, withTestSettings, withUsdm } from "./stage.ts";
 
 /** Accepts any result by default. With an explicit minimum, `--gas N` sends without a simulation. */
-const mint = (amount: string, ...options: string[]) =>
-  ["treasury", "mint", amount, ...(options.includes("--min-out") ? [] : ["--min-out", "1uusdm"]), ...options];
+const mint = (amount: string, ...options: string[]) => [
+  "treasury",
+  "mint",
+  amount,
+  ...(options.includes("--min-out") ? [] : ["--min-out", "1uusdm"]),
+  ...options,
+];
 const usd = (amount: bigint) => `${amount}uusdc`;
 
 /** A raw mint message, for funds that `marsd tx treasury mint` would never send. */
 const mintWith = async (...funds: string[]) => {
-  const msg = JSON.stringify({ mint: { min_out: "1", deadline: (await chain.now()) + 600, recipient: null } });
+  const msg = JSON.stringify({
+    mint: { min_out: "1", deadline: (await chain.now()) + 600, recipient: null },
+  });
   return ["wasm", "execute", "treasury", msg, ...(funds.length > 0 ? ["--amount", funds.join(",")] : [])];
 };
 
@@ -31,7 +38,11 @@ describe("the treasury rejects minting", () => {
     const { price } = await protocol.price({ native: "sats" });
     assert(price, "BTC has a price");
     const value = (500_000_000n * protocol.atomics(price.band.low)) / 10n ** 20n;
-    await refusedEverywhere("minter", mint("5BTC"), { code: "class_limit", value: String(value), limit: String(room) });
+    await refusedEverywhere("minter", mint("5BTC"), {
+      code: "class_limit",
+      value: String(value),
+      limit: String(room),
+    });
   });
 
   test("above the cap of the asset", async () => {
@@ -46,7 +57,11 @@ describe("the treasury rejects minting", () => {
     const { level, capacity } = (await protocol.epoch()).mint_limit;
     const amount = 9_000_000_000_000n;
     const limit: [bigint, bigint] = [BigInt(level), BigInt(capacity)];
-    await refusedEverywhere("minter", mint(usd(amount)), { code: "mint_limit", value: String(amount), limit });
+    await refusedEverywhere("minter", mint(usd(amount)), {
+      code: "mint_limit",
+      value: String(amount),
+      limit,
+    });
   });
 
   test("above the supply cap", async () => {
@@ -63,7 +78,11 @@ describe("the treasury rejects minting", () => {
     const now = await chain.now();
     const deadline = String(now - 1);
     const value: [bigint, bigint] = [BigInt(now), BigInt(now) + 600n];
-    await refusedEverywhere("minter", mint("100USDC", "--deadline", deadline), { code: "deadline_passed", value, limit: deadline });
+    await refusedEverywhere("minter", mint("100USDC", "--deadline", deadline), {
+      code: "deadline_passed",
+      value,
+      limit: deadline,
+    });
   });
 
   test("for less than the caller's minimum", async () => {
@@ -73,7 +92,11 @@ describe("the treasury rejects minting", () => {
 
   test("with two coins, and without coins", async () => {
     const limit = "one coin of a listed denom";
-    await refusedEverywhere("minter", await mintWith("2uusdc", "1ubusd"), { code: "wrong_funds", value: "1ubusd+2uusdc", limit });
+    await refusedEverywhere("minter", await mintWith("2uusdc", "1ubusd"), {
+      code: "wrong_funds",
+      value: "1ubusd+2uusdc",
+      limit,
+    });
     await refusedEverywhere("minter", await mintWith(), { code: "wrong_funds", value: "nothing", limit });
   });
 
@@ -83,7 +106,10 @@ describe("the treasury rejects minting", () => {
       const limit = await protocol.mintPausedUntil();
       await refusedEverywhere("minter", mint("100USDC"), { code: "paused", value: "mint", limit });
     } finally {
-      await decide("Mint again", { contractAddress: protocol.treasury, msg: { unpause: { switch: "mint" } } });
+      await decide("Mint again", {
+        contractAddress: protocol.treasury,
+        msg: { unpause: { switch: "mint" } },
+      });
     }
     await output("tx", "treasury", "mint", "1USDC", "--from", "minter");
   });

@@ -46,7 +46,9 @@ export class ShopServer {
     return JSON.parse(body);
   }
 
-  async booked({ id }: Order): Promise<{ paid: boolean; expired?: boolean; received?: string; refunded?: string }> {
+  async booked({
+    id,
+  }: Order): Promise<{ paid: boolean; expired?: boolean; received?: string; refunded?: string }> {
     return JSON.parse(await (await fetch(`${this.url}/orders/${id}`)).text());
   }
 
@@ -54,7 +56,14 @@ export class ShopServer {
   private async run(...options: string[]): Promise<string> {
     await this.kill();
     const script = fileURLToPath(new URL("examples/shop/server.mjs", chain.repository));
-    const child = spawn(process.execPath, [script, "--folder", this.folder, "--network", chain.networkFile, ...options]);
+    const child = spawn(process.execPath, [
+      script,
+      "--folder",
+      this.folder,
+      "--network",
+      chain.networkFile,
+      ...options,
+    ]);
     this.child = child;
     let errors = "";
     child.stderr.on("data", (text) => (errors += text));

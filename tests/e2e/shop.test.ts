@@ -19,7 +19,8 @@ import { type Order, ShopServer } from "./shop-server.ts";
 import { withUsdm } from "./stage.ts";
 
 const pay = ({ link }: Pick<Order, "link">) => output("tx", "payments", "pay", link, "--from", "trader");
-const refund = (shop: ShopServer, { id }: Order, amount: string) => output("tx", "payments", "refund", shop.merchant, id, amount, "--from", "minter");
+const refund = (shop: ShopServer, { id }: Order, amount: string) =>
+  output("tx", "payments", "refund", shop.merchant, id, amount, "--from", "minter");
 
 async function newShop(t: TestContext): Promise<ShopServer> {
   const shop = new ShopServer();
@@ -31,15 +32,25 @@ async function newShop(t: TestContext): Promise<ShopServer> {
 
 /** A webhook that checks signatures without the library. `faults` has its response for some orders. */
 async function webhook(t: TestContext, shop: ShopServer) {
-  const key = Buffer.from(readFileSync(join(shop.folder, "webhook-secret"), "utf8").replace("whsec_", ""), "base64");
+  const key = Buffer.from(
+    readFileSync(join(shop.folder, "webhook-secret"), "utf8").replace("whsec_", ""),
+    "base64",
+  );
   const faults = new Map<string, number | "hang">();
   const calls: { message: unknown; accepted: boolean; event: Record<string, unknown> }[] = [];
   const server = createServer(async (request, response) => {
     if (request.url === "/login") return void response.end();
     if (request.url === "/hook") return void response.writeHead(308, { location: "/hook/" }).end();
     const body = await text(request);
-    const { "webhook-id": message, "webhook-timestamp": time, "webhook-signature": signature } = request.headers;
-    assert.equal(signature, `v1,${createHmac("sha256", key).update(`${message}.${time}.${body}`).digest("base64")}`);
+    const {
+      "webhook-id": message,
+      "webhook-timestamp": time,
+      "webhook-signature": signature,
+    } = request.headers;
+    assert.equal(
+      signature,
+      `v1,${createHmac("sha256", key).update(`${message}.${time}.${body}`).digest("base64")}`,
+    );
     assert(Math.abs(Number(time) - Date.now() / 1000) < 300, `signed at ${time}`);
     const event = JSON.parse(body);
     const status = faults.get(event.id) ?? 204;
@@ -52,9 +63,18 @@ async function webhook(t: TestContext, shop: ShopServer) {
 
   /** Waits until exactly these events were accepted for an order, and returns them. */
   async function hears(order: Pick<Order, "id">, ...types: string[]) {
-    const events = () => [...new Map(about(order).filter((call) => call.accepted).map((call) => [call.message, call.event])).values()];
+    const events = () => [
+      ...new Map(
+        about(order)
+          .filter((call) => call.accepted)
+          .map((call) => [call.message, call.event]),
+      ).values(),
+    ];
     await chain.eventually(types.join(), 30, async () => events().length >= types.length);
-    assert.deepEqual(events().map(({ type }) => type), types);
+    assert.deepEqual(
+      events().map(({ type }) => type),
+      types,
+    );
     return events();
   }
   return { flags: ["--webhook", `${url}/hook`], faults, about, hears };
@@ -88,7 +108,10 @@ test("failing notifications hold up no other order, and survive a crash", async 
   await hook.hears(next, "order.paid", "order.refunded");
   await refund(shop, next, "2USDM");
   const events = await hook.hears(next, "order.paid", "order.refunded", "order.refunded");
-  assert.deepEqual(events.map(({ refunded }) => refunded), ["0", "1000000", "3000000"]);
+  assert.deepEqual(
+    events.map(({ refunded }) => refunded),
+    ["0", "1000000", "3000000"],
+  );
   assert.equal(hook.about(next).length, 3);
 });
 
@@ -96,28 +119,70 @@ test("of the orders whose time ran out while the server was down, only the unpai
   const shop = await newShop(t);
   const hook = await webhook(t, shop);
   await shop.start(...hook.flags);
-  const [paid, forged, unpaid] = [await shop.order({ usdm: "1" }), await shop.order({ usdm: "2" }), await shop.order({ usdm: "3" })];
+  const [paid, forged, unpaid] = [
+    await shop.order({ usdm: "1" }),
+    await shop.order({ usdm: "2" }),
+    await shop.order({ usdm: "3" }),
+  ];
   await shop.kill();
   await pay(paid);
-  await pay({ link: await output("invoice", "0.01USDM", "--merchant", shop.merchant, "--id", forged.id, "--till", "staker", "--quiet") });
+  await pay({
+    link: await output(
+      "invoice",
+      "0.01USDM",
+      "--merchant",
+      shop.merchant,
+      "--id",
+      forged.id,
+      "--till",
+      "staker",
+      "--quiet",
+    ),
+  });
   await moveTo(unpaid.expiry + 1);
   await shop.start(...hook.flags);
   await hook.hears(unpaid, "order.expired");
   await hook.hears(paid, "order.paid");
   await hook.hears(forged, "order.wrong_amount");
-  assert.deepEqual([(await shop.booked(paid)).expired, (await shop.booked(unpaid)).expired], [undefined, true]);
+  assert.deepEqual(
+    [(await shop.booked(paid)).expired, (await shop.booked(unpaid)).expired],
+    [undefined, true],
+  );
 });
 
 test("the books, requests and payloads of 0.17.0 keep working", async (t) => {
   const shop = await newShop(t);
   const hook = await webhook(t, shop);
-  const untold = { usdm: "5000000", reference: "table-4", paid: true, payer: "mars1payer", received: "5000000", refunded: "0" };
-  const books = { orders: { untold, open: { usdm: "2000000", paid: false } }, untold: ["untold"], payouts: {} };
+  const untold = {
+    usdm: "5000000",
+    reference: "table-4",
+    paid: true,
+    payer: "mars1payer",
+    received: "5000000",
+    refunded: "0",
+  };
+  const books = {
+    orders: { untold, open: { usdm: "2000000", paid: false } },
+    untold: ["untold"],
+    payouts: {},
+  };
   writeFileSync(join(shop.folder, "books.json"), JSON.stringify(books));
   await shop.start(...hook.flags);
   const [event] = await hook.hears({ id: "untold" }, "order.paid");
   assert.deepEqual(event, { ...event, ...untold });
-  await pay({ link: await output("invoice", "2USDM", "--merchant", shop.merchant, "--id", "open", "--till", "staker", "--quiet") });
+  await pay({
+    link: await output(
+      "invoice",
+      "2USDM",
+      "--merchant",
+      shop.merchant,
+      "--id",
+      "open",
+      "--till",
+      "staker",
+      "--quiet",
+    ),
+  });
   await hook.hears({ id: "open" }, "order.paid");
   const { link } = await shop.order({ usdm: "1", reference: "private tax data\n".repeat(20) });
   assert.match(link, /&s=[\w-]{86}$/);
@@ -134,7 +199,9 @@ test("a request that cannot be served says why", async (t) => {
     ["statement?period=January", /is not a period/],
     ["statement?period=2026&timezone=Asia/Tokyo", /is not period, time_zone or format/],
   ] as const) {
-    const response = await fetch(`${shop.url}/${request}`, { method: request.startsWith("orders") ? "POST" : "GET" });
+    const response = await fetch(`${shop.url}/${request}`, {
+      method: request.startsWith("orders") ? "POST" : "GET",
+    });
     assert.match(await response.text(), reason);
     assert.equal(response.status, 400);
   }
@@ -157,11 +224,27 @@ test("a refund in the next month leaves the first month's files unchanged, and t
   /** A month's files from marsd, which must equal the package's, and the server's CSV. */
   async function exported(month: string) {
     const period = `${year}-${month}`;
-    const command = ["query", "payments", "statement", shop.merchant, "--period", period, "--time-zone", timeZone];
+    const command = [
+      "query",
+      "payments",
+      "statement",
+      shop.merchant,
+      "--period",
+      period,
+      "--time-zone",
+      timeZone,
+    ];
     const [csv, json] = [await marsd([...command, "--quiet"]), await output(...command, "--output", "json")];
     assert.equal(csv.status, exit.success, csv.stderr);
-    const statement: Statement = await readStatement(chain.mars, { merchant: Number(shop.merchant), period, timeZone });
-    assert.deepEqual([csv.stdout, json], [statementFile(statement, "csv").text, statementFile(statement, "json").text]);
+    const statement: Statement = await readStatement(chain.mars, {
+      merchant: Number(shop.merchant),
+      period,
+      timeZone,
+    });
+    assert.deepEqual(
+      [csv.stdout, json],
+      [statementFile(statement, "csv").text, statementFile(statement, "json").text],
+    );
     const served = await (await fetch(`${shop.url}/statement?period=${period}&time_zone=${timeZone}`)).text();
     return { ...statement, csv: csv.stdout, warning: csv.stderr, json, served };
   }
@@ -171,7 +254,11 @@ test("a refund in the next month leaves the first month's files unchanged, and t
   const [description, returnUrl] = ["3 tacos al pastor", "https://shop.example/thanks"];
   const price = { currency: "MXN", amount: "85.50", rate: "17.1" };
   const tacos = await shop.order({ ...price, reference: "=A1", description, return_url: returnUrl });
-  const shown = await invoiceDetails(chain.mars, chain.mars.network, parseLink(tacos.link) ?? assert.fail(tacos.link));
+  const shown = await invoiceDetails(
+    chain.mars,
+    chain.mars.network,
+    parseLink(tacos.link) ?? assert.fail(tacos.link),
+  );
   assert.deepEqual(shown, { description, reference: "=A1", returnUrl, price });
   await pay(tacos);
   await pay(await shop.order({ amount: "600", currency: "JPY", reference: "注文-7" }));

@@ -41,13 +41,24 @@ export async function withTestSettings(): Promise<void> {
 
 /** Reports a price of $1 for the unfed coin, once. It needs the test settings. */
 export async function reportUnfedPrice(): Promise<void> {
-  await Promise.all(feeders.map(async (feeder) => {
-    const client = await chain.connect(feeder);
-    const report = { asset: coin, price: "1", time: await chain.now() };
-    await client.execute(chain.address(feeder), protocol.oracle, { feed: { reports: [report] } }, chain.gasFactor);
-    client.disconnect();
-  }));
-  await chain.eventually("the price of the unfed coin", 30, async () => (await protocol.price(coin)).price !== null);
+  await Promise.all(
+    feeders.map(async (feeder) => {
+      const client = await chain.connect(feeder);
+      const report = { asset: coin, price: "1", time: await chain.now() };
+      await client.execute(
+        chain.address(feeder),
+        protocol.oracle,
+        { feed: { reports: [report] } },
+        chain.gasFactor,
+      );
+      client.disconnect();
+    }),
+  );
+  await chain.eventually(
+    "the price of the unfed coin",
+    30,
+    async () => (await protocol.price(coin)).price !== null,
+  );
 }
 
 /** Mints the USDM that an account lacks to hold `amount`, in base units. */
@@ -58,16 +69,29 @@ export async function withUsdm(role: chain.Role, amount: bigint): Promise<void> 
 
 /** Skips epochs until more than `amount` can be redeemed. */
 export async function withBudget(amount: bigint): Promise<void> {
-  await skipEpochsUntil("a redemption budget", async () => BigInt((await protocol.epoch()).epoch_budget.level) > amount);
+  await skipEpochsUntil(
+    "a redemption budget",
+    async () => BigInt((await protocol.epoch()).epoch_budget.level) > amount,
+  );
 }
 
 /** Lets the MarsDAO create a drop of 200 free membership tokens. */
 export async function createDrop(): Promise<void> {
   const drop = {
-    class: "captain", name: "Captain", text: "", art: "<svg/>", supply: 200, price: null, list: null,
-    open: { start: 0, limit: 100 }, end: 4_000_000_000,
+    class: "captain",
+    name: "Captain",
+    text: "",
+    art: "<svg/>",
+    supply: 200,
+    price: null,
+    list: null,
+    open: { start: 0, limit: 100 },
+    end: 4_000_000_000,
   };
-  await decide("A drop of captains", { contractAddress: protocol.membership, msg: { create_drop: { drop } } });
+  await decide("A drop of captains", {
+    contractAddress: protocol.membership,
+    msg: { create_drop: { drop } },
+  });
 }
 
 /** Skips to the time from which genesis and the sale accept payments. */

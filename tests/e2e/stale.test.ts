@@ -22,7 +22,9 @@ describe("an expired price", () => {
     assert.deepEqual([refusal?.code, refusal?.value, refusal?.limit], ["no_price", "0", "3"]);
 
     await refusedEverywhere("minter", ["treasury", "mint", `1000000${unfed.denom}`, "--min-out", "1uusdm"], {
-      code: "no_price", value: `${refusal?.message}: 0 of 3`, limit: "a fresh price",
+      code: "no_price",
+      value: `${refusal?.message}: 0 of 3`,
+      limit: "a fresh price",
     });
   });
 });

@@ -20,12 +20,24 @@ async function merchantWith(payments: number): Promise<number> {
   const { privateKey: key, publicKey } = generateKeyPairSync("ec", { namedCurve: "secp256k1" });
   const point = publicKey.export({ type: "spki", format: "der" }).subarray(-65);
   const till = `${ECDH.convertKey(point, "secp256k1", undefined, "hex", "compressed")}`;
-  const { receipt } = await result<{ receipt: { merchant: string } }>("tx", "payments", "open", "Kiosk", "--till", till, "--from", "minter");
+  const { receipt } = await result<{ receipt: { merchant: string } }>(
+    "tx",
+    "payments",
+    "open",
+    "Kiosk",
+    "--till",
+    till,
+    "--from",
+    "minter",
+  );
   const [merchant, expiry] = [Number(receipt.merchant), (await chain.now()) + 86_400];
   const [chainId, contract] = [chain.network.chain_id, chain.contracts.payments.address];
   const payment = (number: number) => {
     const invoice = { merchant, id: `sale-${number}`, usdm: "10000", expiry };
-    const signature = sign("sha256", Buffer.from(invoiceText({ chainId, contract, invoice })), { key, dsaEncoding: "ieee-p1363" }).toString("hex");
+    const signature = sign("sha256", Buffer.from(invoiceText({ chainId, contract, invoice })), {
+      key,
+      dsaEncoding: "ieee-p1363",
+    }).toString("hex");
     const msg = btoa(JSON.stringify({ pay: { invoice, signature, deadline: expiry } }));
     return { contractAddress: protocol.usdm, msg: { send: { contract, amount: invoice.usdm, msg } } };
   };
@@ -33,15 +45,21 @@ async function merchantWith(payments: number): Promise<number> {
   const client = await chain.connect("trader");
   const fee = { gas: "25000000", amount: [{ denom: chain.feeDenom, amount: "1000000" }] };
   for (let paid = 0; paid < payments; paid += PER_TRANSACTION) {
-    await client.executeMultiple(chain.address("trader"), Array.from({ length: PER_TRANSACTION }, (_, index) => payment(paid + index)), fee);
+    await client.executeMultiple(
+      chain.address("trader"),
+      Array.from({ length: PER_TRANSACTION }, (_, index) => payment(paid + index)),
+      fee,
+    );
   }
   client.disconnect();
   return merchant;
 }
 
 const clients: Record<string, (merchant: number) => Promise<string>> = {
-  marsd: (merchant) => output("query", "payments", "statement", `${merchant}`, "--period", period, "--time-zone", timeZone),
-  "mars-sdk": async (merchant) => statementFile(await readStatement(chain.mars, { merchant, period, timeZone }), "csv").text,
+  marsd: (merchant) =>
+    output("query", "payments", "statement", `${merchant}`, "--period", period, "--time-zone", timeZone),
+  "mars-sdk": async (merchant) =>
+    statementFile(await readStatement(chain.mars, { merchant, period, timeZone }), "csv").text,
 };
 
 test("ten times the payments take about ten times as long", async (t) => {
@@ -58,7 +76,9 @@ test("ten times the payments take about ten times as long", async (t) => {
       short += (await time(small, 1_000)) / 3;
       long += (await time(large, 10_000)) / 3;
     }
-    t.diagnostic(`${name}: ${short.toFixed()} ms and ${long.toFixed()} ms, ${(long / short).toFixed(1)} times as long`);
+    t.diagnostic(
+      `${name}: ${short.toFixed()} ms and ${long.toFixed()} ms, ${(long / short).toFixed(1)} times as long`,
+    );
     assert(long < 15 * short, `${name} took ${long} ms against ${short} ms`);
   }
 });

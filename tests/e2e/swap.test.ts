@@ -46,9 +46,16 @@ describe("Mars Swap", () => {
   after(() => client.disconnect());
 
   test("has the pools of the deployment with liquidity, and pays fees to the collector", async () => {
-    const pairs = await Promise.all([xmsUsdc, usdmUsdc, xmsUsdm].map(async (id) =>
-      (await protocol.pool(id)).assets.map(({ asset }) => asset)));
-    assert.deepEqual(pairs, [[xms, uusdc], [usdm, uusdc], [xms, usdm]]);
+    const pairs = await Promise.all(
+      [xmsUsdc, usdmUsdc, xmsUsdm].map(async (id) =>
+        (await protocol.pool(id)).assets.map(({ asset }) => asset),
+      ),
+    );
+    assert.deepEqual(pairs, [
+      [xms, uusdc],
+      [usdm, uusdc],
+      [xms, usdm],
+    ]);
     for (const id of [xmsUsdc, usdmUsdc, xmsUsdm]) assert(BigInt((await protocol.pool(id)).lp_supply) > 0n);
     const { fee_collector } = await chain.reader.queryContractSmart(protocol.swap, { config: {} });
     assert.equal(fee_collector, protocol.collector);
@@ -58,7 +65,10 @@ describe("Mars Swap", () => {
     const amount = 100_000_000n;
     const { base, quote } = await reserves(xmsUsdc);
     const [owedBefore] = (await protocol.pool(xmsUsdc)).fees_owed.map(BigInt);
-    const [usdcBefore, xmsBefore] = [await chain.coins(trader, "uusdc"), await chain.tokens(trader, protocol.xms)];
+    const [usdcBefore, xmsBefore] = [
+      await chain.coins(trader, "uusdc"),
+      await chain.tokens(trader, protocol.xms),
+    ];
     await output("tx", "swap", "sell", "100USDC", "XMS", "--from", "trader");
     const { out, owed } = sold(amount, quote, base);
     assert.equal(await chain.coins(trader, "uusdc"), usdcBefore - amount);
@@ -70,8 +80,19 @@ describe("Mars Swap", () => {
   test("marsd: buys an exact amount for the simulated price", async () => {
     const bought = 40_000_000n;
     const simulated = await result<{ expected: { offer: { amount: string } } }>(
-      "tx", "swap", "buy", "40XMS", "USDC", "--from", "trader", "--dry-run");
-    const [usdcBefore, xmsBefore] = [await chain.coins(trader, "uusdc"), await chain.tokens(trader, protocol.xms)];
+      "tx",
+      "swap",
+      "buy",
+      "40XMS",
+      "USDC",
+      "--from",
+      "trader",
+      "--dry-run",
+    );
+    const [usdcBefore, xmsBefore] = [
+      await chain.coins(trader, "uusdc"),
+      await chain.tokens(trader, protocol.xms),
+    ];
     await output("tx", "swap", "buy", "40XMS", "USDC", "--from", "trader");
     assert.equal(await chain.tokens(trader, protocol.xms), xmsBefore + bought);
     assert.equal(await chain.coins(trader, "uusdc"), usdcBefore - BigInt(simulated.expected.offer.amount));
@@ -81,32 +102,54 @@ describe("Mars Swap", () => {
     test(`CosmJS, sign mode ${mode}: swaps XMS through two pools with a single transfer out, as simulated`, async () => {
       const signing = await chain.connect("trader", mode);
       const amount = 8_000_000n;
-      const route = [{ pool: xmsUsdc, ask: uusdc }, { pool: usdmUsdc, ask: usdm }];
+      const route = [
+        { pool: xmsUsdc, ask: uusdc },
+        { pool: usdmUsdc, ask: usdm },
+      ];
       const question = { simulate_swap: { offer: xms, amount: String(amount), route } };
       const { receipt } = await chain.reader.queryContractSmart(protocol.swap, question);
       const { base, quote } = await reserves(xmsUsdc);
       const first = sold(amount, base, quote);
       const before = await chain.tokens(trader, protocol.usdm);
-      const msg = encodeMessage({ swap: { route, min_out: receipt.ask.amount, deadline: await deadline(), recipient: null } });
+      const msg = encodeMessage({
+        swap: { route, min_out: receipt.ask.amount, deadline: await deadline(), recipient: null },
+      });
       const send = { send: { contract: protocol.swap, amount: String(amount), msg } };
       const done = await signing.execute(trader, protocol.xms, send, chain.gasFactor);
       signing.disconnect();
       assert.equal(await chain.tokens(trader, protocol.usdm), before + BigInt(receipt.ask.amount));
-      const hops = events.all(done.events, "mars_hop").map(({ pool, received, protocol_fee }) => [pool, received, protocol_fee]);
+      const hops = events
+        .all(done.events, "mars_hop")
+        .map(({ pool, received, protocol_fee }) => [pool, received, protocol_fee]);
       assert.deepEqual(hops[0], [String(xmsUsdc), String(first.out), String(first.owed)]);
-      assert.deepEqual(hops.map(([pool]) => pool), [String(xmsUsdc), String(usdmUsdc)]);
+      assert.deepEqual(
+        hops.map(([pool]) => pool),
+        [String(xmsUsdc), String(usdmUsdc)],
+      );
       // There are no transfers between the pools, only one in and one out.
       assert.equal(events.one(done.events, "mars_swap")["received"], receipt.ask.amount);
-      const moves = done.events.filter(({ type, attributes }) =>
-        type === "wasm" && attributes.some(({ key, value }) => key === "action" && ["send", "transfer"].includes(value)));
+      const moves = done.events.filter(
+        ({ type, attributes }) =>
+          type === "wasm" &&
+          attributes.some(({ key, value }) => key === "action" && ["send", "transfer"].includes(value)),
+      );
       assert.equal(moves.length, 2);
-      assert(!done.events.some(({ type, attributes }) =>
-        type === "transfer" && attributes.some(({ value }) => value.endsWith("uusdc"))), "no USDC is sent");
+      assert(
+        !done.events.some(
+          ({ type, attributes }) =>
+            type === "transfer" && attributes.some(({ value }) => value.endsWith("uusdc")),
+        ),
+        "no USDC is sent",
+      );
     });
   }
 
   test("marsd: provides liquidity in proportion to the reserves, stakes it, and withdraws it", async () => {
-    const { reserves: [base = "", quote = ""], lp_supply, lp_token } = await protocol.pool(xmsUsdc);
+    const {
+      reserves: [base = "", quote = ""],
+      lp_supply,
+      lp_token,
+    } = await protocol.pool(xmsUsdc);
     const usdc = 10_000_000n;
     const given = (usdc * BigInt(base)) / BigInt(quote);
     const question = { simulate_provide: { pool: xmsUsdc, amounts: [String(given), String(usdc)] } };
@@ -120,12 +163,21 @@ describe("Mars Swap", () => {
 
     await output("tx", "incentives", "deposit", String(xmsUsdc), "--from", "trader");
     const { mining } = await result<{ mining: { pool: number; lp: string }[] }>("query", "account", "trader");
-    assert.deepEqual(mining.map((stake) => [stake.pool, BigInt(stake.lp)]), [[xmsUsdc, lp]]);
-    assert.match(await output("query", "account", "trader"), new RegExp(`staked liquidity +[\\d,.]+ LP +in pool ${xmsUsdc}`));
+    assert.deepEqual(
+      mining.map((stake) => [stake.pool, BigInt(stake.lp)]),
+      [[xmsUsdc, lp]],
+    );
+    assert.match(
+      await output("query", "account", "trader"),
+      new RegExp(`staked liquidity +[\\d,.]+ LP +in pool ${xmsUsdc}`),
+    );
     await output("tx", "incentives", "withdraw", String(xmsUsdc), "--from", "trader");
 
     const now = await protocol.pool(xmsUsdc);
-    const [xmsBefore, usdcBefore] = [await chain.tokens(trader, protocol.xms), await chain.coins(trader, "uusdc")];
+    const [xmsBefore, usdcBefore] = [
+      await chain.tokens(trader, protocol.xms),
+      await chain.coins(trader, "uusdc"),
+    ];
     await output("tx", "swap", "withdraw", String(xmsUsdc), "--from", "trader");
     const part = (reserve = "") => (BigInt(reserve) * lp) / BigInt(now.lp_supply);
     assert.equal(await chain.tokens(trader, lp_token), 0n);
@@ -134,10 +186,13 @@ describe("Mars Swap", () => {
   });
 
   test("anyone can send the fees to the collector", async () => {
-    const owed = await Promise.all([xmsUsdc, usdmUsdc].map(async (id) => (await protocol.pool(id)).fees_owed.map(BigInt)));
+    const owed = await Promise.all(
+      [xmsUsdc, usdmUsdc].map(async (id) => (await protocol.pool(id)).fees_owed.map(BigInt)),
+    );
     const [[ofXms = 0n, ofUsdc = 0n] = [], [ofUsdm = 0n, alsoUsdc = 0n] = []] = owed;
     const holds = async () => [
-      await chain.tokens(protocol.collector, protocol.xms), await chain.tokens(protocol.collector, protocol.usdm),
+      await chain.tokens(protocol.collector, protocol.xms),
+      await chain.tokens(protocol.collector, protocol.usdm),
       await chain.coins(protocol.collector, "uusdc"),
     ];
     const [xmsBefore = 0n, usdmBefore = 0n, usdcBefore = 0n] = await holds();
@@ -150,8 +205,16 @@ describe("Mars Swap", () => {
     const xmsBefore = await chain.tokens(protocol.collector, protocol.xms);
     assert(xmsBefore > 0n);
     const { receipt } = await result<{ receipt: Record<string, string> }>(
-      "tx", "collector", "distribute", "--from", "keeper");
-    assert.deepEqual([receipt["to_stakers"], receipt["burned"], receipt["retained"]], [String(xmsBefore), "0", "0"]);
+      "tx",
+      "collector",
+      "distribute",
+      "--from",
+      "keeper",
+    );
+    assert.deepEqual(
+      [receipt["to_stakers"], receipt["burned"], receipt["retained"]],
+      [String(xmsBefore), "0", "0"],
+    );
     assert.equal(await chain.tokens(protocol.collector, protocol.xms), 0n);
     const again = await refused("tx", "collector", "distribute", "--from", "keeper");
     assert.equal(again.code, "too_early");
@@ -161,17 +224,44 @@ describe("Mars Swap", () => {
     const { base, quote } = await reserves(xmsUsdc);
     const { out } = sold(100_000_000n, quote, base);
     const books = await protocol.books(trader);
-    const command = ["tx", "swap", "sell", "100USDC", "XMS", "--from", "trader", "--min-out", `${out + 1n}uxms`];
+    const command = [
+      "tx",
+      "swap",
+      "sell",
+      "100USDC",
+      "XMS",
+      "--from",
+      "trader",
+      "--min-out",
+      `${out + 1n}uxms`,
+    ];
     for (const options of [["--dry-run"], []]) {
       const { status, code, value, limit } = await refused(...command, ...options);
-      assert.deepEqual({ status, code, value, limit }, { status: exit.rejected, code: "min_out", value: String(out), limit: String(out + 1n) });
+      assert.deepEqual(
+        { status, code, value, limit },
+        { status: exit.rejected, code: "min_out", value: String(out), limit: String(out + 1n) },
+      );
     }
-    const order = { route: [{ pool: xmsUsdc, ask: xms }], min_out: String(out + 1n), deadline: await deadline(), recipient: null };
-    const execution = client.execute(trader, protocol.swap, { swap: order }, calculateFee(500_000, chain.gasPrice), "",
-      [{ denom: "uusdc", amount: "100000000" }]);
+    const order = {
+      route: [{ pool: xmsUsdc, ask: xms }],
+      min_out: String(out + 1n),
+      deadline: await deadline(),
+      recipient: null,
+    };
+    const execution = client.execute(
+      trader,
+      protocol.swap,
+      { swap: order },
+      calculateFee(500_000, chain.gasPrice),
+      "",
+      [{ denom: "uusdc", amount: "100000000" }],
+    );
     await assert.rejects(execution, (error: Error) => {
       const { code, value, limit } = refusalIn(error.message);
-      assert.deepEqual({ code, value, limit }, { code: "min_out", value: String(out), limit: String(out + 1n) });
+      assert.deepEqual(
+        { code, value, limit },
+        { code: "min_out", value: String(out), limit: String(out + 1n) },
+      );
       return true;
     });
     assert.deepEqual(await protocol.books(trader), books);
@@ -181,10 +271,19 @@ describe("Mars Swap", () => {
   test("a pool paused by the guardian is routed around, and allows withdrawals", async () => {
     await output("tx", "swap", "provide", String(xmsUsdm), "4XMS,1USDM", "--from", "trader");
     await output("tx", "swap", "pause", `swap:${xmsUsdm}`, "--from", "guardian");
-    const order = { route: [{ pool: xmsUsdm, ask: usdm }], min_out: "1", deadline: await deadline(), recipient: null };
-    const send = { send: { contract: protocol.swap, amount: "4000000", msg: encodeMessage({ swap: order }) } };
-    await assert.rejects(client.execute(trader, protocol.xms, send, chain.gasFactor), (error: Error) =>
-      refusalIn(error.message).code === "paused");
+    const order = {
+      route: [{ pool: xmsUsdm, ask: usdm }],
+      min_out: "1",
+      deadline: await deadline(),
+      recipient: null,
+    };
+    const send = {
+      send: { contract: protocol.swap, amount: "4000000", msg: encodeMessage({ swap: order }) },
+    };
+    await assert.rejects(
+      client.execute(trader, protocol.xms, send, chain.gasFactor),
+      (error: Error) => refusalIn(error.message).code === "paused",
+    );
     // Without the pause, this pool would be the best route in at least one direction.
     await output("tx", "swap", "sell", "8XMS", "USDM", "--from", "trader");
     await output("tx", "swap", "sell", "1USDM", "XMS", "--from", "trader");

@@ -24,7 +24,10 @@ const send: Sender["send"] = (...args) => new Sender(mars, minter.signer, minter
 async function traded(amount: string, symbol: string): Promise<bigint> {
   const before = await held(symbol);
   const after = await undone(async () => send(await mars.trade(amount, symbol)).then(() => held(symbol)));
-  assert.equal(await undone(() => marsd(`tx trade ${amount} ${symbol} --from minter`).then(() => held(symbol))), after);
+  assert.equal(
+    await undone(() => marsd(`tx trade ${amount} ${symbol} --from minter`).then(() => held(symbol))),
+    after,
+  );
   return after - before;
 }
 
@@ -48,9 +51,12 @@ test("USDC buys USDM at par up to the mint limit, and not at any price beyond it
   await enterStageTwo();
   const { mint_limit, room } = await mars.query(network.query("treasury", { epoch: {} }));
   const limit = BigInt(Math.min(Number(mint_limit.level), Number(room)));
-  for (const usdc of [100_000_000n, limit]) assert.equal(await traded(`${formatUnits(usdc, 6)}USDC`, "USDM"), usdc);
+  for (const usdc of [100_000_000n, limit])
+    assert.equal(await traded(`${formatUnits(usdc, 6)}USDC`, "USDM"), usdc);
   await assert.rejects(mars.trade("9000000USDC", "USDM"), /mint_limit/);
-  await assert.rejects(marsd("tx trade 9000000USDC USDM --from minter"), { stderr: /cannot mint.*cannot swap.*mint_limit/s });
+  await assert.rejects(marsd("tx trade 9000000USDC USDM --from minter"), {
+    stderr: /cannot mint.*cannot swap.*mint_limit/s,
+  });
 });
 
 test("a swap that barely beats the exit cannot slip below it", () =>
@@ -59,7 +65,8 @@ test("a swap that barely beats the exit cannot slip below it", () =>
     const { way, minReceived } = await mars.trade("200000USDM", "USDC");
     assert.equal(way, "swap");
     const { stdout } = await marsd("tx trade 200000USDM USDC --from minter --dry-run");
-    for (const least of [minReceived[0]?.amount, /"min_out": "(\d+)/.exec(stdout)?.[1]]) assert(Number(least) >= 199_900e6, `${least}`);
+    for (const least of [minReceived[0]?.amount, /"min_out": "(\d+)/.exec(stdout)?.[1]])
+      assert(Number(least) >= 199_900e6, `${least}`);
   }));
 
 test("a small sale survives another one ahead of it while it still beats the exit", () =>
@@ -67,7 +74,10 @@ test("a small sale survives another one ahead of it while it still beats the exi
     const quote = await mars.trade("100USDM", "USDC");
     assert.equal(quote.way, "swap");
     const { stdout } = await marsd("tx trade 100USDM USDC --from minter --dry-run");
-    assert.deepEqual([`${quote.minReceived[0]?.amount}`, /"min_out": "(\d+)/.exec(stdout)?.[1]], ["99950000", "99950000"]);
+    assert.deepEqual(
+      [`${quote.minReceived[0]?.amount}`, /"min_out": "(\d+)/.exec(stdout)?.[1]],
+      ["99950000", "99950000"],
+    );
     await marsd("tx swap sell 1000USDM USDC --from minter");
     await send(quote);
   }));
@@ -96,24 +106,34 @@ test("an exit with much of an asset whose price is old warns, and goes through",
     await feed("USDC=1 XMS=0.25");
     const { way, warnings } = await mars.trade("400000USDM", "USDC");
     assert.deepEqual([way, warnings], ["exit", ["stale"]]);
-    assert.match((await marsd("tx trade 400000USDM USDC --from minter --quiet")).stderr, /warning: .*BTC is not current/);
+    assert.match(
+      (await marsd("tx trade 400000USDM USDC --from minter --quiet")).stderr,
+      /warning: .*BTC is not current/,
+    );
     await marsd("tx pause-all --from guardian");
     assert((await traded("100USDM", "USDC")) > 90_000_000n);
     await assert.rejects(mars.trade("100USDM", "XMS"), /paused.*Mars\.exit/);
-    await assert.rejects(marsd("tx trade 100USDM XMS --from minter"), { stderr: /hint: get .* with marsd tx treasury exit/ });
+    await assert.rejects(marsd("tx trade 100USDM XMS --from minter"), {
+      stderr: /hint: get .* with marsd tx treasury exit/,
+    });
   }));
 
 test("just above the mint limit, a trade names what fits, and takes the pool only on request", () =>
   undone(async () => {
     await feed();
     await send(await mars.mint("561000USDC"));
-    const { fits } = await mars.trade("440000USDC", "USDM").then(() => assert.fail("it swaps"), (error: PoorPrice) => error);
+    const { fits } = await mars.trade("440000USDC", "USDM").then(
+      () => assert.fail("it swaps"),
+      (error: PoorPrice) => error,
+    );
     assert(fits && fits.amount >= 439_000_000_000n);
     assert.equal((await mars.trade(fits, "USDM")).way, "mint");
     const line = "tx trade 440000USDC USDM --from minter --dry-run --output json";
     await assert.rejects(marsd(line), { code: 6, stderr: /trade 439,0\d\d USDC now/ });
-    for (const flag of ["--way swap", "--max-loss 5"]) assert.match(JSON.parse((await marsd(`${line} ${flag}`)).stderr).warning, /below the oracle/);
-    for (const options of [{ way: "swap" }, { maxLoss: 500n }] as const) assert.deepEqual((await mars.trade("440000USDC", "USDM", options)).warnings, ["loss"]);
+    for (const flag of ["--way swap", "--max-loss 5"])
+      assert.match(JSON.parse((await marsd(`${line} ${flag}`)).stderr).warning, /below the oracle/);
+    for (const options of [{ way: "swap" }, { maxLoss: 500n }] as const)
+      assert.deepEqual((await mars.trade("440000USDC", "USDM", options)).warnings, ["loss"]);
   }));
 
 test("a smaller amount is advised for a budget or a small pool, but not without a pool", async () => {
@@ -138,11 +158,16 @@ test("in a crash, exits and the backing are valued at the reports, even once tho
       await marsd("dev mine");
       const { getsValue = 0n } = await mars.exit("1000USDM");
       assert(getsValue > 799_000_000n && getsValue < 802_000_000n, `${status}: ${getsValue}`);
-      const { stdout, stderr } = await marsd("tx treasury exit 1000USDM --from minter --dry-run --output json");
+      const { stdout, stderr } = await marsd(
+        "tx treasury exit 1000USDM --from minter --dry-run --output json",
+      );
       assert(stdout.includes(`"worth": "${getsValue}"`), stdout);
       assert.match(stderr, cause);
-      const { backing } = await result<{ backing: { coverage: string; status: string } }>("query treasury solvency");
-      for (const each of [backing, await mars.backing()]) assert.deepEqual([BigInt(each.coverage ?? 0) / 100n, each.status], [80n, status]);
+      const { backing } = await result<{ backing: { coverage: string; status: string } }>(
+        "query treasury solvency",
+      );
+      for (const each of [backing, await mars.backing()])
+        assert.deepEqual([BigInt(each.coverage ?? 0) / 100n, each.status], [80n, status]);
       await next();
     }
   }));
@@ -154,7 +179,10 @@ test("the package's maximum keeps a reserve of the only fee coin, and marsd's wa
     await marsd("dev set-balance newcomer 10MARS");
     const { amount } = await mars.max(address, "MARS");
     assert(amount > 9_000_000n && amount < 10_000_000n, `${amount}`);
-    assert.match((await marsd("tx bank send minter maxMARS --from newcomer --quiet")).stderr, /warning: this leaves no MARS for fees/);
+    assert.match(
+      (await marsd("tx bank send minter maxMARS --from newcomer --quiet")).stderr,
+      /warning: this leaves no MARS for fees/,
+    );
   }));
 
 test("an exit warns if the wanted asset's price is old, and is still open", () =>
@@ -178,17 +206,27 @@ test("an exact amount is bought from the treasury too", async () => {
 
 test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
   undone(async () => {
-    assert.match((await marsd("tx swap sell 400000USDM USDC --from minter")).stderr, /pays more if you exit: 399,800 USDC/);
+    assert.match(
+      (await marsd("tx swap sell 400000USDM USDC --from minter")).stderr,
+      /pays more if you exit: 399,800 USDC/,
+    );
     await marsd("tx swap sell 800000USDC XMS --max-impact 50 --from minter");
     await assert.rejects(mars.trade("100USDC", "XMS"), PoorPrice);
-    await assert.rejects(marsd("tx trade 100USDC XMS --from minter"), { stderr: /hint: accept the loss with --max-loss 50/ });
+    await assert.rejects(marsd("tx trade 100USDC XMS --from minter"), {
+      stderr: /hint: accept the loss with --max-loss 50/,
+    });
     await send(await mars.trade("100USDC", "XMS", { maxLoss: 5_000n }));
     await marsd("tx trade 100USDC XMS --max-loss 50 --from minter");
-    assert.match((await marsd("tx swap buy 100XMS USDC --from minter")).stderr, /warning: .* 49\.\d+ % below the oracle/);
+    assert.match(
+      (await marsd("tx swap buy 100XMS USDC --from minter")).stderr,
+      /warning: .* 49\.\d+ % below the oracle/,
+    );
   }));
 
 test("a seller whom the pools refuse is told of the exit", () =>
-  assert.rejects(marsd("tx swap sell 5000000USDM USDC --from minter"), { stderr: /treasury pays 4,997,500 USDC if you exit/ }));
+  assert.rejects(marsd("tx swap sell 5000000USDM USDC --from minter"), {
+    stderr: /treasury pays 4,997,500 USDC if you exit/,
+  }));
 
 test("errors show LP tokens and an exit's minimum as they were typed", async () => {
   for (const [line, shown] of [
@@ -237,13 +275,20 @@ test("pokes, mints and redemptions have the gas to close an epoch", everyCallAcr
 test("a settlement has the gas for all claims that a minute's budget pays", () =>
   undone(async () => {
     await feed();
-    const { epoch_budget } = receiptOf(await mars.query(network.query("treasury", { simulate_redeem: { usdm: "1000000" } })));
+    const { epoch_budget } = receiptOf(
+      await mars.query(network.query("treasury", { simulate_redeem: { usdm: "1000000" } })),
+    );
     const redeem = (amount: bigint) =>
-      pay(network.address("treasury"), { asset: network.asset("USDM"), amount }, { redeem: { min_out: "0", deadline: 2 ** 32, queue: true } });
+      pay(
+        network.address("treasury"),
+        { asset: network.asset("USDM"), amount },
+        { redeem: { min_out: "0", deadline: 2 ** 32, queue: true } },
+      );
     // The first claim holds up the others for several seconds.
     const queue = [BigInt(epoch_budget) + 3_000_000_000n, ...Array<bigint>(29).fill(10_000_000n)].map(redeem);
     await send(queue);
-    const settled = ({ events }: { events: object[] }) => JSON.stringify(events).match(/wasm-mars_claim_settled/g)?.length;
+    const settled = ({ events }: { events: object[] }) =>
+      JSON.stringify(events).match(/wasm-mars_claim_settled/g)?.length;
     const settle = [network.call("treasury", { settle: { limit: 30 } })];
     assert.equal(await undone(() => send(settle).then(settled)), 1);
     assert.equal(await undone(() => send(settle, { onPlanned: () => skip(60) }).then(settled)), 30);
@@ -254,7 +299,8 @@ test("a settlement has the gas for all claims that a minute's budget pays", () =
 
 const MINTS = Number(process.env["MARS_MINTS"] ?? 10);
 test(`none of ${MINTS} mints runs out of gas`, async () => {
-  for (let round = 0; round < MINTS; round++) await acrossAnEpoch(round % 2 ? mint : "tx treasury mint 1USDC", round);
+  for (let round = 0; round < MINTS; round++)
+    await acrossAnEpoch(round % 2 ? mint : "tx treasury mint 1USDC", round);
 });
 
 test("the gas also suffices with twenty assets, most of them with stale prices", async () => {
@@ -266,6 +312,7 @@ test("the gas also suffices with twenty assets, most of them with stale prices",
   }
   await mars.rpc.call("dev_setBalance", [minter.address, denoms.map((denom) => `1000000${denom}`).join()]);
   await feed(`USDC=1 XMS=0.25 BTC=60000 ${denoms.map((denom) => `native:${denom}=1`).join(" ")}`);
-  for (const native of denoms) await send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
+  for (const native of denoms)
+    await send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
   await everyCallAcrossAnEpoch();
 });

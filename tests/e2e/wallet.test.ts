@@ -26,7 +26,10 @@ interface Preview {
 }
 
 const converting = join(home, "converting.json");
-writeFileSync(converting, JSON.stringify({ ...chain.network, mars: { ...chain.network.mars, convert: true } }));
+writeFileSync(
+  converting,
+  JSON.stringify({ ...chain.network, mars: { ...chain.network.mars, convert: true } }),
+);
 const words = (line: string) => [...line.split(" "), "--network", converting];
 const run = <T>(line: string) => result<T>(...words(line));
 const brief = async (line: string) => (await output(...words(line), "--quiet")).trim();
@@ -61,9 +64,15 @@ after(chain.disconnect);
 test("a payment is one bank send with a fee in USDM, but a contract gets tokens", async () => {
   assert.equal((await forms(sponsor)).tokens, 0n);
   const { messages, fee } = await run<Preview>("tx token send shop 1USDM --from sponsor --dry-run");
-  assert.deepEqual([messages.map((sent) => sent["@type"]), fee[0]?.denom], [["/cosmos.bank.v1beta1.MsgSend"], "uusdm"]);
+  assert.deepEqual(
+    [messages.map((sent) => sent["@type"]), fee[0]?.denom],
+    [["/cosmos.bank.v1beta1.MsgSend"], "uusdm"],
+  );
   const gift = await run<Preview>("tx bank send governance 1USDM --from sponsor --dry-run");
-  assert.deepEqual(gift.messages.map(({ msg }) => Object.keys(msg ?? {})), [["transfer"]]);
+  assert.deepEqual(
+    gift.messages.map(({ msg }) => Object.keys(msg ?? {})),
+    [["transfer"]],
+  );
 });
 
 test("with marsd, a newcomer pays an invoice, swaps and sends all the rest", async () => {
@@ -71,7 +80,10 @@ test("with marsd, a newcomer pays an invoice, swaps and sends all the rest", asy
   await run("tx treasury mint 20USDC --recipient ada --from sponsor");
   const { coins, tokens } = await forms(ada);
   assert.equal(coins, 1_000_000n);
-  assert.equal((await run<{ balance: string }>("query token balance ada USDM")).balance, String(coins + tokens));
+  assert.equal(
+    (await run<{ balance: string }>("query token balance ada USDM")).balance,
+    String(coins + tokens),
+  );
 
   await run(`tx payments pay ${await invoice("a")} --from ada`);
   assert.equal((await forms(shop)).coins, 1_000_000n, "the shop can spend what it has earned");
@@ -107,10 +119,17 @@ test("a grantee spends the granter's coins, and pays in the coin of its fee allo
   const grant = { authorization: { typeUrl: GenericAuthorization.typeUrl, value: execute } };
   const limit = BasicAllowance.encode({ spendLimit: coins(500_000, "umars") }).finish();
   const allowance = { typeUrl: BasicAllowance.typeUrl, value: limit };
-  const { code } = await client.signAndBroadcast(sponsor, [
-    { typeUrl: "/cosmos.authz.v1beta1.MsgGrant", value: { granter: sponsor, grantee, grant } },
-    { typeUrl: "/cosmos.feegrant.v1beta1.MsgGrantAllowance", value: { granter: sponsor, grantee, allowance } },
-  ], 2);
+  const { code } = await client.signAndBroadcast(
+    sponsor,
+    [
+      { typeUrl: "/cosmos.authz.v1beta1.MsgGrant", value: { granter: sponsor, grantee, grant } },
+      {
+        typeUrl: "/cosmos.feegrant.v1beta1.MsgGrantAllowance",
+        value: { granter: sponsor, grantee, allowance },
+      },
+    ],
+    2,
+  );
   assert.equal(code, 0);
   client.disconnect();
   const [payee, had] = [await account("payee"), await forms(sponsor)];
@@ -121,14 +140,17 @@ test("a grantee spends the granter's coins, and pays in the coin of its fee allo
 
 test("a payee that cannot have coins blocks nothing", async () => {
   const module = toBech32("mars", createHash("sha256").update("fee_collector").digest().subarray(0, 20));
-  const { messages } = await run<Preview>(`tx treasury mint 5USDC --recipient ${module} --from sponsor --dry-run`);
+  const { messages } = await run<Preview>(
+    `tx treasury mint 5USDC --recipient ${module} --from sponsor --dry-run`,
+  );
   assert.equal(messages.length, 1);
 });
 
 test("a keeper that has only USDM burns what is lost", async () => {
   const [file, client] = [join(home, "usdm-keeper.toml"), await cosmjs("sponsor")];
   writeFileSync(file, '[chain]\nkey = "burner"\nmax_gas_price = "0.1uusdm"\nmax_daily_spend = "1USDM"\n');
-  for (const to of [await account("burner"), usdm]) await client.sendTokens(sponsor, to, coins(2_000_000, "uusdm"), 2);
+  for (const to of [await account("burner"), usdm])
+    await client.sendTokens(sponsor, to, coins(2_000_000, "uusdm"), 2);
   client.disconnect();
   assert.equal((await run<unknown[]>(`keeper once burn --config ${file}`)).length, 1);
   const { locked, outside } = await run<{ locked: string; outside: string }>("query token coins USDM");
@@ -140,9 +162,15 @@ test("the memo for the gateway has the quote's limit, and passes another memo on
   const line = `query gateway mint-memo 100USDC --owner shop --slippage 1 --forward cosmos1a --forward-memo ${onward}`;
   const { receiver, expected } = await run<{ receiver: string; expected: string }>(line);
   const { dest_callback, mars } = JSON.parse(await brief(line));
-  assert.deepEqual([dest_callback, mars.owner, mars.forward], [{ address: receiver }, shop, { receiver: "cosmos1a", memo: onward }]);
+  assert.deepEqual(
+    [dest_callback, mars.owner, mars.forward],
+    [{ address: receiver }, shop, { receiver: "cosmos1a", memo: onward }],
+  );
   assert.deepEqual(mars.action, { mint: { min_out: String((BigInt(expected) * 99n) / 100n) } });
-  assert.equal((await failure(...words("query gateway sell-memo 5USDM USDC --owner gateway"))).status, exit.rejected);
+  assert.equal(
+    (await failure(...words("query gateway sell-memo 5USDM USDC --owner gateway"))).status,
+    exit.rejected,
+  );
 });
 
 for (const mode of chain.signModes) {
@@ -154,10 +182,17 @@ for (const mode of chain.signModes) {
     await output("tx", "treasury", "mint", "11USDC", "--from", "trader");
     const sender = await Sender.of(mars, await chain.signer("trader", mode));
     const had = await chain.coins(sender.address, chain.feeDenom);
-    const { fee } = await sender.send([newcomer, regular].map((to) => send(to, mars.network.amount("5 USDM"))), {
-      onSigned: ({ tx, after }) => assert.equal(decodeTxRaw(Buffer.from(tx, "base64")).body.timeoutHeight, BigInt(after + 1_000)),
-    });
-    assert.deepEqual(fee, coins(`${had - (await chain.coins(sender.address, chain.feeDenom))}`, chain.feeDenom));
+    const { fee } = await sender.send(
+      [newcomer, regular].map((to) => send(to, mars.network.amount("5 USDM"))),
+      {
+        onSigned: ({ tx, after }) =>
+          assert.equal(decodeTxRaw(Buffer.from(tx, "base64")).body.timeoutHeight, BigInt(after + 1_000)),
+      },
+    );
+    assert.deepEqual(
+      fee,
+      coins(`${had - (await chain.coins(sender.address, chain.feeDenom))}`, chain.feeDenom),
+    );
     assert.deepEqual(await forms(newcomer), { coins: 1_000_000n, tokens: 4_000_000n });
     assert.deepEqual(await forms(regular), { coins: 0n, tokens: 5_000_000n });
   });

@@ -11,12 +11,24 @@ import { file, home, until } from "./control.ts";
 export async function alerted(node: string, expected: RegExp): Promise<void> {
   const [config, received] = [join(home, "client/watch.toml"), join(home, "client/alerts.jsonl")];
   rmSync(received, { force: true });
-  writeFileSync(config, `[chain]\nnodes = ["${node}"]\nkey = "keeper"\nmax_gas_price = "0.1umars"\n` +
-    `max_daily_spend = "50MARS"\n[watch]\nalert = ["sh", "-c", "{ cat; echo; } >>'${received}'"]\n`);
-  const keeper = spawn(process.env["MARSD"] ?? file("target/node/marsd"), ["keeper", "run", "guard", "--config", config], {
-    env: { ...process.env, MARSD_HOME: join(home, "client"), MARSD_NETWORK: chain.networkFile, MARSD_KEYRING_BACKEND: "test" },
-    stdio: "ignore",
-  });
+  writeFileSync(
+    config,
+    `[chain]\nnodes = ["${node}"]\nkey = "keeper"\nmax_gas_price = "0.1umars"\n` +
+      `max_daily_spend = "50MARS"\n[watch]\nalert = ["sh", "-c", "{ cat; echo; } >>'${received}'"]\n`,
+  );
+  const keeper = spawn(
+    process.env["MARSD"] ?? file("target/node/marsd"),
+    ["keeper", "run", "guard", "--config", config],
+    {
+      env: {
+        ...process.env,
+        MARSD_HOME: join(home, "client"),
+        MARSD_NETWORK: chain.networkFile,
+        MARSD_KEYRING_BACKEND: "test",
+      },
+      stdio: "ignore",
+    },
+  );
   try {
     await until(`the alert ${expected}`, 90, async () => expected.test(readFileSync(received, "utf8")));
   } finally {

@@ -36,7 +36,9 @@ describe("the network", () => {
   test("a transfer to an invalid address on orbit is refunded", async (t) => {
     const before = await balance();
     await send("1USDM", "nobody");
-    t.diagnostic(`refunded after ${await until("the refund", 60, async () => (await balance()) === before)} s`);
+    t.diagnostic(
+      `refunded after ${await until("the refund", 60, async () => (await balance()) === before)} s`,
+    );
   });
 
   test("a transfer to an invalid address here is refunded", async (t) => {

@@ -43,8 +43,13 @@ export class Blocks {
       // A node stores a block before it executes it.
       const results = await rpc<BlockResults>(0, "block_results", params).catch(() => sleep(30));
       if (!results) continue;
-      const included = (results.txs_results ?? []).map(({ code, log, gas_wanted, gas_used }) =>
-        ({ height, code, log, gasWanted: Number(gas_wanted), gasUsed: Number(gas_used) }));
+      const included = (results.txs_results ?? []).map(({ code, log, gas_wanted, gas_used }) => ({
+        height,
+        code,
+        log,
+        gasWanted: Number(gas_wanted),
+        gasUsed: Number(gas_used),
+      }));
       const { block } = await rpc<{ block: { data: { txs: string[] } } }>(0, "block", params);
       const byBytes = new Map(block.data.txs.map((tx, index) => [tx, included[index]]));
       this.seen.push(included);

@@ -18,12 +18,19 @@ export const voucher = ({ port_id, channel_id }: Hop, base: string) =>
 
 /** What a chain issued for coins of the other one, by their denom there. */
 async function issued(rest: string): Promise<Map<string, bigint>> {
-  const { denoms } = await get<{ denoms: { base: string; trace: Hop[] }[] }>(`${rest}/ibc/apps/transfer/v1/denoms`);
+  const { denoms } = await get<{ denoms: { base: string; trace: Hop[] }[] }>(
+    `${rest}/ibc/apps/transfer/v1/denoms`,
+  );
   const found = new Map<string, bigint>();
-  for (const { base, trace: [hop] } of denoms) {
+  for (const {
+    base,
+    trace: [hop],
+  } of denoms) {
     assert.ok(hop);
     const denom = encodeURIComponent(voucher(hop, base));
-    const { amount } = await get<{ amount: { amount: string } }>(`${rest}/cosmos/bank/v1beta1/supply/by_denom?denom=${denom}`);
+    const { amount } = await get<{ amount: { amount: string } }>(
+      `${rest}/cosmos/bank/v1beta1/supply/by_denom?denom=${denom}`,
+    );
     found.set(base, (found.get(base) ?? 0n) + BigInt(amount.amount));
   }
   return found;
@@ -40,7 +47,9 @@ async function held(rest: string, denom: string): Promise<bigint> {
     assert.equal(await chain.tokens(bridge, token), sum, "the bridge holds what left over it");
     return sum;
   }
-  const { amount } = await get<{ amount: { amount: string } }>(`${rest}/ibc/apps/transfer/v1/total_escrow/${denom}`);
+  const { amount } = await get<{ amount: { amount: string } }>(
+    `${rest}/ibc/apps/transfer/v1/total_escrow/${denom}`,
+  );
   // On the Mars chain, the counters of the fee coins start at 10^36.
   return BigInt(amount.amount) % 10n ** 36n;
 }
@@ -48,19 +57,30 @@ async function held(rest: string, denom: string): Promise<bigint> {
 /** The number of transfers from a chain that are pending. */
 async function pending(rest: string): Promise<number> {
   const { channels } = await get<{ channels: Hop[] }>(`${rest}/ibc/core/channel/v1/channels`);
-  const found = await Promise.all(channels.map(({ port_id, channel_id }) =>
-    get<{ commitments: unknown[] }>(
-      `${rest}/ibc/core/channel/v1/channels/${channel_id}/ports/${port_id}/packet_commitments`)));
+  const found = await Promise.all(
+    channels.map(({ port_id, channel_id }) =>
+      get<{ commitments: unknown[] }>(
+        `${rest}/ibc/core/channel/v1/channels/${channel_id}/ports/${port_id}/packet_commitments`,
+      ),
+    ),
+  );
   return found.reduce((sum, { commitments }) => sum + commitments.length, 0);
 }
 
 /** Waits until no transfer is pending. Returns the time in seconds. */
 export const settled = () =>
-  until("the pending transfers", 90, async () => (await pending(marsRest)) + (await pending(orbitRest)) === 0);
+  until(
+    "the pending transfers",
+    90,
+    async () => (await pending(marsRest)) + (await pending(orbitRest)) === 0,
+  );
 
 /** Checks that each chain holds exactly what the other one issued, and all invariants of the protocol. */
 export async function amountsMatch(): Promise<void> {
-  for (const [from, to] of [[marsRest, orbitRest], [orbitRest, marsRest]] as const) {
+  for (const [from, to] of [
+    [marsRest, orbitRest],
+    [orbitRest, marsRest],
+  ] as const) {
     for (const [denom, amount] of await issued(to)) assert.equal(await held(from, denom), amount, denom);
   }
   assert.deepEqual(await protocol.brokenInvariants(), []);

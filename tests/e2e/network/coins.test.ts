@@ -20,25 +20,54 @@ const trader = chain.address("trader");
 
 /** Opens another channel, over a client that expires without updates for `LIFE` seconds. */
 async function connect(): Promise<orbit.Channel> {
-  const [first = "", mars = "", second = ""] = readFileSync(join(home, "hermes.toml"), "utf8").split("[[chains]]");
+  const [first = "", mars = "", second = ""] = readFileSync(join(home, "hermes.toml"), "utf8").split(
+    "[[chains]]",
+  );
   const short = second.replace(/^# trusting_period .*$/m, `trusting_period = '${LIFE}s'`);
   assert.notEqual(short, second);
   writeFileSync(join(home, "hermes-short.toml"), [first, mars, short].join("[[chains]]"));
   // Both would sign with the same key.
   await network("kill", "relayer");
   const known = await orbit.channels();
-  await hermes("hermes-short.toml", "create", "channel", "--a-chain", "mars-local-1", "--b-chain", "orbit-local-1",
-    "--a-port", "transfer", "--b-port", "transfer", "--new-client-connection", "--yes");
+  await hermes(
+    "hermes-short.toml",
+    "create",
+    "channel",
+    "--a-chain",
+    "mars-local-1",
+    "--b-chain",
+    "orbit-local-1",
+    "--a-port",
+    "transfer",
+    "--b-port",
+    "transfer",
+    "--new-client-connection",
+    "--yes",
+  );
   await network("start", "relayer");
-  const found = (await orbit.channels()).find(({ channel_id }) => known.every((one) => one.channel_id !== channel_id));
+  const found = (await orbit.channels()).find(({ channel_id }) =>
+    known.every((one) => one.channel_id !== channel_id),
+  );
   return found ?? assert.fail("no new channel");
 }
 
 /** A vote of the validators of mars. */
 async function recoverClient(expired: string, active: string): Promise<void> {
   const validator = (node: number, ...args: string[]) => asOperator(node, "0.025umars", ...args);
-  const submitted = await validator(0, "ibc", "client", "recover-client", expired, active, "--title", "Recover a client",
-    "--summary", "It expired", "--deposit", "10000000umars");
+  const submitted = await validator(
+    0,
+    "ibc",
+    "client",
+    "recover-client",
+    expired,
+    active,
+    "--title",
+    "Recover a client",
+    "--summary",
+    "It expired",
+    "--deposit",
+    "10000000umars",
+  );
   const id = attribute(submitted, "submit_proposal", "proposal_id");
   await Promise.all([0, 1, 2].map((node) => validator(node, "gov", "vote", id, "yes")));
 }
@@ -62,17 +91,37 @@ describe("a coin of orbit", () => {
     // The chain does not know its decimals.
     const network = JSON.parse(readFileSync(chain.networkFile, "utf8"));
     network.assets.push({
-      base: denom, display: "ousdc", name: "USDC of orbit", symbol: "OUSDC", type_asset: "ics20",
-      denom_units: [{ denom, exponent: 0 }, { denom: "ousdc", exponent: 6 }],
+      base: denom,
+      display: "ousdc",
+      name: "USDC of orbit",
+      symbol: "OUSDC",
+      type_asset: "ics20",
+      denom_units: [
+        { denom, exponent: 0 },
+        { denom: "ousdc", exponent: 6 },
+      ],
     });
     writeFileSync(chain.networkFile, JSON.stringify(network, null, 2));
 
     await withVotes();
     const proposal = join(home, "client/foreign-asset.toml");
     writeFileSync(proposal, await output("tx", "gov", "template", "foreign-asset", denom));
-    const { receipt } = await result<{ receipt: { proposal: string } }>("tx", "gov", "propose", proposal, "--from", "voter");
+    const { receipt } = await result<{ receipt: { proposal: string } }>(
+      "tx",
+      "gov",
+      "propose",
+      proposal,
+      "--from",
+      "voter",
+    );
     await enact(receipt.proposal);
-    await output("tx", "oracle", "feed", "OUSDC=1", ...["feeder1", "feeder2", "feeder3"].flatMap((key) => ["--from", key]));
+    await output(
+      "tx",
+      "oracle",
+      "feed",
+      "OUSDC=1",
+      ...["feeder1", "feeder2", "feeder3"].flatMap((key) => ["--from", key]),
+    );
     const before = await balance();
     await output("tx", "treasury", "mint", "100OUSDC", "--from", "trader");
     const minted = (await balance()) - before;
@@ -85,8 +134,11 @@ describe("a coin of orbit", () => {
 
   test("is paused by a keeper when its client is about to expire", async () => {
     const config = join(home, "client/guard.toml");
-    writeFileSync(config, `[chain]\nnodes = ["${chain.rpc}"]\nkey = "keeper"\nmax_gas_price = "0.1umars"\n` +
-      `max_daily_spend = "50MARS"\n[guard]\nkey = "guardian"\n`);
+    writeFileSync(
+      config,
+      `[chain]\nnodes = ["${chain.rpc}"]\nkey = "keeper"\nmax_gas_price = "0.1umars"\n` +
+        `max_daily_spend = "50MARS"\n[guard]\nkey = "guardian"\n`,
+    );
     const done = await result<{ job: string; why: string }[]>("keeper", "once", "guard", "--config", config);
     assert.match(done.map(({ why }) => why).join(), /^uusdc cannot be sent back/);
     assert.equal((await refused("tx", "treasury", "mint", "1OUSDC", "--from", "trader")).code, "paused");
@@ -95,11 +147,24 @@ describe("a coin of orbit", () => {
   test("waits while the client is expired, and arrives when the validators have recovered it", async (t) => {
     await network("kill", "relayer");
     await until("the client to expire", LIFE + 20, async () => (await client()).status === "Expired");
-    const back = ["tx", "ibc", "transfer", orbit.address("trader"), "1OUSDC", "--channel", channel.channel_id, "--from", "trader"];
+    const back = [
+      "tx",
+      "ibc",
+      "transfer",
+      orbit.address("trader"),
+      "1OUSDC",
+      "--channel",
+      channel.channel_id,
+      "--from",
+      "trader",
+    ];
     const { status, message } = await failure(...back);
     assert.equal(status, exit.rejected);
     assert.match(message, /client state is not active/);
-    assert.match((await failure("tx", "gov", "template", "foreign-asset", denom)).message, /cannot be sent back/);
+    assert.match(
+      (await failure("tx", "gov", "template", "foreign-asset", denom)).message,
+      /cannot be sent back/,
+    );
 
     const before = await chain.coins(trader, denom);
     await orbit.send({ channel, denom: "uusdc", amount: 5_000_000n });

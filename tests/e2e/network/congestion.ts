@@ -37,7 +37,9 @@ async function calls(role: chain.Role, ...command: string[]): Promise<EncodeObje
 /** The milliseconds of every rehearsal, shortest first. */
 function rehearsals(): number[] {
   const logs = NODES.map((node) => readFileSync(join(home, `logs/mars-${node}.log`), "utf8")).join("");
-  return [...logs.matchAll(/rehearsal_ms=(\d+)/g)].map(([, ms]) => Number(ms)).sort((one, other) => one - other);
+  return [...logs.matchAll(/rehearsal_ms=(\d+)/g)]
+    .map(([, ms]) => Number(ms))
+    .sort((one, other) => one - other);
 }
 
 after(chain.disconnect);
@@ -59,8 +61,13 @@ test("prices, pauses and exits get through full blocks", async (t) => {
     await sleep(2 * index);
     while (isCrowded) await sender.send(blocks, [action(sender.address)], gas, BID);
   });
-  await until("the crowd's gas price", 60, async () =>
-    Number((await get<{ price: Coin }>(`${marsRest}/feemarket/v1/gas_price/uxms`)).price.amount) > 0.95 * BID * 0.08);
+  await until(
+    "the crowd's gas price",
+    60,
+    async () =>
+      Number((await get<{ price: Coin }>(`${marsRest}/feemarket/v1/gas_price/uxms`)).price.amount) >
+      0.95 * BID * 0.08,
+  );
   const [first, start] = [blocks.seen.length, Date.now()];
 
   async function repeat<T>(pause: number, probe: () => Promise<T>): Promise<T[]> {
@@ -71,9 +78,13 @@ test("prices, pauses and exits get through full blocks", async (t) => {
 
   /** Returns how many blocks a command's calls take at a multiple of the minimum gas price. */
   async function delay(role: chain.Role, gas: number, times: number, ...command: string[]): Promise<number> {
-    const [sender, messages] = [await (await Sender.of(await chain.signer(role))).load(), await calls(role, ...command)];
+    const [sender, messages] = [
+      await (await Sender.of(await chain.signer(role))).load(),
+      await calls(role, ...command),
+    ];
     const before = await height();
-    const included = (await sender.send(blocks, messages, gas, times)) ?? assert.fail(`${command.join(" ")} was dropped`);
+    const included =
+      (await sender.send(blocks, messages, gas, times)) ?? assert.fail(`${command.join(" ")} was dropped`);
     assert.equal(included.code, 0, included.log);
     return included.height - before;
   }
@@ -83,10 +94,19 @@ test("prices, pauses and exits get through full blocks", async (t) => {
     repeat(10, () => delay("trader", 2_000_000, 1.02 * BID, "treasury", "exit", "10USDM")),
     repeat(10, async () => {
       const before = await height();
-      return Number((await result<{ height: number }>("tx", "treasury", "exit", "10USDM", "--from", "staker")).height) - before;
+      return (
+        Number(
+          (await result<{ height: number }>("tx", "treasury", "exit", "10USDM", "--from", "staker")).height,
+        ) - before
+      );
     }),
-    repeat(1, () => Promise.all(assets.map(async (asset) =>
-      assert.ok((await protocol.price(asset)).price, `${JSON.stringify(asset)} has no price`)))),
+    repeat(1, () =>
+      Promise.all(
+        assets.map(async (asset) =>
+          assert.ok((await protocol.price(asset)).price, `${JSON.stringify(asset)} has no price`),
+        ),
+      ),
+    ),
   ]);
   const [crowded, seconds, times] = [blocks.seen.slice(first), (Date.now() - start) / 1000, rehearsals()];
   // Last, because it makes the crowd's transactions fail.
@@ -98,9 +118,15 @@ test("prices, pauses and exits get through full blocks", async (t) => {
   const failed = all.filter(({ code }) => code !== 0);
   const full = crowded.filter((txs) => sum(txs.map(({ gasWanted }) => gasWanted)) > 0.99 * BLOCK_GAS);
   t.diagnostic(`${full.length} of ${crowded.length} blocks in ${seconds.toFixed(0)} s were full`);
-  t.diagnostic(`${all.length} transactions used ${sum(all.map(({ gasUsed }) => gasUsed))} gas, and ${failed.length} failed`);
-  t.diagnostic(`blocks for a pause: ${pauses}; for an exit that outbids: ${outbidding}; for marsd's exit: ${defaults}`);
-  t.diagnostic(`a rehearsal took ${times[0]} to ${times.at(-1)} ms, with a median of ${times[times.length >> 1]} ms`);
+  t.diagnostic(
+    `${all.length} transactions used ${sum(all.map(({ gasUsed }) => gasUsed))} gas, and ${failed.length} failed`,
+  );
+  t.diagnostic(
+    `blocks for a pause: ${pauses}; for an exit that outbids: ${outbidding}; for marsd's exit: ${defaults}`,
+  );
+  t.diagnostic(
+    `a rehearsal took ${times[0]} to ${times.at(-1)} ms, with a median of ${times[times.length >> 1]} ms`,
+  );
   assert.equal(full.length, crowded.length, "the crowd fills every block");
   // A mint that has to close an epoch needs more gas than these have.
   assert.ok(failed.length < 0.05 * all.length, failed[0]?.log);

@@ -22,7 +22,10 @@ const minter = chain.address("minter");
 const terms = { min_out: "1", deadline: (await chain.now()) + 3_600 };
 
 /** `times` is a multiple of the minimum gas price. */
-const fee = (gas: number, times: number): StdFee => ({ gas: String(gas), amount: coins(Math.ceil(gas * times * 0.08), "uxms") });
+const fee = (gas: number, times: number): StdFee => ({
+  gas: String(gas),
+  amount: coins(Math.ceil(gas * times * 0.08), "uxms"),
+});
 
 export const execute = (sender: string, contract: string, msg: object, funds: Coin[] = []): EncodeObject => ({
   typeUrl: MsgExecuteContract.typeUrl,
@@ -30,11 +33,19 @@ export const execute = (sender: string, contract: string, msg: object, funds: Co
 });
 
 export type Action = (from: string) => EncodeObject;
-export const payment: Action = (fromAddress) =>
-  ({ typeUrl: MsgSend.typeUrl, value: { fromAddress, toAddress: chain.address("trader"), amount: coins(1_000, "uusdm") } });
-export const mint: Action = (from) => execute(from, protocol.treasury, { mint: terms }, coins(1_000_000, "uusdc"));
+export const payment: Action = (fromAddress) => ({
+  typeUrl: MsgSend.typeUrl,
+  value: { fromAddress, toAddress: chain.address("trader"), amount: coins(1_000, "uusdm") },
+});
+export const mint: Action = (from) =>
+  execute(from, protocol.treasury, { mint: terms }, coins(1_000_000, "uusdc"));
 export const swap: Action = (from) =>
-  execute(from, protocol.swap, { swap: { route: [{ pool: 1, ask: { cw20: protocol.xms } }], ...terms } }, coins(10_000, "uusdc"));
+  execute(
+    from,
+    protocol.swap,
+    { swap: { route: [{ pool: 1, ask: { cw20: protocol.xms } }], ...terms } },
+    coins(10_000, "uusdc"),
+  );
 
 /** An account that counts its own sequence, and sends to one validator. */
 export class Sender {
@@ -51,7 +62,11 @@ export class Sender {
 
   static async of(wallet: OfflineSigner, node = 0): Promise<Sender> {
     const [account] = await wallet.getAccounts();
-    return new Sender(account?.address ?? assert.fail("the wallet is empty"), await SigningCosmWasmClient.offline(wallet), node);
+    return new Sender(
+      account?.address ?? assert.fail("the wallet is empty"),
+      await SigningCosmWasmClient.offline(wallet),
+      node,
+    );
   }
 
   /** Reads the account, which must exist before it can sign. */
@@ -69,7 +84,12 @@ export class Sender {
   }
 
   /** Sends a transaction, and waits for its block. Returns nothing if the nodes have dropped it. */
-  async send(blocks: Blocks, messages: EncodeObject[], gas: number, times = 1): Promise<Included | undefined> {
+  async send(
+    blocks: Blocks,
+    messages: EncodeObject[],
+    gas: number,
+    times = 1,
+  ): Promise<Included | undefined> {
     const tx = await this.sign(messages, gas, times);
     const included = blocks.find(tx);
     for (let tries = 0; ; tries++) {
@@ -86,16 +106,27 @@ export class Sender {
 
 /** Creates accounts with 1,000 USDC, 1 USDM and 1,000 XMS, which are spread over the validators. */
 export async function crowd(size: number, validators: number): Promise<Sender[]> {
-  const senders = await Promise.all(Array.from({ length: size }, async (_, index) => {
-    const key = createHash("sha256").update(`load ${index}`).digest();
-    return Sender.of(await DirectSecp256k1Wallet.fromKey(key, chain.network.bech32_prefix), index % validators);
-  }));
+  const senders = await Promise.all(
+    Array.from({ length: size }, async (_, index) => {
+      const key = createHash("sha256").update(`load ${index}`).digest();
+      return Sender.of(
+        await DirectSecp256k1Wallet.fromKey(key, chain.network.bech32_prefix),
+        index % validators,
+      );
+    }),
+  );
   const client = await chain.connect("minter");
-  assertIsDeliverTxSuccess(await client.signAndBroadcast(minter, [
-    execute(minter, protocol.treasury, { mint: terms }, coins((100 + 2 * size) * 1e6, "uusdc")),
-    execute(minter, protocol.usdm, { to_coins: {} }),
-    execute(minter, protocol.xms, { to_coins: { amount: String(size * 1e9) } }),
-  ], fee(2_000_000, 1)));
+  assertIsDeliverTxSuccess(
+    await client.signAndBroadcast(
+      minter,
+      [
+        execute(minter, protocol.treasury, { mint: terms }, coins((100 + 2 * size) * 1e6, "uusdc")),
+        execute(minter, protocol.usdm, { to_coins: {} }),
+        execute(minter, protocol.xms, { to_coins: { amount: String(size * 1e9) } }),
+      ],
+      fee(2_000_000, 1),
+    ),
+  );
   client.disconnect();
   // A block has the gas for a few hundred new accounts.
   for (let first = 0; first < size; first += 300) {

@@ -23,7 +23,13 @@ const start = () => Promise.all(validators.map((node) => network("start", node))
 async function restart(): Promise<void> {
   await stop();
   const exported = join(home, "exported.json");
-  await run(file("engine/bin/wasmd"), ["export", "--home", join(home, "mars-0"), "--output-document", exported]);
+  await run(file("engine/bin/wasmd"), [
+    "export",
+    "--home",
+    join(home, "mars-0"),
+    "--output-document",
+    exported,
+  ]);
   const genesis = JSON.parse(readFileSync(exported, "utf8"));
   // The first block has this time.
   genesis.genesis_time = new Date().toISOString();
@@ -31,7 +37,10 @@ async function restart(): Promise<void> {
     for (const part of state) renameSync(join(home, node, part), join(home, node, `${part}.old`));
     writeFileSync(join(home, node, "config/genesis.json"), JSON.stringify(genesis));
     mkdirSync(join(home, node, "data"));
-    writeFileSync(join(home, node, "data/priv_validator_state.json"), '{"height": "0", "round": 0, "step": 0}');
+    writeFileSync(
+      join(home, node, "data/priv_validator_state.json"),
+      '{"height": "0", "round": 0, "step": 0}',
+    );
   }
   rmSync(exported);
   await start();

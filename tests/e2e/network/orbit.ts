@@ -49,6 +49,12 @@ interface Transfer {
 }
 
 /** Sends USDM, or another coin, from the trader on orbit to mars. */
-export async function send({ channel = bridge, amount, denom = usdm, to = chain.address("trader"), memo = "" }: Transfer) {
+export async function send({
+  channel = bridge,
+  amount,
+  denom = usdm,
+  to = chain.address("trader"),
+  memo = "",
+}: Transfer) {
   await trader.transfer({ channel: channel.counterparty.channel_id, amount, denom, to, memo });
 }

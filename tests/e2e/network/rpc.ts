@@ -29,4 +29,5 @@ export async function batch<T>(node: number, method: string, calls: object[]): P
   });
 }
 
-export const rpc = async <T>(node: number, method: string, params: object = {}) => (await batch(node, method, [params]))[0] as T;
+export const rpc = async <T>(node: number, method: string, params: object = {}) =>
+  (await batch(node, method, [params]))[0] as T;

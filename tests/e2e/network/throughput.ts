@@ -27,7 +27,11 @@ function times(): Record<"node" | "client" | "clock", number> {
   const [id] = readFileSync(join(home, "run/mars-0"), "utf8").split(" ");
   const [user, system] = readFileSync(`/proc/${id}/stat`, "utf8").split(" ").slice(13, 15);
   const own = process.cpuUsage();
-  return { node: 10 * (Number(user) + Number(system)), client: (own.user + own.system) / 1000, clock: performance.now() };
+  return {
+    node: 10 * (Number(user) + Number(system)),
+    client: (own.user + own.system) / 1000,
+    clock: performance.now(),
+  };
 }
 
 /** Returns batches, each with one transaction of every sender. */
@@ -46,19 +50,31 @@ async function send(batches: string[][]): Promise<void> {
   let hash = "";
   for (let txs of batches) {
     while (txs.length > 0) {
-      const answers = await batch<Checked & { hash: string }>(0, "broadcast_tx_sync", txs.map((tx) => ({ tx })));
-      for (const { code, log } of answers) assert.ok(code === 0 || log.includes("the mempool is crowded"), log);
+      const answers = await batch<Checked & { hash: string }>(
+        0,
+        "broadcast_tx_sync",
+        txs.map((tx) => ({ tx })),
+      );
+      for (const { code, log } of answers)
+        assert.ok(code === 0 || log.includes("the mempool is crowded"), log);
       hash = Buffer.from(answers.at(-1)?.hash ?? "", "hex").toString("base64");
       txs = txs.filter((_, index) => answers[index]?.code !== 0);
       if (txs.length > 0) await sleep(50);
     }
   }
-  for (const end = Date.now() + 300_000; !(await rpc(0, "tx", { hash }).catch(() => false)); await sleep(50)) {
+  for (
+    const end = Date.now() + 300_000;
+    !(await rpc(0, "tx", { hash }).catch(() => false));
+    await sleep(50)
+  ) {
     assert.ok(Date.now() < end, "the last transaction is in no block");
   }
 }
 
-async function measure(groups: Sender[][], action: Action): Promise<Record<"gas" | "rate" | "node" | "client", number>> {
+async function measure(
+  groups: Sender[][],
+  action: Action,
+): Promise<Record<"gas" | "rate" | "node" | "client", number>> {
   const signed = await Promise.all(groups.map((senders) => sign(senders, action)));
   await output("keeper", "once", "feed", "--config", join(home, "client/keeper.toml"));
   const [sent, first, before] = [signed.flat(2).length, await height(), times()];
@@ -67,8 +83,10 @@ async function measure(groups: Sender[][], action: Action): Promise<Record<"gas"
 
   const gas = [];
   for (let block = first + 1; block <= last; block++) {
-    const read = () => rpc<BlockResults>(0, "block_results", { height: String(block) }).catch(() => undefined);
-    for (const { code, log, gas_wanted, gas_used } of (await chain.eventually("a block's results", 60, read)).txs_results ?? []) {
+    const read = () =>
+      rpc<BlockResults>(0, "block_results", { height: String(block) }).catch(() => undefined);
+    for (const { code, log, gas_wanted, gas_used } of (await chain.eventually("a block's results", 60, read))
+      .txs_results ?? []) {
       if (Number(gas_wanted) !== GAS) continue;
       assert.equal(code, 0, log);
       gas.push(Number(gas_used));
@@ -82,7 +100,9 @@ async function measure(groups: Sender[][], action: Action): Promise<Record<"gas"
 // Encoding every block for its watcher would take a tenth of the node's time.
 await network("kill", "keeper");
 const senders = await crowd(CONNECTIONS * BATCH, 1);
-const groups = Array.from({ length: CONNECTIONS }, (_, index) => senders.slice(index * BATCH, (index + 1) * BATCH));
+const groups = Array.from({ length: CONNECTIONS }, (_, index) =>
+  senders.slice(index * BATCH, (index + 1) * BATCH),
+);
 for (const [kind, action] of Object.entries({ payment, mint, swap })) {
   const rounds = [];
   while (rounds.length < ROUNDS) rounds.push(await measure(groups, action));

@@ -24,14 +24,31 @@ export async function wasmd(node: number, ...args: string[]): Promise<string> {
 }
 
 /** The flags of a transaction from the operator of a validator, without its fee. */
-export const operator = ["--from", "validator", "--node", validatorRpc(0), "--chain-id", chain.network.chain_id,
-  "--gas", "600000", "--yes", "--output", "json"];
+export const operator = [
+  "--from",
+  "validator",
+  "--node",
+  validatorRpc(0),
+  "--chain-id",
+  chain.network.chain_id,
+  "--gas",
+  "600000",
+  "--yes",
+  "--output",
+  "json",
+];
 
 /** Sends a transaction as the operator of a validator, and waits until it has succeeded. */
 export async function asOperator(node: number, gasPrice: string, ...args: string[]): Promise<IndexedTx> {
-  const { code, raw_log, txhash } = JSON.parse(await wasmd(node, "tx", ...args, ...operator, "--gas-prices", gasPrice));
+  const { code, raw_log, txhash } = JSON.parse(
+    await wasmd(node, "tx", ...args, ...operator, "--gas-prices", gasPrice),
+  );
   assert.equal(code, 0, raw_log);
-  const tx = await chain.eventually("the transaction", 60, async () => (await chain.reader.getTx(txhash)) ?? false);
+  const tx = await chain.eventually(
+    "the transaction",
+    60,
+    async () => (await chain.reader.getTx(txhash)) ?? false,
+  );
   assert.equal(tx.code, 0, tx.rawLog);
   return tx;
 }

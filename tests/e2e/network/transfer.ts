@@ -6,8 +6,17 @@ import * as protocol from "../protocol.ts";
 import * as orbit from "./orbit.ts";
 
 /** The command that sends an amount to the trader on orbit, or to another address. */
-export const transfer = (amount: string, to = orbit.address("trader"), channel = orbit.bridge.channel_id) =>
-  ["tx", "ibc", "transfer", to, amount, "--channel", channel, "--from", "trader"];
+export const transfer = (amount: string, to = orbit.address("trader"), channel = orbit.bridge.channel_id) => [
+  "tx",
+  "ibc",
+  "transfer",
+  to,
+  amount,
+  "--channel",
+  channel,
+  "--from",
+  "trader",
+];
 
 export const send = (...args: Parameters<typeof transfer>) => output(...transfer(...args));
 

@@ -31,7 +31,9 @@ describe("transfers", () => {
     for (let i = 0; i < 5; i++) await orbit.send({ amount: 1_000_000n });
     assert.equal(await balance(), before - 5_000_000n);
     await network("start", "relayer");
-    t.diagnostic(`all arrived after ${await until("all transfers", 90, async () => (await balance()) === before)} s`);
+    t.diagnostic(
+      `all arrived after ${await until("all transfers", 90, async () => (await balance()) === before)} s`,
+    );
   });
 
   test("a transfer right after the start of the relayer arrives", async () => {
@@ -59,12 +61,19 @@ describe("transfers", () => {
     await network("kill", "relayer");
     const height = BigInt(await orbit.client.getHeight()) + 5n;
     const value = MsgTransfer.fromPartial({
-      sourcePort: orbit.coins.port_id, sourceChannel: orbit.coins.channel_id,
-      token: { denom: "uusdc", amount: "1000000" }, sender: trader, receiver: orbit.address("trader"),
+      sourcePort: orbit.coins.port_id,
+      sourceChannel: orbit.coins.channel_id,
+      token: { denom: "uusdc", amount: "1000000" },
+      sender: trader,
+      receiver: orbit.address("trader"),
       timeoutHeight: { revisionNumber: 1n, revisionHeight: height },
     });
     const client = await chain.connect("trader");
-    const { code, rawLog } = await client.signAndBroadcast(trader, [{ typeUrl: MsgTransfer.typeUrl, value }], 1.5);
+    const { code, rawLog } = await client.signAndBroadcast(
+      trader,
+      [{ typeUrl: MsgTransfer.typeUrl, value }],
+      1.5,
+    );
     client.disconnect();
     assert.equal(code, 0, rawLog);
     assert.equal(await chain.coins(trader, "uusdc"), before - 1_000_000n);
@@ -80,7 +89,10 @@ describe("transfers", () => {
       const refunded = async () => (await orbit.balance(orbit.usdm)) === before;
       t.diagnostic(`${why}: refunded after ${await until("the refund", 90, refunded)} s`);
     };
-    await orbit.send({ amount: 1_000_000n, memo: JSON.stringify({ wasm: { contract: protocol.usdm, msg: {} } }) });
+    await orbit.send({
+      amount: 1_000_000n,
+      memo: JSON.stringify({ wasm: { contract: protocol.usdm, msg: {} } }),
+    });
     await returns("a memo that asks for a call");
 
     const direction = `home:${orbit.bridge.channel_id}`;

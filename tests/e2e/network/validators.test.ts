@@ -8,7 +8,20 @@ import { afterEach, describe, test } from "node:test";
 
 import { output } from "../marsd.ts";
 import { booksHold } from "./books.ts";
-import { continues, file, height, home, isHalted, latest, network, producesBlocks, run, timed, until, validatorRpc } from "./control.ts";
+import {
+  continues,
+  file,
+  height,
+  home,
+  isHalted,
+  latest,
+  network,
+  producesBlocks,
+  run,
+  timed,
+  until,
+  validatorRpc,
+} from "./control.ts";
 
 const mint = () => output("tx", "treasury", "mint", "10USDC", "--from", "trader");
 
@@ -46,15 +59,30 @@ describe("validators", () => {
   });
 
   test("a second process cannot sign with the keys of a running validator", async () => {
-    const second = ["start", "--home", join(home, "mars-0"), "--rpc.laddr", "tcp://127.0.0.1:0",
-      "--p2p.laddr", "tcp://127.0.0.1:0", "--grpc.enable=false", "--api.enable=false"];
-    await assert.rejects(run(file("engine/bin/wasmd"), second, { timeout: 30_000 }), /resource temporarily unavailable/);
+    const second = [
+      "start",
+      "--home",
+      join(home, "mars-0"),
+      "--rpc.laddr",
+      "tcp://127.0.0.1:0",
+      "--p2p.laddr",
+      "tcp://127.0.0.1:0",
+      "--grpc.enable=false",
+      "--api.enable=false",
+    ];
+    await assert.rejects(
+      run(file("engine/bin/wasmd"), second, { timeout: 30_000 }),
+      /resource temporarily unavailable/,
+    );
     await producesBlocks();
   });
 
   test("the port of one is taken: its start fails with that reason", async () => {
     await network("kill", "mars-2");
-    const other = createServer((socket) => socket.destroy()).listen(Number(new URL(validatorRpc(2)).port), "127.0.0.1");
+    const other = createServer((socket) => socket.destroy()).listen(
+      Number(new URL(validatorRpc(2)).port),
+      "127.0.0.1",
+    );
     try {
       await once(other, "listening");
       await assert.rejects(network("start", "mars-2"), /mars-2 exited: .*address already in use/);

@@ -10,7 +10,9 @@ const PREFIX = "orbit";
 /** The default home of wasmd with that prefix. It reads its choice of keyring only from there. */
 const NODE = ".orbitd";
 const GAS_PRICES = { uusdm: 0.02, uxms: 0.08 };
-const MIN_GAS_PRICES = Object.entries(GAS_PRICES).map(([denom, price]) => `${price}${denom}`).join();
+const MIN_GAS_PRICES = Object.entries(GAS_PRICES)
+  .map(([denom, price]) => `${price}${denom}`)
+  .join();
 const FEE_MONEY = 10_000_000_000n;
 export const BTC = "factory/issuer/sat";
 export const USDC = "factory/issuer/uusdc";
@@ -30,20 +32,35 @@ export interface Engine {
 export function describeNetwork(rpc?: string): void {
   const asset = (base: string, symbol: string, exponent: number): object => {
     const display = symbol.toLowerCase();
-    return { base, symbol, name: symbol, display, denom_units: [{ denom: base, exponent: 0 }, { denom: display, exponent }] };
+    return {
+      base,
+      symbol,
+      name: symbol,
+      display,
+      denom_units: [
+        { denom: base, exponent: 0 },
+        { denom: display, exponent },
+      ],
+    };
   };
   write("network.json", {
     chain_id: CHAIN_ID,
     network_type: "mainnet",
     bech32_prefix: PREFIX,
-    fees: { fee_tokens: Object.entries(GAS_PRICES).map(([denom, average_gas_price]) => ({ denom, average_gas_price })) },
+    fees: {
+      fee_tokens: Object.entries(GAS_PRICES).map(([denom, average_gas_price]) => ({
+        denom,
+        average_gas_price,
+      })),
+    },
     apis: { rpc: rpc ? [{ address: rpc }] : [] },
     assets: [asset(USDC, "USDC", 6), asset(BTC, "BTC", 8)],
     mars: { convert: true },
   });
 }
 
-export const newKey = async (name: string): Promise<string> => (await marsd<{ address: string }>("keys", "add", name, "--no-backup")).address;
+export const newKey = async (name: string): Promise<string> =>
+  (await marsd<{ address: string }>("keys", "add", name, "--no-backup")).address;
 
 /** The balances of the genesis. The deployer holds all coins of USDM, and those of XMS that others do not. */
 function balances(deployer: string, others: string[]): { address: string; coins: string }[] {
@@ -58,10 +75,28 @@ function balances(deployer: string, others: string[]): { address: string; coins:
 export async function embedded(deployer: string, others: string[]): Promise<Engine> {
   const guardian = await newKey("guardian");
   const accounts = balances(deployer, [...others, guardian]);
-  const genesis = { chain_id: CHAIN_ID, prefix: PREFIX, time: 1e18, bond_denom: "ustake", min_gas_prices: MIN_GAS_PRICES, accounts };
+  const genesis = {
+    chain_id: CHAIN_ID,
+    prefix: PREFIX,
+    time: 1e18,
+    bond_denom: "ustake",
+    min_gas_prices: MIN_GAS_PRICES,
+    accounts,
+  };
   const ready = join(home, "ready.json");
   const ports = ["--rpc-port=0", "--rest-port=0", "--grpc-port=0", "--no-faucet"];
-  serve(MARSD, "start", "--home=node", "--memory", "--block-time=250ms", "--genesis", write("genesis.json", genesis), "--ready-file", ready, ...ports);
+  serve(
+    MARSD,
+    "start",
+    "--home=node",
+    "--memory",
+    "--block-time=250ms",
+    "--genesis",
+    write("genesis.json", genesis),
+    "--ready-file",
+    ready,
+    ...ports,
+  );
   await until("the chain", () => existsSync(ready));
   const { rpc } = JSON.parse(readFileSync(ready, "utf8")) as { rpc: string };
   return {
@@ -81,14 +116,30 @@ export async function wasmd(deployer: string, others: string[]): Promise<Engine>
     write(`${NODE}/config/${name}`, readFileSync(join(node, "config", name), "utf8").replace(pattern, text));
 
   await daemon("init", "rehearsal", "--chain-id", CHAIN_ID, "--default-denom", "uxms");
-  write(`${NODE}/config/client.toml`, `chain-id = "${CHAIN_ID}"\nkeyring-backend = "test"\nnode = "${rpc}"\n`);
+  write(
+    `${NODE}/config/client.toml`,
+    `chain-id = "${CHAIN_ID}"\nkeyring-backend = "test"\nnode = "${rpc}"\n`,
+  );
   for (const name of ["operator", "alice", "bob", "carol"]) await daemon("keys", "add", name, "--no-backup");
   await daemon("keys", "add", "guardian", "--multisig", "alice,bob,carol", "--multisig-threshold", "2");
   const guardian = await daemon("keys", "show", "guardian", "--address");
-  for (const { address, coins } of balances(deployer, [...others, guardian, await daemon("keys", "show", "operator", "--address")])) {
+  for (const { address, coins } of balances(deployer, [
+    ...others,
+    guardian,
+    await daemon("keys", "show", "operator", "--address"),
+  ])) {
     await daemon("genesis", "add-genesis-account", address, coins);
   }
-  await daemon("genesis", "gentx", "operator", `${FEE_MONEY}uxms`, "--chain-id", CHAIN_ID, "--ip", "127.0.0.1");
+  await daemon(
+    "genesis",
+    "gentx",
+    "operator",
+    `${FEE_MONEY}uxms`,
+    "--chain-id",
+    CHAIN_ID,
+    "--ip",
+    "127.0.0.1",
+  );
   await daemon("genesis", "collect-gentxs");
   edit("genesis.json", /("inflation\w*": )"[\d.]+"/g, '$1"0"');
   edit("genesis.json", /("max_gas": )"-1"/, '$1"50000000"');
@@ -101,18 +152,56 @@ export async function wasmd(deployer: string, others: string[]): Promise<Engine>
 
   const socket = join(node, "clock.sock");
   serve(join(dirname(program), "clock"), CHAIN_ID, node, socket);
-  serve(program, "start", "--home", node, `--priv_validator_laddr=unix://${socket}`, `--minimum-gas-prices=${MIN_GAS_PRICES}`,
-    `--rpc.laddr=${rpc.replace("http", "tcp")}`, `--p2p.laddr=tcp://127.0.0.1:${26656 + offset}`, "--rpc.pprof_laddr=",
-    "--grpc.enable=false", "--api.enable", `--api.address=tcp://127.0.0.1:${1317 + offset}`, "--log_level=warn");
-  await until("the chain", () => fetch(`${rpc}/block?height=2`).then((response) => response.text()).then((text) => text.includes(CHAIN_ID), () => false));
+  serve(
+    program,
+    "start",
+    "--home",
+    node,
+    `--priv_validator_laddr=unix://${socket}`,
+    `--minimum-gas-prices=${MIN_GAS_PRICES}`,
+    `--rpc.laddr=${rpc.replace("http", "tcp")}`,
+    `--p2p.laddr=tcp://127.0.0.1:${26656 + offset}`,
+    "--rpc.pprof_laddr=",
+    "--grpc.enable=false",
+    "--api.enable",
+    `--api.address=tcp://127.0.0.1:${1317 + offset}`,
+    "--log_level=warn",
+  );
+  await until("the chain", () =>
+    fetch(`${rpc}/block?height=2`)
+      .then((response) => response.text())
+      .then(
+        (text) => text.includes(CHAIN_ID),
+        () => false,
+      ),
+  );
 
   async function guard(...command: string[]): Promise<unknown> {
     const tx = write("tx.json", await output(MARSD, "tx", ...command, "--from", guardian, "--generate-only"));
     const sign = async (member: string): Promise<string> =>
-      write(`${member}.json`, await daemon("tx", "sign", tx, "--multisig", "guardian", "--from", member, "--sign-mode", "amino-json"));
+      write(
+        `${member}.json`,
+        await daemon(
+          "tx",
+          "sign",
+          tx,
+          "--multisig",
+          "guardian",
+          "--from",
+          member,
+          "--sign-mode",
+          "amino-json",
+        ),
+      );
     const signed = await daemon("tx", "multisign", tx, "guardian", await sign("alice"), await sign("carol"));
     return marsd("tx", "broadcast", write("signed.json", signed));
   }
   const validator = await daemon("keys", "show", "operator", "--address", "--bech", "val");
-  return { rpc, guardian, validator, guard, skip: async (seconds) => write(`${NODE}/clock`, String(seconds)) };
+  return {
+    rpc,
+    guardian,
+    validator,
+    guard,
+    skip: async (seconds) => write(`${NODE}/clock`, String(seconds)),
+  };
 }

@@ -48,7 +48,10 @@ async function setUp(): Promise<Stage> {
 
   const filled = readFileSync(join(home, "deploy/mainnet.toml"), "utf8")
     .replace(/^(\w+) = "FILL IN.*/gm, (_, name: string) => `${name} = "${address(name)}"`)
-    .replace(/^(\[bond\]\n.*\n)validators = .*/m, engine.validator ? `$1min_validators = 1\nvalidators = ["${engine.validator}"]` : "");
+    .replace(
+      /^(\[bond\]\n.*\n)validators = .*/m,
+      engine.validator ? `$1min_validators = 1\nvalidators = ["${engine.validator}"]` : "",
+    );
   write(FILE, filled);
   return { engine, observer, proxy, address, settle: () => observer.blocks((faults.lag ?? 0) + 1) };
 }
@@ -60,16 +63,27 @@ async function refuseMistakes({ engine, observer, proxy, address }: Stage): Prom
     assert.equal(status, EXIT.config);
   }
   await refused("deploy/mainnet.toml", /FILL IN.*accounts\.guardian/);
-  await refused(write("deploy/hasty.toml", 'extends = "launch.toml"\ninit.governance.pace = "test"'), /pace = "test"/);
+  await refused(
+    write("deploy/hasty.toml", 'extends = "launch.toml"\ninit.governance.pace = "test"'),
+    /pace = "test"/,
+  );
   if (engine.validator) {
-    const without = (lines: RegExp): string => write("deploy/weak.toml", readFileSync(join(home, FILE), "utf8").replace(lines, ""));
+    const without = (lines: RegExp): string =>
+      write("deploy/weak.toml", readFileSync(join(home, FILE), "utf8").replace(lines, ""));
     await refused(without(/^min_validators.*/m), /lists 1, fewer than 10/);
     await refused(without(/^\[bond\]\n(.+\n)+/m), /needs a \[bond\]/);
   }
 
-  const short = Buffer.from([0x0a, address("user").length, ...Buffer.from(address("user"))]).toString("base64");
-  const response = async (): Promise<object> => ({ response: { code: 0, value: short, height: String(await observer.height()) } });
-  proxy.faults = { ...faults, intercept: ({ params }) => (params?.path?.endsWith("/BuildAddress") ? response() : undefined) };
+  const short = Buffer.from([0x0a, address("user").length, ...Buffer.from(address("user"))]).toString(
+    "base64",
+  );
+  const response = async (): Promise<object> => ({
+    response: { code: 0, value: short, height: String(await observer.height()) },
+  });
+  proxy.faults = {
+    ...faults,
+    intercept: ({ params }) => (params?.path?.endsWith("/BuildAddress") ? response() : undefined),
+  };
   await refused(FILE, /have 20 bytes/);
   proxy.faults = faults;
   assert.equal(proxy.transactions.size, 0);
@@ -94,9 +108,14 @@ async function deploy({ engine, observer, address, settle }: Stage): Promise<voi
   assert.deepEqual(network().mars.coins, { usdm: "uusdm", xms: "uxms" });
   if (engine.validator) {
     const { staked } = await observer.ask<{ staked: string }>("bond", { holdings: {} });
-    assert(readFileSync(join(home, FILE), "utf8").includes(`amount = "${BigInt(staked) / 1_000_000n}XMS"`), staked);
+    assert(
+      readFileSync(join(home, FILE), "utf8").includes(`amount = "${BigInt(staked) / 1_000_000n}XMS"`),
+      staked,
+    );
   }
-  passed(`killed twice, the deployment stored ${checksums.length} codes once each, and took ${reported} transactions`);
+  passed(
+    `killed twice, the deployment stored ${checksums.length} codes once each, and took ${reported} transactions`,
+  );
 }
 
 /** Starts a keeper for each feeder. Returns the prices of the exchanges, which can be changed. */
@@ -123,7 +142,10 @@ async function feed({ engine, observer }: Stage): Promise<Record<string, number>
   }
   // XMS has no price during the second in which the reports begin. Ask about a past block, because the embedded chain
   // answers for the latest one at the time of the next, which may be a second later.
-  await until("the first prices", async () => !(await observer.prices((await observer.height()) - 1)).some(Number.isNaN));
+  await until(
+    "the first prices",
+    async () => !(await observer.prices((await observer.height()) - 1)).some(Number.isNaN),
+  );
   passed("five keepers report prices from the exchanges and the pool");
   return exchanges.prices;
 }
@@ -135,9 +157,23 @@ async function examine({ engine, address, settle }: Stage): Promise<void> {
   const { stdout } = await run(MARSD, ["doctor", "--output", "json"]);
   const { checks } = JSON.parse(stdout) as { checks: { check: string; ok: boolean; found: string }[] };
   const guardians = checks.find(({ check }) => check === "guardians");
-  assert.match(`${guardians?.ok} ${guardians?.found}`, form === FORMS.full ? /^true .*, a multisig,/ : /^false .* is a single key/);
+  assert.match(
+    `${guardians?.ok} ${guardians?.found}`,
+    form === FORMS.full ? /^true .*, a multisig,/ : /^false .* is a single key/,
+  );
   // Its other checks are about the chain, which here has one validator and a clock that is ahead.
-  for (const topic of ["contract ", "checksums", "wasm admins", "owners", "pace", "positions", "feeders of", "price of", "pauses", "invariants of"]) {
+  for (const topic of [
+    "contract ",
+    "checksums",
+    "wasm admins",
+    "owners",
+    "pace",
+    "positions",
+    "feeders of",
+    "price of",
+    "pauses",
+    "invariants of",
+  ]) {
     const found = checks.filter(({ check }) => check.startsWith(topic));
     assert(found.length > 0 && found.every(({ ok }) => ok), `${topic}: ${JSON.stringify(found)}`);
   }
@@ -149,7 +185,16 @@ async function mintAndExit({ observer, proxy, address, settle }: Stage): Promise
   // The first call of an epoch closes the last one, and can run out of gas. marsd says so, and sends it with more.
   let outOfGas = 0;
   async function send(...command: string[]): Promise<void> {
-    const { status, stderr } = await run(MARSD, ["tx", "treasury", ...command, "--from", "user", "--yes", "--output", "json"]);
+    const { status, stderr } = await run(MARSD, [
+      "tx",
+      "treasury",
+      ...command,
+      "--from",
+      "user",
+      "--yes",
+      "--output",
+      "json",
+    ]);
     assert.equal(status, 0, stderr);
     if (stderr.includes('"progress":"out_of_gas"')) outOfGas++;
   }
@@ -166,7 +211,9 @@ async function mintAndExit({ observer, proxy, address, settle }: Stage): Promise
   const paid = (await usdc()) - minted;
   assert.equal(paid, 499_750_000n);
   assert.equal(await observer.sent(address("user")), form.mints + 1 + outOfGas);
-  passed(`${form.mints} mints and an exit were each paid once, and reported as successes; ${outOfGas} first ran out of gas`);
+  passed(
+    `${form.mints} mints and an exit were each paid once, and reported as successes; ${outOfGas} first ran out of gas`,
+  );
 }
 
 async function pause({ engine, observer, settle }: Stage): Promise<void> {
@@ -190,14 +237,19 @@ async function rehearse(): Promise<void> {
   market["BTC"] = 60_540;
   await examine(stage);
   await mintAndExit(stage);
-  await until("the new price of BTC", async () => Date.now() >= end && Math.round((await stage.observer.prices())[0] ?? 0) === market["BTC"]);
+  await until(
+    "the new price of BTC",
+    async () => Date.now() >= end && Math.round((await stage.observer.prices())[0] ?? 0) === market["BTC"],
+  );
   const { blocks, gaps } = await stopWatching();
   assert.deepEqual(gaps, [], "blocks without a price");
   passed(`the oracle followed the market, and had all prices in each of ${blocks} blocks`);
   await pause(stage);
   const { requests, throttled, lost, lagged } = stage.proxy.counts;
   assert(throttled > 0 && lost > 0 && lagged > 0);
-  passed(`of marsd's ${requests} requests, ${throttled} were throttled, ${lagged} met a lagging node, and ${lost} lost their response`);
+  passed(
+    `of marsd's ${requests} requests, ${throttled} were throttled, ${lagged} met a lagging node, and ${lost} lost their response`,
+  );
 }
 
 async function fail(error: unknown): Promise<never> {

@@ -6,7 +6,10 @@ import { join } from "node:path";
 
 import { CosmWasmClient } from "@cosmjs/cosmwasm";
 import { type CometClient, connectComet } from "@cosmjs/tendermint-rpc";
-import { QuerySmartContractStateRequest, QuerySmartContractStateResponse } from "cosmjs-types/cosmwasm/wasm/v1/query";
+import {
+  QuerySmartContractStateRequest,
+  QuerySmartContractStateResponse,
+} from "cosmjs-types/cosmwasm/wasm/v1/query";
 
 import { BTC, USDC } from "./engines.ts";
 import { home, until } from "./programs.ts";
@@ -15,8 +18,10 @@ export interface NetworkFile {
   mars: { contracts: Record<string, { address: string; checksum: string }>; coins?: Record<string, string> };
 }
 
-export const network = (): NetworkFile => JSON.parse(readFileSync(join(home, "network.json"), "utf8")) as NetworkFile;
-export const contract = (name: string): string => network().mars.contracts[name]?.address ?? assert.fail(`no contract ${name}`);
+export const network = (): NetworkFile =>
+  JSON.parse(readFileSync(join(home, "network.json"), "utf8")) as NetworkFile;
+export const contract = (name: string): string =>
+  network().mars.contracts[name]?.address ?? assert.fail(`no contract ${name}`);
 
 export class Observer {
   readonly client: CosmWasmClient;
@@ -51,8 +56,15 @@ export class Observer {
   }
 
   async ask<T>(name: string, query: object, height = 0): Promise<T> {
-    const data = QuerySmartContractStateRequest.encode({ address: contract(name), queryData: Buffer.from(JSON.stringify(query)) }).finish();
-    const { code, log, value } = await this.#comet.abciQuery({ path: "/cosmwasm.wasm.v1.Query/SmartContractState", data, height });
+    const data = QuerySmartContractStateRequest.encode({
+      address: contract(name),
+      queryData: Buffer.from(JSON.stringify(query)),
+    }).finish();
+    const { code, log, value } = await this.#comet.abciQuery({
+      path: "/cosmwasm.wasm.v1.Query/SmartContractState",
+      data,
+      height,
+    });
     assert(!code, log);
     return JSON.parse(Buffer.from(QuerySmartContractStateResponse.decode(value).data).toString()) as T;
   }
@@ -60,7 +72,11 @@ export class Observer {
   /** The oracle's prices of BTC, USDC and XMS, with NaN for one that is missing. */
   async prices(height = 0): Promise<number[]> {
     const assets = [{ native: BTC }, { native: USDC }, { cw20: contract("xms") }];
-    const { prices } = await this.ask<{ prices: { price?: { median: string } | null }[] }>("oracle", { prices: { assets } }, height);
+    const { prices } = await this.ask<{ prices: { price?: { median: string } | null }[] }>(
+      "oracle",
+      { prices: { assets } },
+      height,
+    );
     return prices.map(({ price }) => Number(price?.median));
   }
 

@@ -9,7 +9,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 
-export const setting = (name: string): string => process.env[name] ?? assert.fail(`${name} is not set; run ci/rehearsal`);
+export const setting = (name: string): string =>
+  process.env[name] ?? assert.fail(`${name} is not set; run ci/rehearsal`);
 
 export const MARSD = setting("MARSD");
 /** The working folder of all programs, and the home of marsd. */
@@ -25,7 +26,11 @@ export interface Ended {
 }
 
 /** Runs a program to its end, or kills it at the first line of standard error that `killAt` accepts. */
-export function run(program: string, args: readonly string[], killAt?: (line: string) => boolean): Promise<Ended> {
+export function run(
+  program: string,
+  args: readonly string[],
+  killAt?: (line: string) => boolean,
+): Promise<Ended> {
   const child = spawn(program, args, { cwd: home, env, stdio: ["ignore", "pipe", "pipe"] });
   let [stdout, stderr] = ["", ""];
   child.stdout.setEncoding("utf8").on("data", (text: string) => (stdout += text));
@@ -47,11 +52,14 @@ export async function output(program: string, ...args: string[]): Promise<string
   return stdout.trim();
 }
 
-export const marsd = async <T = unknown>(...args: string[]): Promise<T> => JSON.parse(await output(MARSD, ...args, "--output", "json")) as T;
+export const marsd = async <T = unknown>(...args: string[]): Promise<T> =>
+  JSON.parse(await output(MARSD, ...args, "--output", "json")) as T;
 
 /** Starts a program that runs until `cleanUp`. */
 export function serve(program: string, ...args: string[]): void {
-  void run(program, args).then(({ status, stderr }) => assert.equal(status, null, `${program} ${args[0]} stopped: ${stderr}`));
+  void run(program, args).then(({ status, stderr }) =>
+    assert.equal(status, null, `${program} ${args[0]} stopped: ${stderr}`),
+  );
 }
 
 /** Writes a file in the working folder, and returns its path. */
@@ -75,4 +83,5 @@ export async function cleanUp(): Promise<string> {
   return ended.map(({ stdout, stderr }) => (stdout + stderr).split("\n").slice(-15).join("\n")).join("\n");
 }
 
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => void cleanUp().then(() => process.exit(1)));
+for (const signal of ["SIGINT", "SIGTERM"])
+  process.once(signal, () => void cleanUp().then(() => process.exit(1)));

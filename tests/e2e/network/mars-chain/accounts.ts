@@ -35,15 +35,23 @@ export async function backing(token: string): Promise<Record<"locked" | "outside
 /** Mints USDM, with a fee in USDC, and gives it to the test accounts. */
 export async function fundAccounts(): Promise<void> {
   const options = { gasPrice: GasPrice.fromString(`0.02${usdcHere}`), broadcastPollIntervalMs: 250 };
-  const client = await SigningCosmWasmClient.connectWithSigner(chain.rpc, await chain.signer("minter"), options);
+  const client = await SigningCosmWasmClient.connectWithSigner(
+    chain.rpc,
+    await chain.signer("minter"),
+    options,
+  );
   const mint = { min_out: "1", deadline: (await chain.now()) + 600 };
   const roles = ["minter", "trader", "staker", "voter", "feeder1", "feeder2", "feeder3"] as const;
-  await client.executeMultiple(chain.address("minter"), [
-    { contractAddress: protocol.treasury, msg: { mint }, funds: coins(String(100n * ONE), usdcHere) },
-    ...roles.map((role) => ({
-      contractAddress: protocol.usdm,
-      msg: { to_coins: { amount: String(10n * ONE), recipient: chain.address(role) } },
-    })),
-  ], 3);
+  await client.executeMultiple(
+    chain.address("minter"),
+    [
+      { contractAddress: protocol.treasury, msg: { mint }, funds: coins(String(100n * ONE), usdcHere) },
+      ...roles.map((role) => ({
+        contractAddress: protocol.usdm,
+        msg: { to_coins: { amount: String(10n * ONE), recipient: chain.address(role) } },
+      })),
+    ],
+    3,
+  );
   client.disconnect();
 }

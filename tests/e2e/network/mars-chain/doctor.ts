@@ -6,6 +6,7 @@ import { marsd } from "../../marsd.ts";
 export async function doctor(name: string): Promise<string> {
   const { stdout } = await marsd(["doctor", "--output", "json"]);
   const { checks }: { checks: { check: string; ok: boolean; found: string }[] } = JSON.parse(stdout);
-  const { ok, found } = checks.find(({ check }) => check === name) ?? assert.fail(`doctor has no check ${name}`);
+  const { ok, found } =
+    checks.find(({ check }) => check === name) ?? assert.fail(`doctor has no check ${name}`);
   return `${ok ? "ok" : "problem"}: ${found}`;
 }

@@ -14,7 +14,15 @@ import { settled } from "../books.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { attribute, hermes } from "../tools.ts";
 import { CHANNEL, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
-import { callbackError, newcomer, newInvoice, relayed, supplyAddsUp, visitor, type Visitor } from "./orders.ts";
+import {
+  callbackError,
+  newcomer,
+  newInvoice,
+  relayed,
+  supplyAddsUp,
+  visitor,
+  type Visitor,
+} from "./orders.ts";
 
 const packetIn = (tx: IndexedTx, event: string): { amount: string; memo: string } =>
   JSON.parse(fromUtf8(fromHex(attribute(tx, event, "packet_data_hex"))));
@@ -32,7 +40,11 @@ describe("the gateway", () => {
   const quote = (...args: string[]) =>
     result<{ memo: string }>("query", "gateway", ...args, "--owner", user.owner, "--forward", user.address);
 
-  async function isRefunded(sender: Visitor, reason: RegExp, ...order: Parameters<Visitor["order"]>): Promise<void> {
+  async function isRefunded(
+    sender: Visitor,
+    reason: RegExp,
+    ...order: Parameters<Visitor["order"]>
+  ): Promise<void> {
     const before = await sender.holdings();
     assert.match(callbackError(await relayed(await sender.order(...order))), reason);
     assert.deepEqual(await sender.holdings(), before);
@@ -51,16 +63,23 @@ describe("the gateway", () => {
 
   test("the chain has no MARS", async () => {
     const { supply } = await get<{ supply: Coin[] }>(`${marsRest}/cosmos/bank/v1beta1/supply`);
-    assert.deepEqual(supply.map(({ denom }) => denom), [usdcHere, "sats", "ubusd", "uusdm", "uxms"]);
+    assert.deepEqual(
+      supply.map(({ denom }) => denom),
+      [usdcHere, "sats", "ubusd", "uusdm", "uxms"],
+    );
   });
 
   test("an account that exists only abroad mints USDM, holds it at home, and sells it back", async (t) => {
     const minted = await usdmFor(100n * ONE);
-    const mint = await relayed(await user.order(100n * ONE, "uusdc", (await quote("mint-memo", "100USDC")).memo));
+    const mint = await relayed(
+      await user.order(100n * ONE, "uusdc", (await quote("mint-memo", "100USDC")).memo),
+    );
     assert.deepEqual(await user.holdings(), { usdc: 900n * ONE, usdm: minted }, callbackError(mint));
     await supplyAddsUp();
 
-    const sale = await relayed(await user.order(minted, usdmAbroad, (await quote("sell-memo", `${minted}uusdm`, "USDC")).memo));
+    const sale = await relayed(
+      await user.order(minted, usdmAbroad, (await quote("sell-memo", `${minted}uusdm`, "USDC")).memo),
+    );
     assert.equal(callbackError(sale), "");
     const paid = BigInt(packetIn(sale, "send_packet").amount);
     assert.ok(paid > 99n * ONE, `${paid}`);
@@ -77,16 +96,41 @@ describe("the gateway", () => {
     assert.deepEqual(await user.holdings(), { usdc: usdc - 50_000n, usdm: 0n }, callbackError(exit));
 
     const before = await trader.balance("uusdc");
-    await result("tx", "gateway", "order", "2USDM", "USDC", "--way", "exit", "--forward", trader.address, "--channel", CHANNEL, "--from", "trader");
+    await result(
+      "tx",
+      "gateway",
+      "order",
+      "2USDM",
+      "USDC",
+      "--way",
+      "exit",
+      "--forward",
+      trader.address,
+      "--channel",
+      CHANNEL,
+      "--from",
+      "trader",
+    );
     await settled();
     assert.equal(await trader.balance("uusdc"), before + 1_999_000n);
   });
 
   test("an invoice is paid with one transfer, and a second or late payment is refunded", async () => {
     const { link } = await newInvoice((await chain.now()) + 600);
-    const { amount, memo } = await result<{ amount: string; memo: string }>("query", "gateway", "pay-memo", link, "USDC", "--owner", user.owner);
+    const { amount, memo } = await result<{ amount: string; memo: string }>(
+      "query",
+      "gateway",
+      "pay-memo",
+      link,
+      "USDC",
+      "--owner",
+      user.owner,
+    );
     const paid = await relayed(await user.order(BigInt(amount), "uusdc", memo));
-    assert.deepEqual(["usdm", "refund_to"].map((key) => attribute(paid, "wasm-mars_payment", key)), [amount, user.owner]);
+    assert.deepEqual(
+      ["usdm", "refund_to"].map((key) => attribute(paid, "wasm-mars_payment", key)),
+      [amount, user.owner],
+    );
     await isRefunded(user, /duplicate/, BigInt(amount), "uusdc", memo);
     const { action } = await newInvoice((await chain.now()) - 1);
     await isRefunded(user, /deadline/, BigInt(amount), "uusdc", user.memo({ action, forward: undefined }));
@@ -101,22 +145,34 @@ describe("the gateway", () => {
   });
 
   test("the chain registry gets the file of its channel", async () => {
-    const { ibc: [file = ""] } = await result<{ ibc: string[] }>("chain", "registry", "--out", `${home}/registry`);
+    const {
+      ibc: [file = ""],
+    } = await result<{ ibc: string[] }>("chain", "registry", "--out", `${home}/registry`);
     const { chain_2, channels } = JSON.parse(readFileSync(file, "utf8"));
-    assert.deepEqual(Object.values(chain_2).sort(), ["07-tendermint-0", "connection-0", "orbit-local-1", "orbitlocal"]);
+    assert.deepEqual(Object.values(chain_2).sort(), [
+      "07-tendermint-0",
+      "connection-0",
+      "orbit-local-1",
+      "orbitlocal",
+    ]);
     assert.deepEqual(channels[0].chain_2, { channel_id: CHANNEL, port_id: "transfer" });
   });
 
   test("a forwarding memo arrives byte for byte, and the coins come back into the gateway", async () => {
-    const memo = '{ "forward":{"receiver":"0xAbC", "next":"{\\"n\\":18446744073709551617}"},\n\t"z":1.50,"a":"<é\\u00e9&🚀>" }';
-    const out = await relayed(await user.order(10n * ONE, "uusdc", user.memo({ forward: { receiver: user.address, memo } })));
+    const memo =
+      '{ "forward":{"receiver":"0xAbC", "next":"{\\"n\\":18446744073709551617}"},\n\t"z":1.50,"a":"<é\\u00e9&🚀>" }';
+    const out = await relayed(
+      await user.order(10n * ONE, "uusdc", user.memo({ forward: { receiver: user.address, memo } })),
+    );
     const value = attribute(out, "send_packet", "packet_sequence");
     const [arrival] = await user.client.searchTx([{ key: "write_acknowledgement.packet_sequence", value }]);
     const packet = packetIn(arrival ?? assert.fail("nothing arrived"), "recv_packet");
     assert.equal(packet.memo, memo);
 
     const action = { sell: { route: [{ pool: 2, ask: { native: usdcHere } }], min_out: "1" } };
-    const back = await relayed(await user.order(BigInt(packet.amount), usdmAbroad, user.memo({ action, forward: undefined })));
+    const back = await relayed(
+      await user.order(BigInt(packet.amount), usdmAbroad, user.memo({ action, forward: undefined })),
+    );
     assert.ok((await chain.coins(user.owner, usdcHere)) > 9_900_000n, callbackError(back));
   });
 
@@ -144,11 +200,30 @@ describe("the gateway", () => {
       const timeout = 15;
       await network("kill", "relayer");
       try {
-        const sequence = await user.order(amount, "uusdc", user.memo({ forward: { receiver: user.address, timeout } }));
-        await hermes("hermes.toml", "tx", "packet-recv", "--src-chain", "orbit-local-1", "--dst-chain", chain.network.chain_id,
-          "--src-port", "transfer", "--src-channel", CHANNEL);
+        const sequence = await user.order(
+          amount,
+          "uusdc",
+          user.memo({ forward: { receiver: user.address, timeout } }),
+        );
+        await hermes(
+          "hermes.toml",
+          "tx",
+          "packet-recv",
+          "--src-chain",
+          "orbit-local-1",
+          "--dst-chain",
+          chain.network.chain_id,
+          "--src-port",
+          "transfer",
+          "--src-channel",
+          CHANNEL,
+        );
         const expiry = ((await chain.now()) + timeout + 1) * 1000;
-        await until("the timeout", 90, async () => Date.parse((await user.client.getBlock()).header.time) > expiry);
+        await until(
+          "the timeout",
+          90,
+          async () => Date.parse((await user.client.getBlock()).header.time) > expiry,
+        );
         return sequence;
       } finally {
         await network("start", "relayer");

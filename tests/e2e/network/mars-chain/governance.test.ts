@@ -16,10 +16,17 @@ describe("the bond", () => {
     await network("kill", "keeper");
     t.after(() => network("start", "keeper"));
     const id = await gov.submit("expedited", "Take the treasury", {
-      "@type": "/cosmwasm.wasm.v1.MsgUpdateAdmin", sender: gov.authority, contract: protocol.treasury, new_admin: gov.proposer,
+      "@type": "/cosmwasm.wasm.v1.MsgUpdateAdmin",
+      sender: gov.authority,
+      contract: protocol.treasury,
+      new_admin: gov.proposer,
     });
     await gov.validatorsVote(id, "yes");
-    assert.deepEqual(await gov.tally(id), { yes: 150, no: 0 }, "validators inherit the votes of a silent bond");
+    assert.deepEqual(
+      await gov.tally(id),
+      { yes: 150, no: 0 },
+      "validators inherit the votes of a silent bond",
+    );
     await execute("trader", bond, { vote: { proposal: id } });
     assert.deepEqual(await gov.tally(id), { yes: 0, no: 150 });
 

@@ -28,7 +28,12 @@ export async function visitor(who: chain.Role | number) {
     /** The memo that mints USDM and sends it home. `changes` replace fields of the order. */
     memo(changes: object = {}): string {
       const deadline = Math.floor(Date.now() / 1000) + 600;
-      const order = { action: { mint: { min_out: "1" } }, deadline, owner, forward: { receiver: account.address } };
+      const order = {
+        action: { mint: { min_out: "1" } },
+        deadline,
+        owner,
+        forward: { receiver: account.address },
+      };
       return JSON.stringify({ dest_callback: { address: gateway }, mars: { ...order, ...changes } });
     },
   };
@@ -36,7 +41,10 @@ export async function visitor(who: chain.Role | number) {
 
 /** An account with 1,000 USDC that the Mars chain has never seen. */
 export async function newcomer(): Promise<Visitor> {
-  const [sponsor, created] = [await orbitAccount("minter"), await visitor(100 + (await chain.reader.getHeight()))];
+  const [sponsor, created] = [
+    await orbitAccount("minter"),
+    await visitor(100 + (await chain.reader.getHeight())),
+  ];
   const funds = [coin(String(ONE), "umars"), coin(String(1_000n * ONE), "uusdc")];
   assertIsDeliverTxSuccess(await sponsor.client.sendTokens(sponsor.address, created.address, funds, 2));
   return created;
@@ -45,29 +53,42 @@ export async function newcomer(): Promise<Visitor> {
 /** Waits until a packet and all that follows from it is settled. Returns the transaction that delivered it. */
 export async function relayed(sequence: string): Promise<IndexedTx> {
   const query = [{ key: "write_acknowledgement.packet_sequence", value: sequence }];
-  const tx = await chain.eventually(`packet ${sequence}`, 120, async () => (await chain.reader.searchTx(query))[0]);
+  const tx = await chain.eventually(
+    `packet ${sequence}`,
+    120,
+    async () => (await chain.reader.searchTx(query))[0],
+  );
   await settled();
   return tx;
 }
 
 /** Why the gateway's callback failed in a transaction. Empty if it did not. */
 export const callbackError = ({ events }: IndexedTx): string =>
-  events.flatMap(({ attributes }) => attributes).find(({ key }) => key.endsWith("callback_error"))?.value ?? "";
+  events.flatMap(({ attributes }) => attributes).find(({ key }) => key.endsWith("callback_error"))?.value ??
+  "";
 
 /** Checks that vouchers equal escrowed coins, that coins equal locked tokens, and that the gateway has kept nothing. */
 export async function supplyAddsUp(): Promise<void> {
   await booksHold();
   const { locked, outside } = await backing(protocol.usdm);
   assert.equal(outside, locked);
-  const kept = [chain.coins(gateway, usdcHere), chain.coins(gateway, "uusdm"), chain.tokens(gateway, protocol.usdm)];
+  const kept = [
+    chain.coins(gateway, usdcHere),
+    chain.coins(gateway, "uusdm"),
+    chain.tokens(gateway, protocol.usdm),
+  ];
   assert.deepEqual(await Promise.all(kept), [0n, 0n, 0n]);
 }
 
 /** Opens a shop, and signs its invoice for 10 USDM. */
 export async function newInvoice(expiry: number): Promise<{ link: string; action: object }> {
   const [key, payments] = [newKey(), chain.mars.network.address("payments")];
-  const { events } = await execute("voter", payments, { open_merchant: { name: "Cafe", keys: [await publicKey(key)] } });
-  const merchant = Number(events.flatMap(({ attributes }) => attributes).find((each) => each.key === "merchant")?.value);
+  const { events } = await execute("voter", payments, {
+    open_merchant: { name: "Cafe", keys: [await publicKey(key)] },
+  });
+  const merchant = Number(
+    events.flatMap(({ attributes }) => attributes).find((each) => each.key === "merchant")?.value,
+  );
   const invoice = { merchant, id: "A-1", usdm: String(10n * ONE), expiry };
   const link = await signedLink("https://shop.example/", key, chain.network.chain_id, payments, invoice);
   return { link, action: { pay: { invoice, signature: parseLink(link)?.signature } } };

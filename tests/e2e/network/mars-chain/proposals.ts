@@ -21,7 +21,10 @@ const DEPOSIT = 5_000_000n * ONE;
 const proposals = `${marsRest}/cosmos/gov/v1/proposals`;
 
 /** The account that sends the messages of a passed proposal. */
-export const authority = toBech32(chain.network.bech32_prefix, createHash("sha256").update("gov").digest().subarray(0, 20));
+export const authority = toBech32(
+  chain.network.bech32_prefix,
+  createHash("sha256").update("gov").digest().subarray(0, 20),
+);
 export const proposer = await wasmd(0, "keys", "show", "validator", "--address");
 
 interface Proposal {
@@ -29,16 +32,36 @@ interface Proposal {
   expedited: boolean;
 }
 
-export const proposal = async (id: number) => (await get<{ proposal: Proposal }>(`${proposals}/${id}`)).proposal;
+export const proposal = async (id: number) =>
+  (await get<{ proposal: Proposal }>(`${proposals}/${id}`)).proposal;
 
 /** Submits a proposal, and returns its id. */
-export async function submit(pace: "regular" | "expedited", title: string, ...messages: object[]): Promise<number> {
+export async function submit(
+  pace: "regular" | "expedited",
+  title: string,
+  ...messages: object[]
+): Promise<number> {
   if ((await chain.coins(proposer, "uxms")) < DEPOSIT) {
     await execute("staker", protocol.xms, { to_coins: { amount: String(DEPOSIT), recipient: proposer } });
   }
   const file = join(home, "proposal.json");
-  writeFileSync(file, JSON.stringify({ title, summary: title, messages, deposit: `${DEPOSIT}uxms`, expedited: pace === "expedited" }));
-  return Number(attribute(await asOperator(0, XMS_GAS_PRICE, "gov", "submit-proposal", file), "submit_proposal", "proposal_id"));
+  writeFileSync(
+    file,
+    JSON.stringify({
+      title,
+      summary: title,
+      messages,
+      deposit: `${DEPOSIT}uxms`,
+      expedited: pace === "expedited",
+    }),
+  );
+  return Number(
+    attribute(
+      await asOperator(0, XMS_GAS_PRICE, "gov", "submit-proposal", file),
+      "submit_proposal",
+      "proposal_id",
+    ),
+  );
 }
 
 export const validatorsVote = (id: number, option: "yes" | "no") =>
@@ -51,6 +74,10 @@ export async function tally(id: number): Promise<{ yes: number; no: number }> {
 }
 
 export async function endsAs(id: number, status: "PASSED" | "REJECTED"): Promise<void> {
-  await until(`the end of proposal ${id}`, 180, async () => (await proposal(id)).status !== "PROPOSAL_STATUS_VOTING_PERIOD");
+  await until(
+    `the end of proposal ${id}`,
+    180,
+    async () => (await proposal(id)).status !== "PROPOSAL_STATUS_VOTING_PERIOD",
+  );
   assert.equal((await proposal(id)).status, `PROPOSAL_STATUS_${status}`);
 }

@@ -36,13 +36,14 @@ async function rewardCoins(): Promise<string[]> {
 }
 
 /** State that nothing but the upgrade could change. */
-const atRest = () => Promise.all([
-  get(`${marsRest}/cosmos/bank/v1beta1/balances/${chain.address("guardian")}`),
-  get(`${marsRest}/cosmos/staking/v1beta1/delegations/${bond}`),
-  get(`${marsRest}/cosmwasm/wasm/v1/codes/pinned`),
-  chain.tokens(chain.address("guardian"), protocol.xms),
-  protocol.config(),
-]);
+const atRest = () =>
+  Promise.all([
+    get(`${marsRest}/cosmos/bank/v1beta1/balances/${chain.address("guardian")}`),
+    get(`${marsRest}/cosmos/staking/v1beta1/delegations/${bond}`),
+    get(`${marsRest}/cosmwasm/wasm/v1/codes/pinned`),
+    chain.tokens(chain.address("guardian"), protocol.xms),
+    protocol.config(),
+  ]);
 
 /** Passes the proposal in a template, switches the nodes, and checks what any upgrade must keep and bring. */
 async function upgrade(template: string): Promise<void> {
@@ -51,7 +52,10 @@ async function upgrade(template: string): Promise<void> {
   const id = await gov.submit("regular", "Upgrade", ...messages(template, planned));
   assert.match(await doctor("chain upgrades"), /^ok/);
   await gov.validatorsVote(id, "no");
-  await decide("Vote for the upgrade", { contractAddress: bond, msg: { decide: { proposal: id, option: "yes" } } });
+  await decide("Vote for the upgrade", {
+    contractAddress: bond,
+    msg: { decide: { proposal: id, option: "yes" } },
+  });
   await execute("trader", bond, { vote: { proposal: id } });
   const [before, user] = [await atRest(), await newcomer()];
   await gov.endsAs(id, "PASSED");
@@ -68,8 +72,16 @@ async function upgrade(template: string): Promise<void> {
   assert.deepEqual(await atRest(), before);
   await execute("trader", bond, { claim: {} });
   await settled();
-  assert.equal(await chain.coins(user.owner, usdcHere), 7n * ONE, "what was sent during the halt has arrived");
-  await until("new prices", 300, async () => (await protocol.simulateMint({ native: usdcHere }, ONE)).receipt !== null);
+  assert.equal(
+    await chain.coins(user.owner, usdcHere),
+    7n * ONE,
+    "what was sent during the halt has arrived",
+  );
+  await until(
+    "new prices",
+    300,
+    async () => (await protocol.simulateMint({ native: usdcHere }, ONE)).receipt !== null,
+  );
 
   const held = await user.holdings();
   const stray = await relayed(await user.order(ONE, "uusdc", ""));
@@ -81,22 +93,27 @@ async function upgrade(template: string): Promise<void> {
 }
 
 // A network that somebody started before the tests may have had today's node from the start.
-const [isStock, isPrevious] = [!existsSync(join(home, "has-own-node")), existsSync(join(home, "previous-node"))];
+const [isStock, isPrevious] = [
+  !existsSync(join(home, "has-own-node")),
+  existsSync(join(home, "previous-node")),
+];
 
-if (isStock) test("the upgrade from stock wasmd keeps balances, contracts, the bond and the channel", async () => {
-  assert.match(await doctor("chain fees"), /^problem: the node runs "WasmApp"/);
-  assert.match(await doctor("chain messages"), /^problem: .* is not disabled/);
-  assert.match(await doctor("chain permissions"), /^problem: the deployer/);
-  await asOperator(1, `0.01sats,${gov.XMS_GAS_PRICE}`, "bank", "send", "validator", gov.proposer, "1uxms");
-  await until("a foreign reward", 60, async () => (await rewardCoins()).includes("sats"));
+if (isStock)
+  test("the upgrade from stock wasmd keeps balances, contracts, the bond and the channel", async () => {
+    assert.match(await doctor("chain fees"), /^problem: the node runs "WasmApp"/);
+    assert.match(await doctor("chain messages"), /^problem: .* is not disabled/);
+    assert.match(await doctor("chain permissions"), /^problem: the deployer/);
+    await asOperator(1, `0.01sats,${gov.XMS_GAS_PRICE}`, "bank", "send", "validator", gov.proposer, "1uxms");
+    await until("a foreign reward", 60, async () => (await rewardCoins()).includes("sats"));
 
-  await upgrade("fee-coins.json");
-  assert.deepEqual(await rewardCoins(), [usdcHere, "uusdm", "uxms"]);
-});
+    await upgrade("fee-coins.json");
+    assert.deepEqual(await rewardCoins(), [usdcHere, "uusdm", "uxms"]);
+  });
 
-if (isPrevious) test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async () => {
-  const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
-  const before = await counter();
-  await upgrade("signing.json");
-  assert.deepEqual(await counter(), before, "the plan does not take the chain for one of stock wasmd");
-});
+if (isPrevious)
+  test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async () => {
+    const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
+    const before = await counter();
+    await upgrade("signing.json");
+    assert.deepEqual(await counter(), before, "the plan does not take the chain for one of stock wasmd");
+  });

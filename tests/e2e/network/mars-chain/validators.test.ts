@@ -20,29 +20,39 @@ const start = () => network("start", "mars-3");
 const folder = join(home, "mars-3");
 const address = await wasmd(3, "keys", "show", "validator", "--address", "--bech", "val");
 const validator = async () =>
-  (await get<{ validator: { jailed: boolean; tokens: string } }>(`${marsRest}/cosmos/staking/v1beta1/validators/${address}`)).validator;
+  (
+    await get<{ validator: { jailed: boolean; tokens: string } }>(
+      `${marsRest}/cosmos/staking/v1beta1/validators/${address}`,
+    )
+  ).validator;
 
 /** Deletes the chain's data, but not the record of what the validator has signed. */
 function eraseData(): void {
   const data = readdirSync(join(folder, "data")).filter((name) => name !== "priv_validator_state.json");
-  for (const path of ["wasm", ...data.map((name) => join("data", name))]) rmSync(join(folder, path), { recursive: true });
+  for (const path of ["wasm", ...data.map((name) => join("data", name))])
+    rmSync(join(folder, path), { recursive: true });
 }
 
 async function enableStateSync(): Promise<void> {
   const { id, header } = await chain.reader.getBlock();
   const file = join(folder, "config/config.toml");
-  writeFileSync(file, readFileSync(file, "utf8")
-    .replace(/(\[statesync\][^]*?^enable = )\w+/m, "$1true")
-    .replace(/^rpc_servers = .*/m, `rpc_servers = "${validatorRpc(0)},${validatorRpc(1)}"`)
-    .replace(/^trust_height = .*/m, `trust_height = ${header.height}`)
-    .replace(/^trust_hash = .*/m, `trust_hash = "${id}"`));
+  writeFileSync(
+    file,
+    readFileSync(file, "utf8")
+      .replace(/(\[statesync\][^]*?^enable = )\w+/m, "$1true")
+      .replace(/^rpc_servers = .*/m, `rpc_servers = "${validatorRpc(0)},${validatorRpc(1)}"`)
+      .replace(/^trust_height = .*/m, `trust_height = ${header.height}`)
+      .replace(/^trust_hash = .*/m, `trust_hash = "${id}"`),
+  );
 }
 
 /** Leaves the jail as soon as its time is over. */
 async function rejoin(): Promise<void> {
   await start();
   if (!(await validator()).jailed) return;
-  const { info } = await get<{ info: { jailed_until: string }[] }>(`${marsRest}/cosmos/slashing/v1beta1/signing_infos`);
+  const { info } = await get<{ info: { jailed_until: string }[] }>(
+    `${marsRest}/cosmos/slashing/v1beta1/signing_infos`,
+  );
   const release = Math.max(...info.map(({ jailed_until }) => Date.parse(jailed_until))) / 1000;
   await until("the release from jail", 120, async () => (await chain.now()) > release);
   await asOperator(3, XMS_GAS_PRICE, "slashing", "unjail");
@@ -71,7 +81,9 @@ describe("a validator", () => {
 
   test("joins by state sync, with all codes and pins", async () => {
     // The node cannot start from a snapshot that is older than its upgrade.
-    const upgrade = Number((await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/signing`)).height);
+    const upgrade = Number(
+      (await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/signing`)).height,
+    );
     const snapshot = (Math.floor(upgrade / SNAPSHOT_INTERVAL) + 1) * SNAPSHOT_INTERVAL;
     await until("a snapshot", 600, async () => (await height()) > snapshot + 20);
     await network("kill", "mars-3");
@@ -80,10 +92,15 @@ describe("a validator", () => {
     // This waits until its state is that of another node.
     await start();
 
-    const { result } = await get<{ result: { sync_info: { earliest_block_height: string } } }>(`${validatorRpc(3)}/status`);
+    const { result } = await get<{ result: { sync_info: { earliest_block_height: string } } }>(
+      `${validatorRpc(3)}/status`,
+    );
     assert.ok(Number(result.sync_info.earliest_block_height) > snapshot);
     const client = await CosmWasmClient.connect(validatorRpc(3));
-    assert.deepEqual(await client.queryContractSmart(protocol.treasury, { config: {} }), await protocol.config());
+    assert.deepEqual(
+      await client.queryContractSmart(protocol.treasury, { config: {} }),
+      await protocol.config(),
+    );
     const pins = (node: number) => get(`${validatorRest(node)}/cosmwasm/wasm/v1/codes/pinned`);
     assert.deepEqual(await pins(3), await pins(0));
   });

@@ -26,7 +26,11 @@ const minter = chain.address("minter");
 /** Passes a proposal for all codes. The keeper must be stopped, or the bond would vote against it. */
 async function changePins(type: "MsgPinCodes" | "MsgUnpinCodes"): Promise<void> {
   const code_ids = (await chain.reader.getCodes()).map(({ id }) => String(id));
-  const id = await gov.submit("expedited", type, { "@type": `/cosmwasm.wasm.v1.${type}`, authority: gov.authority, code_ids });
+  const id = await gov.submit("expedited", type, {
+    "@type": `/cosmwasm.wasm.v1.${type}`,
+    authority: gov.authority,
+    code_ids,
+  });
   await gov.validatorsVote(id, "yes");
   await gov.endsAs(id, "PASSED");
 }
@@ -35,21 +39,34 @@ async function changePins(type: "MsgPinCodes" | "MsgUnpinCodes"): Promise<void> 
 async function createTokens(count: number): Promise<protocol.Asset[]> {
   if (count === 0) return [];
   const msg = toUtf8(JSON.stringify({ distribution: [{ address: minter, amount: String(10n ** 15n) }] }));
-  const value = MsgInstantiateContract.fromPartial({ sender: minter, codeId: BigInt(chain.contracts.xms.code_id), label: "Test", msg });
+  const value = MsgInstantiateContract.fromPartial({
+    sender: minter,
+    codeId: BigInt(chain.contracts.xms.code_id),
+    label: "Test",
+    msg,
+  });
   const messages = Array.from({ length: count }, () => ({ typeUrl: MsgInstantiateContract.typeUrl, value }));
   const { events } = await (await chain.connect("minter")).signAndBroadcast(minter, messages, 3);
   const created = events.filter(({ type }) => type === "instantiate");
-  return created.map((event) => ({ cw20: attribute({ events: [event] }, "instantiate", "_contract_address") }));
+  return created.map((event) => ({
+    cw20: attribute({ events: [event] }, "instantiate", "_contract_address"),
+  }));
 }
 
-const setSource = (source: object) => (asset: protocol.Asset) =>
-  ({ contractAddress: protocol.oracle, msg: { set_source: { asset, source } } });
+const setSource = (source: object) => (asset: protocol.Asset) => ({
+  contractAddress: protocol.oracle,
+  msg: { set_source: { asset, source } },
+});
 
-const asMinter = async (calls: ExecuteInstruction[]) => (await chain.connect("minter")).executeMultiple(minter, calls, 3);
+const asMinter = async (calls: ExecuteInstruction[]) =>
+  (await chain.connect("minter")).executeMultiple(minter, calls, 3);
 
 // A proposal has room for ten messages, so the DAO lends both contracts to the minter.
 const ownership = (action: string | object) =>
-  [protocol.oracle, protocol.treasury].map((contractAddress) => ({ contractAddress, msg: { update_ownership: action } }));
+  [protocol.oracle, protocol.treasury].map((contractAddress) => ({
+    contractAddress,
+    msg: { update_ownership: action },
+  }));
 const offerTo = (new_owner: string) => ownership({ transfer_ownership: { new_owner } });
 const accept = ownership("accept_ownership");
 
@@ -58,7 +75,10 @@ async function fillTreasury(): Promise<protocol.Asset[]> {
   const listed = (await protocol.assets()).map(({ asset }) => asset);
   const added = await createTokens(MAX_ASSETS - listed.length);
   const assets = [...listed, ...added];
-  const feeders = { feeders: FEEDERS.map(chain.address), rules: { max_age: 120, deviation: 200, memory: 600, min_fresh: 3 } };
+  const feeders = {
+    feeders: FEEDERS.map(chain.address),
+    rules: { max_age: 120, deviation: 200, memory: 600, min_fresh: 3 },
+  };
   await decide("Lend the contracts", ...offerTo(minter));
   await asMinter([
     ...accept,
@@ -71,9 +91,15 @@ async function fillTreasury(): Promise<protocol.Asset[]> {
   await reportPrices(assets);
   const [fund, amount] = [{ fund_surplus: {} }, String(ONE)];
   const send = { contract: protocol.treasury, amount, msg: toBase64(toUtf8(JSON.stringify(fund))) };
-  await asMinter(assets.filter((asset) => !protocol.same(asset, BTC)).map((asset) => "cw20" in asset
-    ? { contractAddress: asset.cw20, msg: { send } }
-    : { contractAddress: protocol.treasury, msg: fund, funds: [{ denom: asset.native, amount }] }));
+  await asMinter(
+    assets
+      .filter((asset) => !protocol.same(asset, BTC))
+      .map((asset) =>
+        "cw20" in asset
+          ? { contractAddress: asset.cw20, msg: { send } }
+          : { contractAddress: protocol.treasury, msg: fund, funds: [{ denom: asset.native, amount }] },
+      ),
+  );
   return assets;
 }
 
@@ -92,7 +118,10 @@ async function awaitNextEpoch(): Promise<void> {
 /** Sends an order for 20 coins, whose owner has no outbox yet. Returns whether it closed an epoch. */
 async function fits(t: TestContext, user: Visitor, denom: string, action: object): Promise<boolean> {
   await reportPrices((await protocol.assets()).map(({ asset }) => asset));
-  const owner = toBech32(chain.network.bech32_prefix, toUtf8(String(await chain.reader.getHeight()).padStart(20)));
+  const owner = toBech32(
+    chain.network.bech32_prefix,
+    toUtf8(String(await chain.reader.getHeight()).padStart(20)),
+  );
   const memo = user.memo({ action, owner, ...("pay" in action && { forward: undefined }) });
   const tx = await relayed(await user.order(20n * ONE, denom, memo));
   t.diagnostic(`${Object.keys(action)}: the relay used ${tx.gasUsed} gas, with the client's update`);
@@ -105,7 +134,9 @@ async function fits(t: TestContext, user: Visitor, denom: string, action: object
 test("the worst orders fit into a callback: 20 assets, an epoch to close, and a new outbox", async (t) => {
   // The treasury takes only stablecoins as a gift.
   const mint = { min_out: "1", deadline: (await chain.now()) + 600 };
-  await asMinter([{ contractAddress: protocol.treasury, msg: { mint }, funds: [{ denom: BTC.native, amount: "100000" }] }]);
+  await asMinter([
+    { contractAddress: protocol.treasury, msg: { mint }, funds: [{ denom: BTC.native, amount: "100000" }] },
+  ]);
   // It would close the epoch.
   await network("kill", "keeper");
   t.after(() => network("start", "keeper"));
@@ -114,15 +145,24 @@ test("the worst orders fit into a callback: 20 assets, an epoch to close, and a 
   const assets = await fillTreasury();
   try {
     const [asset, min_out] = [{ native: usdcHere }, "1"];
-    const route = [{ pool: 3, ask: { cw20: protocol.xms } }, { pool: 1, ask: asset }];
+    const route = [
+      { pool: 3, ask: { cw20: protocol.xms } },
+      { pool: 1, ask: asset },
+    ];
     await awaitNextEpoch();
     await fits(t, user, usdmAbroad, { sell: { route, min_out } });
     await fits(t, user, usdmAbroad, { exit: { asset, min_out } });
-    assert.ok(await fits(t, user, "uusdc", (await newInvoice((await chain.now()) + 600)).action), "the payment closes an epoch");
+    assert.ok(
+      await fits(t, user, "uusdc", (await newInvoice((await chain.now()) + 600)).action),
+      "the payment closes an epoch",
+    );
 
     await Promise.all([changePins("MsgUnpinCodes"), awaitNextEpoch()]);
     assert.match(await doctor("pinned codes"), /^problem: .* of treasury is not pinned/);
-    assert.ok(await fits(t, user, "uusdc", { mint: { min_out } }), "the mint closes an epoch, even without pinned code");
+    assert.ok(
+      await fits(t, user, "uusdc", { mint: { min_out } }),
+      "the mint closes an epoch, even without pinned code",
+    );
     await supplyAddsUp();
   } finally {
     // The keeper does not report prices for the new tokens.
