@@ -10,8 +10,8 @@ import { sha256 } from "@cosmjs/crypto";
 import { fromHex, fromUtf8, toHex, toUtf8 } from "@cosmjs/encoding";
 import { coin, type EncodeObject } from "@cosmjs/proto-signing";
 import { BroadcastTxError, calculateFee, type DeliverTxResponse } from "@cosmjs/stargate";
-import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
 import { TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
+import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
 
 import * as chain from "./chain.ts";
 import { refusalIn } from "./refusal.ts";

@@ -36,7 +36,8 @@ export async function reached(id: string, status: string): Promise<void> {
 /** Stakes all XMS of the voter, once, which is enough to pass any proposal. */
 let votes: Promise<void> | undefined;
 export async function withVotes(): Promise<void> {
-  await (votes ??= stake());
+  votes ??= stake();
+  await votes;
 }
 
 async function stake(): Promise<void> {

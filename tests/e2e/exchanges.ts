@@ -2,7 +2,7 @@
 
 import { createServer, type IncomingHttpHeaders } from "node:http";
 
-import { listen, type Listening } from "./loopback.ts";
+import { type Listening, listen } from "./loopback.ts";
 
 export const SERVICES = ["coinbase", "kraken", "bitstamp", "okx", "binance", "coingecko", "pyth"] as const;
 export type Service = (typeof SERVICES)[number];

@@ -184,7 +184,9 @@ describe("liquidity of the treasury", () => {
     assert.equal(BigInt(now.lp), BigInt(before.lp) + BigInt(allocated["lp"] ?? ""));
     assert.deepEqual(
       now.pool.reserves.map(BigInt),
-      before.pool.reserves.map((reserve, at) => BigInt(reserve) + [usdm, usdc][at]!),
+      before.pool.reserves.map(
+        (reserve, at) => BigInt(reserve) + ([usdm, usdc][at] ?? assert.fail("a third reserve")),
+      ),
     );
     assert.equal(await chain.tokens(protocol.treasury, now.pool.lp_token), BigInt(now.lp));
   });

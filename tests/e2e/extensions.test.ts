@@ -22,9 +22,9 @@ import {
   setupTxExtension,
 } from "@cosmjs/stargate";
 import { Comet38Client } from "@cosmjs/tendermint-rpc";
-import { Any } from "cosmjs-types/google/protobuf/any";
 import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
 import { ProposalStatus } from "cosmjs-types/cosmos/gov/v1beta1/gov";
+import { Any } from "cosmjs-types/google/protobuf/any";
 
 import * as chain from "./chain.ts";
 

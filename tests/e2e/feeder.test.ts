@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { before, describe, test, type TestContext } from "node:test";
+import { before, describe, type TestContext, test } from "node:test";
 
 import * as chain from "./chain.ts";
 import { type Exchanges, mockExchanges, SERVICES } from "./exchanges.ts";

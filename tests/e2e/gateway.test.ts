@@ -6,8 +6,8 @@ import { type TestContext, test } from "node:test";
 
 import {
   type AssetAmount,
-  type GatewayAction,
   formatUnits,
+  type GatewayAction,
   gatewayCall,
   lossLimit,
   lossOf,

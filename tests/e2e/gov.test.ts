@@ -127,6 +127,7 @@ describe("the MarsDAO", () => {
   });
 
   test("spends from the treasury", async () => {
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: they are the placeholders of a proposal file
     const text = (await output("tx", "gov", "template", "spend")).replace("${voter}", "${guardian}");
     const before = await chain.tokens(chain.address("guardian"), protocol.xms);
     const id = await propose(text);

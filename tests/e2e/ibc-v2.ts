@@ -5,7 +5,7 @@ import { text } from "node:stream/consumers";
 
 import { BinaryWriter } from "cosmjs-types/binary";
 
-import { listen, type Listening } from "./loopback.ts";
+import { type Listening, listen } from "./loopback.ts";
 
 /** Encodes a message from its texts and nested messages, by field number. */
 function message(fields: Record<number, string | Uint8Array>): Uint8Array {

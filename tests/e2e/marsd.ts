@@ -84,7 +84,8 @@ export async function marsd(
   stop?: AbortSignal,
   env?: NodeJS.ProcessEnv,
 ): Promise<Run> {
-  await (keys ??= addKeys());
+  keys ??= addKeys();
+  await keys;
   return spawned(args, "", stop, env);
 }
 

@@ -5,7 +5,7 @@ import { randomBytes, randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { before, describe, test, type TestContext } from "node:test";
+import { before, describe, type TestContext, test } from "node:test";
 
 import { fromBech32, toBech32 } from "@cosmjs/encoding";
 
@@ -147,7 +147,9 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
   test("calls the outcome unknown, with the hash, if the node vanishes after the broadcast", async (t) => {
     const proxy: UnreliableNode = await node(t, {
       loseResponse: 1,
-      intercept: ({ params }) => void (proxy.faults.down = params?.tx !== undefined),
+      intercept: ({ params }) => {
+        proxy.faults.down = params?.tx !== undefined;
+      },
     });
     const { send, received } = payment();
     const { status, txhash, message, hint } = await failure(...send, "--no-wait", ...through(proxy));

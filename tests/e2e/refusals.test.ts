@@ -6,9 +6,9 @@ import { before, describe, test } from "node:test";
 import { refusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
 import { skipEpochsUntil } from "./clock.ts";
+import { decide } from "./dao.ts";
 import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
-import { decide } from "./dao.ts";
 import { reportUnfedPrice, unfed, withTestSettings, withUsdm } from "./stage.ts";
 
 /** Accepts any result by default. With an explicit minimum, `--gas N` sends without a simulation. */

@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import type { SigningCosmWasmClient } from "@cosmjs/cosmwasm";
-import { encodeMessage } from "mars-sdk/wire";
 import { calculateFee } from "@cosmjs/stargate";
+import { encodeMessage } from "mars-sdk/wire";
 
 import * as chain from "./chain.ts";
 import { withVotes } from "./dao.ts";

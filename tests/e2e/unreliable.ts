@@ -7,7 +7,7 @@ import { connect } from "node:net";
 import type { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
 
-import { listen, type Listening } from "./loopback.ts";
+import { type Listening, listen } from "./loopback.ts";
 
 /** What goes wrong. Everything is off by default. */
 export interface Faults {

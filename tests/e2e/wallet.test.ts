@@ -9,7 +9,7 @@ import { after, before, test } from "node:test";
 
 import { SigningCosmWasmClient, toBinary } from "@cosmjs/cosmwasm";
 import { toBech32 } from "@cosmjs/encoding";
-import { coins, decodeTxRaw, DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
+import { coins, DirectSecp256k1Wallet, decodeTxRaw } from "@cosmjs/proto-signing";
 import { GasPrice } from "@cosmjs/stargate";
 import { GenericAuthorization } from "cosmjs-types/cosmos/authz/v1beta1/authz";
 import { BasicAllowance } from "cosmjs-types/cosmos/feegrant/v1beta1/feegrant";

@@ -6,9 +6,9 @@ import { fromBech32, toBech32 } from "@cosmjs/encoding";
 
 import * as chain from "../chain.ts";
 import { result } from "../marsd.ts";
-import { orbitAccount } from "./orbit-account.ts";
-import { voucher } from "./books.ts";
 import * as protocol from "../protocol.ts";
+import { voucher } from "./books.ts";
+import { orbitAccount } from "./orbit-account.ts";
 
 /** The client of orbit on mars. */
 export interface Client {

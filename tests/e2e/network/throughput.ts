@@ -11,7 +11,7 @@ import { output } from "../marsd.ts";
 import * as protocol from "../protocol.ts";
 import { height, home, network } from "./control.ts";
 import { type Action, crowd, mint, payment, type Sender, swap } from "./crowd.ts";
-import { batch, type BlockResults, type Checked, rpc } from "./rpc.ts";
+import { type BlockResults, batch, type Checked, rpc } from "./rpc.ts";
 
 const count = Number(process.env["LOAD_COUNT"] ?? assert.fail("LOAD_COUNT is not set"));
 const ROUNDS = 3;

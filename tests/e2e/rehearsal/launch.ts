@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { mockExchanges } from "../exchanges.ts";
 import { PUBLIC_NODE, type UnreliableNode, unreliableNode } from "../unreliable.ts";
-import { describeNetwork, embedded, type Engine, newKey, USDC, wasmd } from "./engines.ts";
+import { describeNetwork, type Engine, embedded, newKey, USDC, wasmd } from "./engines.ts";
 import { network, Observer } from "./observer.ts";
 import { cleanUp, home, MARSD, marsd, run, serve, setting, until, write } from "./programs.ts";
 

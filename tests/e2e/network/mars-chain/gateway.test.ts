@@ -20,8 +20,8 @@ import {
   newInvoice,
   relayed,
   supplyAddsUp,
-  visitor,
   type Visitor,
+  visitor,
 } from "./orders.ts";
 
 const packetIn = (tx: IndexedTx, event: string): { amount: string; memo: string } =>

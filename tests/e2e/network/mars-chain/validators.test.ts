@@ -39,7 +39,7 @@ async function enableStateSync(): Promise<void> {
   writeFileSync(
     file,
     readFileSync(file, "utf8")
-      .replace(/(\[statesync\][^]*?^enable = )\w+/m, "$1true")
+      .replace(/(\[statesync\][\s\S]*?^enable = )\w+/m, "$1true")
       .replace(/^rpc_servers = .*/m, `rpc_servers = "${validatorRpc(0)},${validatorRpc(1)}"`)
       .replace(/^trust_height = .*/m, `trust_height = ${header.height}`)
       .replace(/^trust_hash = .*/m, `trust_hash = "${id}"`),
