@@ -2,6 +2,7 @@
 FROM debian:bookworm-slim
 RUN useradd --create-home mars && install --directory --owner mars /home/mars/.marsd
 COPY engine/bin/wasmd engine/bin/libwasmvm.so /opt/mars/engine/bin/
+COPY LICENSE.singlepass /opt/mars/
 COPY engine/healthy /opt/mars/engine/
 COPY packages/marsd/assets/accounts /opt/mars/packages/marsd/assets/
 COPY scripts/localnet /opt/mars/scripts/

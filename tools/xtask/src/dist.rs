@@ -20,8 +20,8 @@ const COMPLETIONS: [(&str, &str); 3] = [
 /// Write the release archive of marsd for this machine's system, and print its path
 ///
 /// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the
-/// keeper's service file, alert rules and dashboard, the manual, shell completions, manual pages and the checksums
-/// of all of them.
+/// keeper's service file, alert rules and dashboard, the manual, shell completions, manual pages, the licenses
+/// and the checksums of all of them.
 #[derive(Args)]
 pub struct Dist {
     #[command(flatten)]
@@ -46,9 +46,15 @@ impl Dist {
         for folder in ["deploy", "docs", "examples", "schema", "sdk/dist", webhooks] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
-        for name in
-            ["CHANGELOG.md", "LICENSE", "README.md", "SECURITY.md", "sdk/package.json", "sdk/README.md"]
-        {
+        for name in [
+            "CHANGELOG.md",
+            "LICENSE",
+            "LICENSE.singlepass",
+            "README.md",
+            "SECURITY.md",
+            "sdk/package.json",
+            "sdk/README.md",
+        ] {
             files.insert(name.into(), read(workspace.root.join(name))?);
         }
 

@@ -34,7 +34,7 @@ impl DistNode {
         }
         for (name, source) in [
             ("LICENSE", "LICENSE"),
-            ("LICENSE.singlepass", "engine/LICENSE.singlepass"),
+            ("LICENSE.singlepass", "LICENSE.singlepass"),
             ("NOTICE", "engine/NOTICE"),
             ("mars-node.service", "deploy/mars-chain/mars-node.service"),
         ] {

@@ -7,7 +7,6 @@ mod dispatch;
 mod encode;
 mod gas;
 pub mod keeper;
-mod probestack;
 pub mod querier;
 pub mod types;
 pub mod vm;

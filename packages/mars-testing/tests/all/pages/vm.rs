@@ -10,8 +10,6 @@ use cosmwasm_std::{Addr, Querier as _, QueryRequest, WasmQuery, from_json, to_js
 use cosmwasm_std_vm::{Binary, ContractResult, Order, Record, SystemResult};
 use cosmwasm_vm::testing::MockApi;
 use cosmwasm_vm::{Backend, BackendResult, GasInfo, Instance, InstanceOptions, Querier, Size, Storage};
-// Defines `__rust_probestack`, which the virtual machine needs to link.
-use mars_exec as _;
 use mars_testing::{Contract, Mars, OnBench};
 
 /// Gas of the virtual machine per unit of the chain's gas.

@@ -1,51 +1,19 @@
-//! Runs the checks that wasmd 0.61 runs before it stores a contract.
+//! Runs the checks that wasmd 0.61 runs before it stores a contract, without compiling it: the compiler's license
+//! does not cover production use.
 //!
 //! The checks themselves are those of cosmwasm-vm, which chains use to run contracts. This module adds the
 //! reason of a failure and how to fix it.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 use std::fmt;
 
-use cosmwasm_vm::internals::{Logger, check_wasm, compile_module};
+use cosmwasm_vm::internals::{Logger, check_wasm};
 use cosmwasm_vm::{VmError, WasmLimits};
 use mars_node::wasm::CAPABILITIES;
-use serde::Serialize;
+use wasmparser::{Operator, Parser, Payload};
 
 /// Maximum uncompressed size that wasmd accepts in a `MsgStoreCode` (800 KiB).
 pub const SIZE_LIMIT: usize = 819_200;
-
-/// The entry points that a chain calls.
-const ENTRY_POINTS: [&str; 18] = [
-    "instantiate",
-    "execute",
-    "query",
-    "migrate",
-    "reply",
-    "sudo",
-    "ibc_channel_open",
-    "ibc_channel_connect",
-    "ibc_channel_close",
-    "ibc_packet_receive",
-    "ibc_packet_ack",
-    "ibc_packet_timeout",
-    "ibc_source_callback",
-    "ibc_destination_callback",
-    "ibc2_packet_receive",
-    "ibc2_packet_ack",
-    "ibc2_packet_timeout",
-    "ibc2_packet_send",
-];
-
-/// Properties of an accepted contract.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Report {
-    /// Uncompressed size in bytes.
-    pub size: usize,
-    /// Its entry points, sorted by name.
-    pub entry_points: BTreeSet<String>,
-    /// The capabilities that it requires, sorted by name.
-    pub required_capabilities: BTreeSet<String>,
-}
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum WasmCheckError {
@@ -86,11 +54,10 @@ pub enum Cause {
     Invalid,
 }
 
-/// Error messages of cosmwasm-vm 3.0.9 and its parser, which are the only way to distinguish the causes. The
+/// Error messages of cosmwasm-vm 3.0.10 and its parser, which are the only way to distinguish the causes. The
 /// version is pinned and tests cover every line. The first match counts.
-const MESSAGES: [(&str, Cause); 17] = [
+const MESSAGES: [(&str, Cause); 16] = [
     ("bulk memory support is not enabled", Cause::BulkMemory),
-    ("Reference type operation detected", Cause::ReferenceTypes),
     ("support is not enabled", Cause::Proposal),
     ("must be enabled", Cause::Proposal),
     ("interface_version_*", Cause::Interface),
@@ -173,12 +140,12 @@ impl From<VmError> for WasmCheckError {
     }
 }
 
-/// Checks the size of a contract, and runs the static checks of the virtual machine with their default limits.
-/// This takes a fraction of the time of [`check`], and misses only instructions that the compiler refuses.
+/// Checks the size and the instructions of a contract, and runs the static checks of the virtual machine with their
+/// default limits.
 ///
 /// # Errors
 /// The first reason to reject the contract.
-pub fn check_without_compiling(wasm: &[u8]) -> Result<(), WasmCheckError> {
+pub fn check(wasm: &[u8]) -> Result<(), WasmCheckError> {
     if !wasm.starts_with(b"\0asm") {
         let detail = "a module starts with the bytes 00 61 73 6d".to_owned();
         return Err(WasmCheckError::Refused { cause: Cause::NotWasm, detail });
@@ -187,37 +154,51 @@ pub fn check_without_compiling(wasm: &[u8]) -> Result<(), WasmCheckError> {
         return Err(WasmCheckError::TooLarge { size: wasm.len(), limit: SIZE_LIMIT });
     }
     let available: HashSet<String> = CAPABILITIES.iter().map(ToString::to_string).collect();
-    Ok(check_wasm(wasm, &available, &WasmLimits::default(), Logger::Off)?)
+    check_wasm(wasm, &available, &WasmLimits::default(), Logger::Off)?;
+    // The virtual machine refuses these only when it compiles them.
+    match instructions(wasm).find(uses_references) {
+        Some(instruction) => {
+            let detail = format!("chains do not support the instruction {instruction:?}");
+            Err(WasmCheckError::Refused { cause: Cause::ReferenceTypes, detail })
+        }
+        None => Ok(()),
+    }
 }
 
-/// Checks that a chain with wasmd 0.61 would store this contract: [`check_without_compiling`], and whether it
-/// compiles.
-///
-/// # Errors
-/// The first reason to reject the contract.
-pub fn check(wasm: &[u8]) -> Result<Report, WasmCheckError> {
-    check_without_compiling(wasm)?;
-    let (module, _engine) = compile_module(wasm, None)?;
+/// The instructions of all functions of a valid module.
+fn instructions(wasm: &[u8]) -> impl Iterator<Item = Operator<'_>> {
+    let functions = Parser::new(0).parse_all(wasm).filter_map(|payload| match payload {
+        Ok(Payload::CodeSectionEntry(function)) => function.get_operators_reader().ok(),
+        _ => None,
+    });
+    functions.flatten().flatten()
+}
 
-    let exports: BTreeSet<String> =
-        module.exports().functions().map(|export| export.name().to_owned()).collect();
-    Ok(Report {
-        size: wasm.len(),
-        entry_points: exports.iter().filter(|name| ENTRY_POINTS.contains(&name.as_str())).cloned().collect(),
-        required_capabilities: exports
-            .iter()
-            .filter_map(|name| name.strip_prefix("requires_"))
-            .map(str::to_owned)
-            .collect(),
-    })
+/// Whether an instruction belongs to WebAssembly's proposal for reference types.
+fn uses_references(instruction: &Operator<'_>) -> bool {
+    use Operator::*;
+    matches!(
+        instruction,
+        RefNull { .. }
+            | RefIsNull
+            | RefFunc { .. }
+            | TypedSelect { .. }
+            | TableGet { .. }
+            | TableSet { .. }
+            | TableSize { .. }
+            | TableGrow { .. }
+            | TableFill { .. }
+    )
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
+    use cosmwasm_vm::internals::compile_module;
+
     use super::*;
 
     /// A minimal contract with `body` added to it.
-    fn contract(body: &str) -> Vec<u8> {
+    pub fn contract(body: &str) -> Vec<u8> {
         module(&format!(
             r#"(memory (export "memory") 1)
             (func (export "interface_version_8"))
@@ -243,28 +224,10 @@ mod tests {
     }
 
     #[test]
-    fn reports_entry_points_capabilities_and_size_of_an_accepted_contract() {
-        let wasm = contract(
-            r#"(func (export "requires_iterator")) (func (export "requires_cosmwasm_2_2"))
-            (func (export "query") (param i32 i32) (result i32) i32.const 0)
-            (func (export "execute") (param i32 i32 i32) (result i32) i32.const 0)
-            (func (export "helper"))"#,
-        );
-        assert_eq!(
-            check(&wasm).unwrap(),
-            Report {
-                size: wasm.len(),
-                entry_points: ["execute", "query"].map(String::from).into(),
-                required_capabilities: ["cosmwasm_2_2", "iterator"].map(String::from).into(),
-            }
-        );
-    }
-
-    #[test]
     fn accepts_each_capability_of_the_chain_and_no_other() {
         for name in CAPABILITIES {
             let wasm = contract(&format!(r#"(func (export "requires_{name}"))"#));
-            assert_eq!(check(&wasm).unwrap().required_capabilities, [name.to_owned()].into());
+            assert_eq!(check(&wasm), Ok(()));
         }
         refused(
             &contract(r#"(func (export "requires_cosmwasm_3_0"))"#),
@@ -279,7 +242,7 @@ mod tests {
         let padded = |padding: usize| contract(&format!("(@custom \"x\" \"{}\")", "a".repeat(padding)));
         // The length prefix of the section stays the same, so each letter adds one byte.
         let rest = padded(SIZE_LIMIT).len() - SIZE_LIMIT;
-        assert_eq!(check(&padded(SIZE_LIMIT - rest)).unwrap().size, 819_200);
+        assert_eq!(check(&padded(SIZE_LIMIT - rest)), Ok(()));
         assert_eq!(
             check(&padded(SIZE_LIMIT - rest + 1)),
             Err(WasmCheckError::TooLarge { size: 819_201, limit: 819_200 })
@@ -307,11 +270,23 @@ mod tests {
     #[test]
     fn refuses_reference_instructions_but_not_their_syntax() {
         let table = "(table 1 1 funcref)";
-        refused(
-            &contract(&format!("{table} (func (result i32) ref.null func i32.const 1 table.grow 0)")),
-            Cause::ReferenceTypes,
-            "Reference type operation detected",
-        );
+        // Unreachable code needs no operands, so each function has only the instruction under test.
+        for (instruction, name) in [
+            ("ref.null func", "RefNull"),
+            ("ref.is_null", "RefIsNull"),
+            ("ref.func 0", "RefFunc"),
+            ("select (result i32)", "TypedSelect"),
+            ("table.get 0", "TableGet"),
+            ("table.set 0", "TableSet"),
+            ("table.size 0", "TableSize"),
+            ("table.grow 0", "TableGrow"),
+            ("table.fill 0", "TableFill"),
+        ] {
+            let wasm = contract(&format!("{table} (func unreachable {instruction} unreachable)"));
+            refused(&wasm, Cause::ReferenceTypes, name);
+            let by_a_chain = compile_module(&wasm, None).unwrap_err().to_string();
+            assert!(by_a_chain.contains(name), "{by_a_chain}");
+        }
         // Since rustc 1.82, indirect calls use this proposal's longer encoding of the table index.
         assert!(
             check(&contract(&format!("{table} (type $t (func)) (func i32.const 0 call_indirect (type $t))")))

@@ -190,16 +190,11 @@ impl Deploy {
         if self.simulates_uploads(context.network()?) {
             return Ok(());
         }
-        // Compiling takes most of the time of a deployment, and a chain that simulates does it anyway.
-        let check = |wasm: &[u8]| match self.flags.simulates() {
-            true => rules::check_without_compiling(wasm),
-            false => rules::check(wasm).map(drop),
-        };
         thread::scope(|scope| {
             let checks: Vec<_> = plan
                 .uploads()
                 .iter()
-                .map(|upload| (upload, scope.spawn(move || check(&upload.wasm))))
+                .map(|upload| (upload, scope.spawn(move || rules::check(&upload.wasm))))
                 .collect();
             for (upload, check) in checks {
                 let outcome = check.join().unwrap_or_else(|panic| resume_unwind(panic));
