@@ -1,26 +1,24 @@
 //! Tests with the client of tendermint-rpc.
 
-use mars_node::Mining;
-use mars_node::rpc::Options;
+use futures_util::StreamExt;
 use tendermint_rpc::client::CompatMode;
 use tendermint_rpc::event::EventData;
 use tendermint_rpc::query::{EventType, Query};
-use tendermint_rpc::{Client, HttpClient, Order, Paging, SubscriptionClient, WebSocketClient};
+use tendermint_rpc::{Client, Order, Paging, SubscriptionClient, WebSocketClient};
 
-use crate::rpc::{Bench, CHAIN};
+use crate::chain::{CHAIN, Chain, transfer};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_http_client_supports_all_methods() {
-    let bench = Bench::start(Mining::Auto, Options::default()).await;
-    let url = format!("http://{}", bench.address);
-    let client = HttpClient::new(url.as_str()).unwrap();
+    let chain = Chain::start();
+    let client = chain.http();
     let status = client.status().await.unwrap();
     assert_eq!(status.node_info.network.as_str(), CHAIN);
     let mode = CompatMode::from_version(status.node_info.version).unwrap();
     assert_eq!(mode, CompatMode::V0_38);
     client.health().await.unwrap();
 
-    let tx = bench.send(0);
+    let tx = transfer(0);
     let committed = client.broadcast_tx_commit(tx.clone()).await.unwrap();
     assert!(committed.tx_result.code.is_ok(), "{committed:?}");
     let (height, hash) = (committed.height, committed.hash);
@@ -54,34 +52,29 @@ async fn the_http_client_supports_all_methods() {
     client.consensus_state().await.unwrap();
     client.net_info().await.unwrap();
     client.genesis::<serde_json::Value>().await.unwrap();
-    assert!(client.broadcast_tx_sync(bench.send(1)).await.unwrap().code.is_ok());
-    assert!(client.broadcast_tx_async(bench.send(2)).await.unwrap().code.is_ok());
+    assert!(client.broadcast_tx_sync(transfer(1)).await.unwrap().code.is_ok());
+    assert!(client.broadcast_tx_async(transfer(2)).await.unwrap().code.is_ok());
     assert_eq!(client.abci_info().await.unwrap().last_block_height.value(), height.value() + 2);
-    bench.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_websocket_client_receives_blocks_and_transactions() {
-    use futures_util::StreamExt;
-
-    let bench = Bench::start(Mining::Auto, Options::default()).await;
-    let url = format!("ws://{}/websocket", bench.address);
-    let (client, driver) = WebSocketClient::new(url.as_str()).await.unwrap();
+    let chain = Chain::start();
+    let (client, driver) = WebSocketClient::new(chain.websocket_url().as_str()).await.unwrap();
     let driver = tokio::spawn(driver.run());
     let mut blocks = client.subscribe(EventType::NewBlock.into()).await.unwrap();
     let mut txs = client.subscribe(EventType::Tx.into()).await.unwrap();
-    let sent = client.broadcast_tx_sync(bench.send(0)).await.unwrap();
+    let sent = client.broadcast_tx_sync(transfer(0)).await.unwrap();
     assert!(sent.code.is_ok(), "{sent:?}");
 
     let event = blocks.next().await.unwrap().unwrap();
     let EventData::NewBlock { block, result_finalize_block, .. } = event.data else { panic!("{event:?}") };
-    assert_eq!(block.unwrap().data, [bench.send(0)]);
+    assert_eq!(block.unwrap().data, [transfer(0)]);
     assert_eq!(result_finalize_block.unwrap().tx_results.len(), 1);
     let event = txs.next().await.unwrap().unwrap();
     let EventData::Tx { tx_result } = event.data else { panic!("{event:?}") };
-    assert_eq!(tx_result.tx, bench.send(0));
+    assert_eq!(tx_result.tx, transfer(0));
     assert_eq!(event.events.unwrap()["tx.hash"], [sent.hash.to_string()]);
     client.close().unwrap();
     driver.await.unwrap().unwrap();
-    bench.stop().await;
 }

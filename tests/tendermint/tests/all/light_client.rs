@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use mars_node::{Mining, Settings};
 use tendermint::block::CommitSig;
 use tendermint::crypto::default::Sha256;
-use tendermint::{Hash, Signature};
+use tendermint::{Hash, PublicKey, Signature, validator};
 use tendermint_light_client::builder::LightClientBuilder;
 use tendermint_light_client::components::clock::SystemClock;
 use tendermint_light_client::components::io::{AtHeight, Io, IoError, ProdIo};
@@ -18,8 +17,7 @@ use tendermint_light_client::verifier::predicates::ProdPredicates;
 use tendermint_light_client::verifier::types::{Height, LightBlock, PeerId};
 use tendermint_rpc::{Client, HttpClient};
 
-use crate::sender::Sender;
-use crate::servers::Servers;
+use crate::chain::{Chain, transfer};
 
 const TIP: u64 = 24;
 
@@ -70,16 +68,17 @@ fn update_hash(block: &mut LightBlock) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn light_clients_accept_the_chain_and_reject_forgeries() {
-    let servers = Servers::open(Settings { mining: Mining::Auto, ..Settings::default() }).await;
-    let mut sender = Sender::new(crate::servers::CHAIN);
+    let chain = Chain::start();
+    let (client, mut transfers) = (chain.http(), (0..).map(transfer));
     for height in 2..=TIP {
         // Include empty blocks, which have no results hash.
-        match height % 3 {
-            0 => drop(servers.node.mine(1, None).await.unwrap()),
-            _ => drop(servers.include(sender.send(height)).await),
+        if height % 3 == 0 {
+            chain.mine_empty_block();
+        } else {
+            let committed = client.broadcast_tx_commit(transfers.next().unwrap()).await.unwrap();
+            assert!(committed.tx_result.code.is_ok() && committed.height.value() == height, "{committed:?}");
         }
     }
-    let client = HttpClient::new(format!("http://{}", servers.rpc).as_str()).unwrap();
     let first = client.commit(1_u32).await.unwrap().signed_header.header.hash();
     let tip = client.commit(u32::try_from(TIP).unwrap()).await.unwrap().signed_header.header;
     tokio::task::spawn_blocking(move || {
@@ -154,7 +153,9 @@ async fn light_clients_accept_the_chain_and_reject_forgeries() {
             (
                 "another validator",
                 |b| {
-                    b.validators = mars_node::block::Validator::new([9; 32]).unwrap().set().clone();
+                    let key = PublicKey::from_raw_ed25519(&[9; 32]).unwrap();
+                    let other = validator::Info::new(key, b.validators.total_voting_power());
+                    b.validators = validator::Set::without_proposer(vec![other]);
                 },
                 "InvalidValidatorSet",
             ),
@@ -168,5 +169,4 @@ async fn light_clients_accept_the_chain_and_reject_forgeries() {
     })
     .await
     .unwrap();
-    servers.close().await;
 }

@@ -1,36 +1,31 @@
 //! Tests with cosmrs and the HTTP and websocket clients of tendermint-rpc.
 
-use cosmrs::bank::MsgSend;
+use cosmrs::Any;
 use cosmrs::cosmwasm::{MsgExecuteContract, MsgInstantiateContract, MsgStoreCode};
-use cosmrs::crypto::secp256k1::SigningKey;
 use cosmrs::proto::cosmos::auth::v1beta1::{BaseAccount, QueryAccountRequest, QueryAccountResponse};
 use cosmrs::proto::cosmwasm::wasm::v1::{QuerySmartContractStateRequest, QuerySmartContractStateResponse};
 use cosmrs::proto::traits::Message;
-use cosmrs::tx::{Body, Fee, Msg, SignDoc, SignerInfo};
-use cosmrs::{AccountId, Any, Coin};
+use cosmrs::tx::Msg;
 use futures_util::StreamExt;
-use mars_node::Settings;
 use serde_json::{Value, json};
 use tendermint_rpc::event::EventData;
 use tendermint_rpc::query::Query;
-use tendermint_rpc::{Client, HttpClient, SubscriptionClient, WebSocketClient};
+use tendermint_rpc::{Client, SubscriptionClient, WebSocketClient};
 
-use crate::sender::{Sender, probe};
-use crate::servers::{CHAIN, Servers};
+use crate::chain::{Account, CHAIN, Chain};
+
+/// The contract of the embedded chain's own tests. A chain also accepts compressed code.
+const PROBE: &[u8] = include_bytes!("../../../node/tests/golden/probe.wasm.gz");
 
 /// Signs transactions, and looks up the account's number and sequence.
 struct Wallet<'a, C> {
     client: &'a C,
-    key: SigningKey,
-    address: AccountId,
+    account: Account,
 }
 
 impl<'a, C: Client + Sync> Wallet<'a, C> {
     fn new(client: &'a C, number: u8) -> Self {
-        let key = SigningKey::from_slice(&[7 + number; 32]).unwrap();
-        let address = key.public_key().account_id("mars").unwrap();
-        assert_eq!(address.to_string(), Sender::numbered(CHAIN, number).address());
-        Self { client, key, address }
+        Self { client, account: Account::numbered(number) }
     }
 
     async fn query<Q: Message, A: Message + Default>(&self, path: &str, request: &Q) -> A {
@@ -41,14 +36,11 @@ impl<'a, C: Client + Sync> Wallet<'a, C> {
     }
 
     async fn sign(&self, msg: Any) -> Vec<u8> {
-        let request = QueryAccountRequest { address: self.address.to_string() };
+        let request = QueryAccountRequest { address: self.account.address.to_string() };
         let answer: QueryAccountResponse = self.query("/cosmos.auth.v1beta1.Query/Account", &request).await;
         let account = BaseAccount::decode(answer.account.unwrap().value.as_slice()).unwrap();
-        let fee = Fee::from_amount_and_gas(Coin::new(1_000, "umars").unwrap(), 20_000_000_u64);
-        let info = SignerInfo::single_direct(Some(self.key.public_key()), account.sequence).auth_info(fee);
-        let body = Body::new([msg], "by cosmrs", 0_u16);
-        let doc = SignDoc::new(&body, &info, &CHAIN.parse().unwrap(), account.account_number).unwrap();
-        doc.sign(&self.key).unwrap().to_bytes().unwrap()
+        assert_eq!(account.account_number, self.account.number);
+        self.account.sign(msg, CHAIN, account.sequence)
     }
 
     /// Sends `msg`, and returns an attribute of its events.
@@ -62,18 +54,14 @@ impl<'a, C: Client + Sync> Wallet<'a, C> {
         attribute.value_str().unwrap().to_owned()
     }
 
-    fn send(&self, amount: u128) -> Any {
-        let (from_address, to_address) = (self.address.clone(), self.address.clone());
-        MsgSend { from_address, to_address, amount: vec![Coin::new(amount, "umars").unwrap()] }
-            .to_any()
-            .unwrap()
-    }
-
     /// Deploys the probe contract, executes it and queries it.
     async fn deploy(&self) {
-        let sender = self.address.clone();
-        let msg =
-            MsgStoreCode { sender: sender.clone(), wasm_byte_code: probe(), instantiate_permission: None };
+        let sender = self.account.address.clone();
+        let msg = MsgStoreCode {
+            sender: sender.clone(),
+            wasm_byte_code: PROBE.to_vec(),
+            instantiate_permission: None,
+        };
         let code = self.commit(msg.to_any().unwrap(), "store_code", "code_id").await;
         let msg = MsgInstantiateContract {
             sender: sender.clone(),
@@ -104,17 +92,16 @@ impl<'a, C: Client + Sync> Wallet<'a, C> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cosmrs_works_over_http_and_websocket() {
-    let servers = Servers::open(Settings::default()).await;
-    let http = HttpClient::new(format!("http://{}", servers.rpc).as_str()).unwrap();
-    let url = format!("ws://{}/websocket", servers.rpc);
-    let (socket, driver) = WebSocketClient::new(url.as_str()).await.unwrap();
+    let chain = Chain::start();
+    let http = chain.http();
+    let (socket, driver) = WebSocketClient::new(chain.websocket_url().as_str()).await.unwrap();
     let driver = tokio::spawn(driver.run());
     let minter = Wallet::new(&http, 0);
     let trader = Wallet::new(&socket, 1);
     let mut events = socket
         .subscribe(
             Query::from(tendermint_rpc::query::EventType::Tx)
-                .and_eq("transfer.sender", minter.address.as_ref()),
+                .and_eq("transfer.sender", minter.account.address.as_ref()),
         )
         .await
         .unwrap();
@@ -127,24 +114,23 @@ async fn cosmrs_works_over_http_and_websocket() {
         let event = events.next().await.unwrap().unwrap();
         let EventData::Tx { tx_result } = event.data else { panic!("{event:?}") };
         assert!(tx_result.result.gas_used.is_some());
-        assert_eq!(event.events.unwrap()["transfer.sender"], [minter.address.to_string()]);
+        assert_eq!(event.events.unwrap()["transfer.sender"], [minter.account.address.to_string()]);
     }
 
     // Find a transaction by its hash.
-    let sent = http.broadcast_tx_sync(minter.sign(minter.send(7)).await).await.unwrap();
+    let sent = http.broadcast_tx_sync(minter.sign(minter.account.send(7)).await).await.unwrap();
     assert!(sent.code.is_ok(), "{sent:?}");
     let found = socket.tx(sent.hash, true).await.unwrap();
     assert_eq!(found.tx_result.gas_wanted, 20_000_000);
     found.proof.unwrap();
 
     // Errors have the code and codespace.
-    let stale = Sender::new("other-1").send(1);
+    let stale = minter.account.sign(minter.account.send(1), CHAIN, 0);
     let refused = socket.broadcast_tx_sync(stale).await.unwrap();
     assert_eq!((refused.code.value(), refused.codespace.as_str()), (32, "sdk"), "{refused:?}");
-    let broke = trader.sign(trader.send(10_000_000_000)).await;
+    let broke = trader.sign(trader.account.send(10_000_000_000)).await;
     let failed = http.broadcast_tx_commit(broke).await.unwrap().tx_result;
     assert_eq!((failed.code.value(), failed.codespace.as_str()), (5, "sdk"), "{failed:?}");
     socket.close().unwrap();
     driver.await.unwrap().unwrap();
-    servers.close().await;
 }

@@ -1,0 +1,4 @@
+mod chain;
+mod cosmrs_client;
+mod light_client;
+mod rpc_client;
