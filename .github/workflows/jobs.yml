@@ -48,11 +48,11 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       # The caches hold builds and tools, never the result of a check. The job `standard` saves what most jobs need,
-      # `engine` the tools and Go's builds, and `archive` the dependencies of a release build.
+      # `lint` what clippy has checked, `engine` the tools and Go's builds, and `archive` the dependencies of a release build.
       - uses: Swatinem/rust-cache@v2
         with:
-          shared-key: ${{ contains(fromJSON('["archive", "install"]'), matrix.job) && 'release' || 'node' }}
-          save-if: ${{ github.ref == 'refs/heads/main' && contains(fromJSON('["archive", "standard"]'), matrix.job) }}
+          shared-key: ${{ contains(fromJSON('["archive", "install"]'), matrix.job) && 'release' || matrix.job == 'lint' && 'lint' || 'node' }}
+          save-if: ${{ github.ref == 'refs/heads/main' && contains(fromJSON('["archive", "lint", "standard"]'), matrix.job) }}
       - uses: actions/cache/restore@v4
         id: tools
         with:
