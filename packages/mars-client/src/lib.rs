@@ -7,7 +7,7 @@ pub mod airdrop;
 pub mod amount;
 pub mod atomic_file;
 pub mod authz;
-pub mod backing;
+pub mod backing_settings;
 pub mod chain;
 pub mod chain_gov;
 pub mod checkout;
@@ -50,6 +50,8 @@ mod vectors;
 pub mod warnings;
 pub mod wasm;
 
+#[doc(hidden)]
+pub use backing_settings as backing;
 pub use cosmrs::proto;
 pub use cosmrs::{AccountId, Any};
 pub use error::{Error, Kind, Refused, Result};

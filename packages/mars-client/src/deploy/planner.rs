@@ -19,7 +19,7 @@ use super::{
     usable_codes,
 };
 use crate::amount::Amount;
-use crate::backing::Backing;
+use crate::backing_settings::Backing;
 use crate::chain::Chain;
 use crate::network::{self, Asset, Network};
 use crate::{Error, Result, guardian};

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::file::{ContractSpec, Deployment, DeploymentFile};
 use super::placeholder;
 use crate::amount::{Amount, find_asset};
-use crate::backing::Backing;
+use crate::backing_settings::Backing;
 use crate::network::{Asset, Network};
 use crate::{Error, Result};
 

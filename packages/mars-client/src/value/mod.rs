@@ -2,8 +2,8 @@
 
 mod loan;
 mod prices;
-mod reserves;
+mod backing;
 
 pub use self::loan::{LoanHealth, Risk};
 pub use self::prices::{LastPrice, Prices, Status};
-pub use self::reserves::{Holding, Reserves};
+pub use self::backing::{Holding, Reserves};

@@ -1,7 +1,7 @@
 //! Simulates a proposal's messages as the DAO, and submits it.
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::backing::Backing;
+use mars_client::backing_settings::Backing;
 use mars_client::chain::Chain;
 use mars_client::proposal::{self, Action, Proposal, Simulated};
 use mars_client::{Error, message};
