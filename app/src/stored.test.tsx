@@ -2,19 +2,21 @@
 
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { ShowToken } from "./features/account/show-token";
+import { storedSales } from "./features/payments/sales";
 import { storedTill, TillSetup } from "./features/payments/till-setup";
 import Compose from "./pages/compose";
 import Till from "./pages/till";
 import { Footer } from "./shell/footer";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
-import { textOf } from "./test/render";
+import { markupOf, textOf } from "./test/render";
+import first from "./test/stored/0.16.0.json";
+import addedIn18 from "./test/stored/0.18.0.json";
 import { WalletLink } from "./wallet/link";
 import { chosenAccount } from "./wallet/test-account";
 import { Transactions } from "./wallet/transactions";
 
 type Stored = Record<"localStorage" | "sessionStorage", Record<string, string>>;
-const releases = import.meta.glob<Stored>("./test/stored/*.json", { eager: true, import: "default" });
 
 /** When the files were stored, in seconds. */
 const NOW = 1_800_000_000;
@@ -36,16 +38,19 @@ function shopThatPays(payout: string) {
   return { payments: { merchant, invoice: { payment: null } } };
 }
 
-describe.each(Object.entries(releases))("%s", (_, stored) => {
-  beforeEach(() => {
-    vi.stubGlobal("localStorage", storageOf(stored.localStorage));
-    vi.stubGlobal("sessionStorage", storageOf(stored.sessionStorage));
-  });
+/** A later file has only the entries that are new or have a new format, and lies over the first. */
+function restore(later?: Stored): void {
+  for (const name of ["localStorage", "sessionStorage"] as const)
+    vi.stubGlobal(name, storageOf({ ...first[name], ...later?.[name] }));
+}
 
-  afterEach(() => {
-    vi.unstubAllGlobals();
-    vi.useRealTimers();
-  });
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+describe("0.16.0", () => {
+  beforeEach(() => restore());
 
   const inBrowser = () => vi.stubGlobal("window", { keplr: {}, addEventListener: () => undefined });
 
@@ -108,5 +113,46 @@ describe.each(Object.entries(releases))("%s", (_, stored) => {
     await finished;
     expect(transactions.progress("mint")).toMatchObject({ stage: "done", hash: "AA11", height: 11 });
     expect(transactions.progress("swap")).toMatchObject({ stage: "done", hash: "BB22", height: 11 });
+  });
+});
+
+describe("0.18.0", () => {
+  beforeEach(() => {
+    restore(addedIn18);
+    vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
+  });
+
+  const atTill = { ...scene, answers: shopThatPays("mars1cafe") };
+
+  test("the open invoice with its details, and a hidden one", () => {
+    const text = textOf(<Till />, atTill);
+    expect(text).toContain("The hidden invoice for 2.00 USDM can still be paid");
+    expect(text).toMatch(
+      /5.00 USDM Price 85.50 MXN .* 17.1 MXN .* 3 tacos .* mesa-4 .* cafe.example Scan it/,
+    );
+  });
+
+  test("the till's currency, rate and return link", () => {
+    sessionStorage.removeItem("mars.invoice.mars-test-1");
+    expect(textOf(<Till />, atTill)).toMatch(/Price in MXN .* 1 USDM = 17.1 MXN, as of/);
+    expect(textOf(<Till />, atTill)).not.toContain("out of date");
+    expect(markupOf(<Till />, atTill)).toContain('value="https://cafe.example/gracias"');
+  });
+
+  test("the prices and references for statements", () => {
+    const price = { currency: "MXN", rate: "17.1" };
+    expect(storedSales(network, 1)).toEqual({
+      "TRO8W0-2A._d": { usdm: "2000000", price: { ...price, amount: "34.20" } },
+      "TRO8W0-3B._d": { usdm: "5000000", reference: "mesa-4", price: { ...price, amount: "85.50" } },
+    });
+  });
+
+  test("a transaction whose fee another tab has raised", async () => {
+    const live = connectTo({ tx: () => ({ height: "11", tx_result: { code: 0, events: [] } }) });
+    const transactions = new Transactions(network, live, {} as WalletLink);
+    const [cheap, raised] = [/^B92424BF/, /^8A08EB43/].map((hash) => expect.stringMatching(hash));
+    expect([...transactions.all()]).toEqual([["send", { stage: "waiting", hashes: [cheap, raised] }]]);
+    await new Promise<void>((resolve) => transactions.watch(resolve));
+    expect(transactions.progress("send")).toMatchObject({ stage: "done", hash: raised, height: 11 });
   });
 });

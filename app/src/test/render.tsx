@@ -21,8 +21,8 @@ type Scene = {
   version?: string;
 };
 
-/** The text of a page, where the contracts answer like this at the time `now`. */
-export function textOf(
+/** The HTML of a page, where the contracts answer like this at the time `now`. */
+export function markupOf(
   page: ReactNode,
   { answers, now, address, hash = "", path = "/", listsTokens, version = "0.17.0" }: Scene,
 ): string {
@@ -70,12 +70,15 @@ export function textOf(
     matchMedia: () => ({ matches: false }),
     location: { search: path.replace(/^[^?]*/, ""), pathname: "/", href: `http://app.test/${hash}` },
   });
-  const html = renderToStaticMarkup(
+  return renderToStaticMarkup(
     <Router ssrPath={path}>
       <AppContext value={app}>{page}</AppContext>
     </Router>,
   );
-  return html
+}
+
+export function textOf(page: ReactNode, scene: Scene): string {
+  return markupOf(page, scene)
     .replace(/<[^>]+>/g, " ")
     .replaceAll("&#x27;", "'")
     .replaceAll("&quot;", '"')
