@@ -1,5 +1,5 @@
 //! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, the README's
-//! excerpt, and the same figures as JSON, which the web app reads.
+//! excerpt, and all figures as JSON, which the web app reads.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,9 @@ const PAGE: &str = "docs/protocol/stability.md";
 const FOLDER: &str = "docs/protocol/stability";
 /// Scenarios whose plots are on the page.
 const PLOTS: [&str; 3] = ["sold-30", "2022-05-luna", "iron"];
+/// Scenarios in the page's tables of backing and of rivals. Its table of prices has all of them.
+const BACKING_SCENARIOS: [&str; 5] = ["month", "2020-03", "2021-11-bear", "late", "winter"];
+const RIVAL_SCENARIOS: [&str; 5] = ["month", "sold-30", "2022-05-luna", "2023-03-usdc-stage-1", "at-once"];
 const README: &str = "README.md";
 const README_SCENARIOS: [&str; 6] =
     ["2022-05-luna", "2020-03", "2023-03-usdc", "2023-03-usdc-stage-1", "sold-50", "at-once"];
@@ -45,11 +48,14 @@ pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result
     };
     let all: Vec<Results> = NamedScenario::included()?.iter().filter_map(latest).collect();
 
-    let excerpt = all.iter().filter(|results| README_SCENARIOS.contains(&results.name.as_str()));
+    let excerpt = |names: &[&str]| -> Vec<Results> {
+        all.iter().filter(|results| names.contains(&results.name.as_str())).cloned().collect()
+    };
+    let tables = report::tables_of(&all, &excerpt(&BACKING_SCENARIOS), &excerpt(&RIVAL_SCENARIOS));
     let mut files: Vec<(PathBuf, String)> = vec![
         (json, serde_json::to_string_pretty(&all).unwrap_or_default() + "\n"),
-        (PAGE.into(), page.with(&report::tables(&all))),
-        (README.into(), readme.with(&report::price_ranges(excerpt))),
+        (PAGE.into(), page.with(&tables)),
+        (README.into(), readme.with(&report::price_ranges(&excerpt(&README_SCENARIOS)))),
     ];
     for NamedScenario { name, scenario } in scenarios.iter().filter(|of| PLOTS.contains(&of.name.as_str())) {
         let plot = plot::draw(&scenario.title, &first_seed(&records, name));

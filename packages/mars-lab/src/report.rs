@@ -62,7 +62,12 @@ fn price_or_none(price: Option<f64>) -> String {
 
 /// The price of USDM, its backing, and its rivals.
 pub fn tables(all: &[Results]) -> String {
-    let (prices, backing, rivals) = (of_usdm(all, &PRICES), of_usdm(all, &BACKING), of_rivals(all));
+    tables_of(all, all, all)
+}
+
+/// Like [`tables`], with separate scenarios for each table.
+pub(crate) fn tables_of(prices: &[Results], backing: &[Results], rivals: &[Results]) -> String {
+    let (prices, backing, rivals) = (of_usdm(prices, &PRICES), of_usdm(backing, &BACKING), of_rivals(rivals));
     format!(
         "### Price of USDM\n\n{prices}\n### Minting and backing\n\n{backing}\n\
          ### Lowest price / hours below $0.99, beside other stablecoins\n\n{rivals}"
@@ -75,13 +80,16 @@ fn label(title: &str, stage: Stage) -> Vec<String> {
 }
 
 /// The range of USDM's price in each scenario, and what `trade` got, for the README.
-pub(crate) fn price_ranges<'a>(all: impl Iterator<Item = &'a Results>) -> String {
+pub(crate) fn price_ranges(all: &[Results]) -> String {
     let row = |Results { title, stage, usual, keeper, .. }: &Results| {
         let highest = usual.highest.max(keeper.highest);
         let prices = [Some(usual.lowest), Some(keeper.lowest), Some(highest), usual.trade_got];
         label(title, *stage).into_iter().chain(prices.map(price_or_none)).collect()
     };
-    markdown(&["Scenario", "Stage", "Lowest", "Lowest with a keeper", "Highest", "`trade` got"], all.map(row))
+    markdown(
+        &["Scenario", "Stage", "Lowest", "Lowest with a keeper", "Highest", "`trade` got"],
+        all.iter().map(row),
+    )
 }
 
 /// Each column twice: with the usual arbitrageurs, and with the keeper.

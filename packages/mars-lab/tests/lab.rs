@@ -3,7 +3,9 @@
 
 use mars_lab::catalog::NamedScenario;
 use mars_lab::coin::Agent;
+use mars_lab::commands::Lab;
 use mars_lab::jobs::{Job, Record, Subject, run};
+use mars_lab::page;
 use mars_lab::rivals::Kind;
 use mars_lab::scenario::Scenario;
 
@@ -152,4 +154,12 @@ fn invalid_scenarios_are_refused_with_a_reason() {
     let job = Job { scenario: &scenario, subject: Subject::Usdm(None), seeds: &[1] };
     let error = run(&[job], 1).unwrap_err().to_string();
     assert!(error.contains("exit_fee"), "{error}");
+}
+
+/// `scripts/lab --check` without running any scenario, so every figure comes from results.json.
+#[test]
+fn the_published_tables_match_the_published_results() {
+    std::env::set_current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../..")).unwrap();
+    let lab = Lab { seeds: vec![], threads: 1, out: "target/lab".into() };
+    page::write_only(&lab, &[], true).unwrap();
 }
