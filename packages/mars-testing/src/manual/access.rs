@@ -1,7 +1,7 @@
 //! Assertions for the access tests of each contract: who can send which message, and which messages accept
 //! coins.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cosmwasm_std::{Binary, CosmosMsg, Uint128, WasmMsg, coins};
 use cw20::Cw20ReceiveMsg;
@@ -36,13 +36,22 @@ pub fn assert_senders_of_owned(contract: Contract, decided: &[Rights]) {
 #[track_caller]
 pub fn assert_senders(contract: Contract, decided: &[Rights]) {
     let mut world = World::new();
-    let found: BTreeMap<String, BTreeSet<Role>> =
-        world.calls(contract).into_iter().map(|call| (call.message.clone(), world.senders(&call))).collect();
     let decided = decided.iter().flat_map(|(roles, messages)| {
-        let roles: BTreeSet<Role> = roles.iter().copied().collect();
-        messages.iter().map(move |message| (message.to_string(), roles.clone()))
+        messages.iter().map(|message| (*message, roles.iter().copied().collect::<BTreeSet<Role>>()))
     });
-    assert_eq!(found, decided.collect());
+    let decided: BTreeSet<_> = decided.collect();
+    let names: Vec<&str> = decided.iter().map(|(message, _)| *message).collect();
+    let calls = world.calls(contract);
+    let found = calls.iter().map(|call| (listed_as(&call.message, &names), world.senders(call)));
+    assert_eq!(found.collect::<BTreeSet<_>>(), decided);
+}
+
+/// A variant such as `order: sell` counts as its message, unless it is listed itself.
+fn listed_as<'a>(name: &'a str, listed: &[&str]) -> &'a str {
+    match name.rsplit_once(": ") {
+        Some((message, _)) if listed.contains(&message) && !listed.contains(&name) => message,
+        _ => name,
+    }
 }
 
 /// Asserts that every message rejects attached coins, except those listed. Messages that come with
@@ -67,7 +76,7 @@ pub fn assert_coins_come_with(contract: Contract, takers: &[&str]) {
                 assert_eq!(value, "1uusdc", "{name}");
             }
             _ => {
-                found.insert(name);
+                found.insert(listed_as(&name, takers).to_string());
                 mars.restore(&start);
             }
         }

@@ -5,11 +5,13 @@ use mars_types::treasury::{ChainVote, Level};
 use mars_types::{Asset, delegator, gateway, outbox, token};
 use serde_json::{Value, json};
 
+use super::income;
 use super::samples::{Sample, Samples};
 use super::world::Role;
 use crate::actors::Actor::{Keeper, Owner};
 use crate::contract::Contract;
 use crate::deploy::Mars;
+use crate::swap::{USDM_USDC, hop};
 use crate::tokens::Token;
 
 const ONE: u128 = 1_000_000;
@@ -21,6 +23,7 @@ pub const COIN_MESSAGES: [&str; 5] = ["open_coins", "to_coins", "from_coins", "t
 pub fn prepare(mars: &mut Mars) {
     mars.open_coins();
     mars.open_gateway();
+    mars.connect_gateway();
     mars.open_outbox(Keeper, ONE);
     mars.open_bond();
     let [gateway, outbox, bond] = [&mars.gateway, &mars.outbox, &mars.delegator].map(Addr::clone);
@@ -70,11 +73,24 @@ pub fn order_is_under_way(mars: &mut Mars) {
 }
 
 pub fn venue_is_another_dao(mars: &mut Mars) {
-    let (venue, asset) = (mars.deploy_other_dao(), mars.asset(Token::Defi));
+    let venue = mars.deploy_other_dao();
+    configure_delegator(mars, [("venue", json!(venue)), ("asset", json!(mars.asset(Token::Defi)))]);
+}
+
+/// The delegator holds an asset of the treasury, which has a surplus without it.
+pub fn delegator_serves_the_treasury(mars: &mut Mars) {
+    mars.fund_surplus(Owner, Token::Usdc, 1_000 * ONE).unwrap();
+    mars.give(Owner, mars.delegator.clone(), Token::Defi, Token::Defi.units(1));
+    venue_is_another_dao(mars);
+    configure_delegator(mars, [("home", json!(mars.treasury))]);
+}
+
+fn configure_delegator<const N: usize>(mars: &mut Mars, fields: [(&str, Value); N]) {
     let mut storage = mars.app.contract_storage_mut(&mars.delegator);
     let mut config: Value = serde_json::from_slice(&storage.get(b"config").unwrap()).unwrap();
-    config["venue"] = json!(venue);
-    config["asset"] = json!(asset);
+    for (name, value) in fields {
+        config[name] = value;
+    }
     storage.set(b"config", config.to_string().as_bytes());
 }
 
@@ -92,9 +108,28 @@ pub(super) fn coins(mars: &Mars, contract: Contract) -> Vec<Sample> {
 }
 
 pub(super) fn gateway(mars: &Mars) -> Vec<Sample> {
-    let order = mars.order(Keeper, gateway::Action::Mint { min_out: Uint128::one() });
+    use mars_types::gateway::{Action, ExecuteMsg::Order};
+    let (min_out, usdc, invoice) = (Uint128::one(), mars.asset(Token::Usdc), income::invoice(mars, "open"));
+    let forwarded = |action| {
+        let mut order = mars.order_and_return(Keeper, action);
+        order.forward.as_mut().unwrap().channel = Some("channel-1".into());
+        Order(order)
+    };
+    let pay = Action::Pay { signature: mars.sign_invoice(&invoice), invoice };
     Samples::of(mars, Contract::Gateway)
-        .paying(Coin::new(ONE, "uusdc"), &gateway::ExecuteMsg::Order(order))
+        .paying(Coin::new(ONE, "uusdc"), &forwarded(Action::Mint { min_out }))
+        .variant("mint")
+        .paying(
+            Coin::new(ONE, "uusdm"),
+            &forwarded(Action::Sell { route: vec![hop(USDM_USDC, &usdc)], min_out }),
+        )
+        .variant("sell")
+        .paying(Coin::new(ONE, "uusdm"), &forwarded(Action::Exit { asset: usdc.into(), min_out }))
+        .variant("exit")
+        .paying(Coin::new(ONE, "uusdm"), &Order(mars.order(Keeper, pay.clone())))
+        .variant("pay")
+        .paying(Coin::new(2 * ONE, "uusdc"), &Order(mars.order(Keeper, pay)))
+        .variant("mint and pay")
         .add(&gateway::ExecuteMsg::SetPayments { contract: mars.payments.to_string() })
         .add(&gateway::ExecuteMsg::Deliver {})
         .add(&gateway::ExecuteMsg::Sweep { denom: "ubusd".into(), recipient: Keeper.addr().into() })

@@ -17,6 +17,9 @@ const ONE: u128 = 1_000_000;
 pub const OF_RELAYERS: [&str; 4] =
     ["mars_bridge_home", "mars_bridge_arrived", "mars_bridge_refunded", "mars_bridge_channel"];
 
+/// The switch that stops packets instead of messages.
+pub const INBOUND: &str = "home:CHANNEL";
+
 pub fn prepare(mars: &mut Mars) {
     mars.open_bridge();
     let holder = mars.who(Role::Holder);
@@ -28,7 +31,7 @@ pub fn paused(mars: &mut Mars) {
     mars.tell_bridge(Guardian, &pause(Switch::Home(CHANNEL.into()))).unwrap();
 }
 
-pub fn pause(switch: Switch) -> ExecuteMsg {
+fn pause(switch: Switch) -> ExecuteMsg {
     ExecuteMsg::Pause { switch }
 }
 

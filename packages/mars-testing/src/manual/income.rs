@@ -10,7 +10,7 @@ use super::world::Role;
 use crate::actors::Actor::{Attacker, Guardian, Minter, Owner, Stranger};
 use crate::contract::Contract;
 use crate::deploy::Mars;
-use crate::swap::{USDM_USDC, hop};
+use crate::swap::{USDM_USDC, XMS_USDC, hop};
 use crate::tokens::Token;
 
 /// One token with 6 decimals.
@@ -28,8 +28,8 @@ const PRICED: u32 = 4;
 pub fn prepare(mars: &mut Mars) {
     let holder = mars.who(Role::Holder);
     mars.accept_collateral();
-    let gold =
-        fixed_income::ExecuteMsg::ListCollateral { asset: mars.unchecked(Token::Gold), cap: ONE.into() };
+    let (asset, cap) = (mars.unchecked(Token::Gold), Uint128::new(1_000 * ONE));
+    let gold = fixed_income::ExecuteMsg::ListCollateral { asset, cap };
     mars.tell_fixed_income(Owner, &gold).unwrap();
     for date in mars.dates().can_open {
         mars.provide_term(Minter, date, 10_000 * ONE).unwrap();
@@ -75,7 +75,7 @@ fn dates(mars: &Mars) -> [u64; 2] {
 }
 
 /// Invoices of the holder's shop for a single USDM.
-fn invoice(mars: &Mars, id: &str) -> Invoice {
+pub fn invoice(mars: &Mars, id: &str) -> Invoice {
     Invoice { merchant: 1, id: id.into(), usdm: ONE.into(), expiry: mars.now() }
 }
 
@@ -94,14 +94,30 @@ pub fn paused(mars: &mut Mars) {
     mars.tell_payments(Guardian, &payments::ExecuteMsg::Pause { switch }).unwrap();
 }
 
-/// Both maturities have passed, and the loan is weeks overdue.
-pub fn notes_are_due(mars: &mut Mars) {
+/// Without any debt, the loss reserve has a surplus.
+pub fn loan_is_repaid(mars: &mut Mars) {
+    let ([_, far], holder, usdc) = (dates(mars), mars.who(Role::Holder), mars.asset(Token::Usdc));
+    mars.give_usdm(Minter, &holder, 1_000 * ONE);
+    mars.repay(&holder, far, &usdc, 1_000 * ONE).unwrap();
+}
+
+/// The grace period has just ended.
+pub fn loan_is_late(mars: &mut Mars) {
+    overdue_by(mars, 2 * DAY);
+}
+
+fn overdue_by(mars: &mut Mars, seconds: u64) {
     let [_, far] = dates(mars);
-    mars.advance_fresh(far + 23 * DAY - mars.now());
+    mars.advance_fresh(far + seconds - mars.now());
+}
+
+/// Both maturities have passed, and the loan has been late for long enough to be foreclosed.
+pub fn notes_are_due(mars: &mut Mars) {
+    overdue_by(mars, 32 * DAY);
 }
 
 pub fn collateral_has_no_price(mars: &mut Mars) {
-    notes_are_due(mars);
+    overdue_by(mars, 8 * DAY);
     mars.silence(Token::Usdc);
     mars.advance_fresh(DAY);
 }
@@ -135,19 +151,21 @@ pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
     let (holder, to) = (mars.who(Role::Holder).into_string(), Stranger.addr().into_string());
     let asset = || usdc.clone();
     let borrower = || holder.clone();
-    let (min_out, recipient, switch) = (none, None, Switch::Trade);
-    let borrow = Msg::Borrow { date: far, asset: asset(), notes: none, min_out, deadline, recipient: None };
+    let (min_out, switch, debt) = (none, Switch::Trade, Params::default().min_debt);
+    let (coin, gold) = (|| Coin::new(200 * ONE, "uusdc"), mars.asset(Token::Gold));
+    let borrow = |notes| Msg::Borrow { date: far, asset: asset(), notes, min_out, deadline, recipient: None };
+    let borrow_with_token = |notes| Hook::Borrow { date: far, notes, min_out, deadline, recipient: None };
     let roll =
         Msg::Roll { from: far, to: near, asset: asset(), notes: (1_100 * ONE).into(), min_out, deadline };
     Samples::of(mars, Contract::FixedIncome)
         .sent(&usdm, 2 * ONE, &Hook::Lend { date: far, notes, deadline, recipient: None })
-        .sent(&usdm, ONE, &Hook::Provide { date: near, buy: none, min_units: none, deadline })
+        .sent(&usdm, 2 * ONE, &Hook::Provide { date: far, buy: notes, min_units: none, deadline })
         .sent(&usdm, 100 * ONE, &Hook::Provide { date: new, buy: none, min_units: none, deadline })
         .variant("first")
         .sent(
             &usdm,
-            ONE,
-            &Hook::ProvideUpTo { date: near, buy: none, max_notes: none, min_units: none, deadline },
+            2 * ONE,
+            &Hook::ProvideUpTo { date: far, buy: notes, max_notes: none, min_units: none, deadline },
         )
         .sent(
             &usdm,
@@ -167,12 +185,12 @@ pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
             },
         )
         .sent(&usdm, ONE, &Hook::Fund { date: None })
-        .sent(
-            &mars.asset(Token::Gold),
-            ONE,
-            &Hook::Borrow { date: far, notes: none, min_out, deadline, recipient },
-        )
-        .paying(Coin::new(ONE, "uusdc"), &borrow)
+        .sent(&gold, Token::Gold.units(1), &borrow_with_token(debt))
+        .sent(&gold, Token::Gold.units(1), &borrow_with_token(none))
+        .variant("collateral only")
+        .paying(coin(), &borrow(debt))
+        .paying(coin(), &borrow(none))
+        .variant("collateral only")
         .add(&Msg::Take { date: far, asset: asset(), amount: notes, recipient: None })
         .add(&roll)
         .add(&Msg::Sell { date: far, notes, min_out, deadline, recipient: None })
@@ -213,7 +231,7 @@ pub(super) fn membership(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::Forge { keep, burn: burn.clone() })
         .add(&Msg::Wear { token_id: captain() })
         .add(&Msg::TakeOff { token_id: WORN.into() })
-        .add(&Msg::Tell { account: to() })
+        .add(&Msg::Tell { account: mars.who(Role::Holder).into_string() })
         .add(&Msg::ClaimReward { token_ids: vec![captain()] })
         .add(&Msg::EndReward { drop: 2 })
         .add(&Msg::TransferNft { recipient: to(), token_id: captain() })
@@ -239,10 +257,19 @@ pub(super) fn payments(mars: &Mars) -> Vec<Sample> {
     use payments::{Cw20HookMsg as Hook, ExecuteMsg as Msg, Switch};
     let (usdm, switch, invoice) = (Asset::Cw20(mars.usdm.clone()), Switch::Pay, invoice(mars, "open"));
     let (signature, route) = (mars.sign_invoice(&invoice), vec![hop(USDM_USDC, &usdm)]);
+    let pay_token = Hook::Pay {
+        invoice: invoice.clone(),
+        signature: signature.clone(),
+        route: [vec![hop(XMS_USDC, &mars.asset(Token::Usdc))], route.clone()].concat(),
+        deadline: mars.now(),
+        refund_to: None,
+    };
     let pay_coin = Msg::Pay { invoice, signature, route, deadline: mars.now(), refund_to: None };
     let update = Msg::UpdateMerchant { merchant: 1, name: None, payout: None, keys: None, owner: None };
     Samples::of(mars, Contract::Payments)
         .sent(&usdm, ONE, &pay(mars, "open"))
+        .sent(&mars.asset(Token::Xms), 10 * ONE, &pay_token)
+        .variant("another token")
         .sent(&usdm, ONE, &Hook::Refund { merchant: 1, invoice: "paid".into() })
         .add(&Msg::OpenMerchant { name: "Another".into(), payout: None, keys: vec![] })
         .add(&update)

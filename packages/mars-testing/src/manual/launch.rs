@@ -6,7 +6,7 @@ use mars_raise::{WINDOW, Window};
 use mars_types::incentives::Purpose;
 use mars_types::launch::{LaunchMode, LaunchTerms};
 use mars_types::staking::Emission;
-use mars_types::treasury::Level;
+use mars_types::treasury::{Level, PositionKind};
 use mars_types::vesting::Schedule;
 use mars_types::{Asset, airdrop, genesis, incentives, sale, staking, vesting};
 
@@ -52,7 +52,7 @@ pub fn prepare(mars: &mut Mars) {
     mars.tell_vesting(Owner, &vesting::ExecuteMsg::SetGrantors { add: vec![], remove }).unwrap();
     let offer = vesting::ExecuteMsg::Offer { to: Some(holder.to_string()) };
     mars.tell_vesting(Keeper, &offer).unwrap();
-    mars.open_drop(&campaign(mars), ONE, None).unwrap();
+    mars.open_drop(&campaign(mars), ONE, Some(month)).unwrap();
 
     mars.connect_incentives();
     mars.set_farms(&[(XMS_USDC, 1), (USDM_USDC, 1)]).unwrap();
@@ -121,12 +121,20 @@ pub fn events_are_in_gold(mars: &mut Mars) {
         let window = WINDOW.load(&*storage).unwrap();
         WINDOW.save(&mut *storage, &Window { asset: asset.clone(), ..window }).unwrap();
     }
+    reserve_pool(mars, Token::Gold);
 }
 
 pub fn events_are_over(mars: &mut Mars) {
     events_are_funded(mars);
+    reserve_pool(mars, Token::Usdc);
     let end = mars.genesis_event().end;
     mars.advance_fresh(end - mars.now());
+}
+
+/// Registers a position in an empty pool, to which the launch adds the first liquidity.
+fn reserve_pool(mars: &mut Mars, token: Token) {
+    let pool = mars.create_pool(&[Asset::Cw20(mars.usdm.clone()), mars.asset(token)]);
+    mars.register_position(pool, PositionKind::Usdm).unwrap();
 }
 
 /// Genesis has launched, the sale has finished, and staking awaits its share of the sale.
@@ -185,7 +193,7 @@ pub(super) fn airdrop(mars: &Mars) -> Vec<Sample> {
         leaves: 1,
         start: None,
         end: None,
-        schedule: None,
+        schedule: Some(Schedule::linear(mars.now(), 30 * DAY)),
     };
     Samples::of(mars, Contract::Airdrop)
         .sent(&xms, ONE, &open)
@@ -206,13 +214,13 @@ pub(super) fn incentives(mars: &Mars) -> Vec<Sample> {
     use incentives::{Cw20HookMsg as Hook, ExecuteMsg as Msg, Farm, Params, Switch};
     let (lp, xms) = (Asset::Cw20(address(mars, Contract::Lp)), mars.asset(Token::Xms));
     let farm = Farm { pool: XMS_USDC, weight: 2, min_staked: Uint128::one() };
-    let (staker, some) = (Stranger.addr().into_string(), Uint128::one());
+    let (staker, some) = (mars.who(Role::Holder).into_string(), Uint128::one());
     let switch = Switch::Trades;
     Samples::of(mars, Contract::Incentives)
         .sent(&lp, ONE, &Hook::Deposit {})
         .sent(&xms, 28_800 * ONE, &Hook::Fund { purpose: Purpose::Mining })
         .add(&Msg::Minted { pool: XMS_USDC, staker: staker.clone(), lp: some })
-        .add(&Msg::Boost { account: staker, bps: 0 })
+        .add(&Msg::Boost { account: staker, bps: 100 })
         .add(&Msg::SetMembership { contract: None })
         .add(&Msg::Withdraw { pool: XMS_USDC, lp: some })
         .add(&Msg::Harvest { pools: vec![XMS_USDC] })

@@ -9,20 +9,21 @@ mod bridge;
 mod income;
 mod launch;
 mod samples;
+mod trial;
 mod world;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmwasm_std::{Addr, CosmosMsg};
+use cosmwasm_std::CosmosMsg;
 use cw_multi_test::AppResponse;
 use mars_types::{Refusal, RefusalCode};
 
 pub use self::access::{assert_coins_come_with, assert_senders, assert_senders_of_owned};
 pub use self::samples::Switch;
-use self::samples::{samples, switches};
+use self::samples::{Sample, samples};
+use self::trial::Trial;
 pub use self::world::Role;
-use self::world::{World, address};
-use crate::actors::Actor::Owner;
+use self::world::World;
 use crate::contract::Contract;
 
 /// Refusals because the sender lacks the funds rather than the role: no stake, votes or tokens.
@@ -70,24 +71,25 @@ impl Manual {
     /// Tries every message of every contract.
     pub fn generate() -> Self {
         let mut world = World::new();
-        let mut manual = Self { entries: vec![], emitters: BTreeMap::new() };
-        for call in Contract::ALL.into_iter().flat_map(|contract| world.calls(contract)).collect::<Vec<_>>() {
-            let senders = world.senders(&call);
-            let mut events = BTreeSet::new();
-            // The messages of cw20 have no switches or events. A `Send` is described for the contract that receives it.
-            if call.contract.is_token() && !appchain::COIN_MESSAGES.contains(&call.message.as_str()) {
-                let Call { contract, message } = call;
-                manual.entries.push(Entry { contract, message, senders, pauses: BTreeMap::new(), events });
-                continue;
+        let calls: Vec<Call> = Contract::ALL.into_iter().flat_map(|contract| world.calls(contract)).collect();
+        let entries = calls.iter().map(|call| Entry {
+            contract: call.contract,
+            message: call.message.clone(),
+            senders: world.senders(call),
+            pauses: BTreeMap::new(),
+            events: BTreeSet::new(),
+        });
+        let mut manual = Self { entries: entries.collect(), emitters: BTreeMap::new() };
+        for state in 0..world.states.len() {
+            let mut trial = Trial::new(&mut world, state);
+            for (call, entry) in calls.iter().zip(&mut manual.entries).filter(|(call, _)| !call.is_send()) {
+                for (contract, event) in trial.run(call, &entry.senders, &mut entry.pauses) {
+                    manual.emitters.entry(event.clone()).or_default().insert(contract);
+                    entry.events.insert(event);
+                }
             }
-            let pauses = world.pauses(&call, &senders);
-            for (contract, event) in world.events(&call, &senders) {
-                manual.emitters.entry(event.clone()).or_default().insert(contract);
-                events.insert(event);
-            }
-            let Call { contract, message } = call;
-            manual.entries.push(Entry { contract, message, senders, pauses, events });
         }
+        trial::assert_every_switch_was_found(&mut world, &manual.entries);
         for event in bridge::OF_RELAYERS {
             manual.emitters.entry(event.into()).or_default().insert(Contract::Bridge);
         }
@@ -108,18 +110,10 @@ impl World {
         samples.into_iter().map(|(message, _)| Call { contract, message }).collect()
     }
 
-    /// Sends a message in the current state.
-    fn send(&mut self, call: &Call, role: Role) -> Result<AppResponse, Refusal> {
-        let mut samples = samples(&self.mars, call.contract).into_iter();
-        let (_, messages) = samples.find(|(message, _)| *message == call.message).unwrap();
-        let sender = self.mars.who(role);
-        self.mars.transact(sender, messages)
-    }
-
     /// Sends a message in a given state.
     fn send_at(&mut self, working_state: usize, call: &Call, role: Role) -> Result<AppResponse, Refusal> {
         self.mars.restore(&self.states[working_state]);
-        self.send(call, role)
+        self.mars.transact(self.mars.who(role), call.among(&samples(&self.mars, call.contract)))
     }
 
     /// The first state in which one of these roles can send it.
@@ -176,81 +170,19 @@ impl World {
         );
         senders
     }
-
-    /// Switches that stop a message that would otherwise succeed. A missing price may take effect
-    /// only at the next epoch close.
-    fn pauses(&mut self, call: &Call, senders: &BTreeSet<Role>) -> BTreeMap<Switch, Stop> {
-        let roles: Vec<Role> = senders.iter().copied().collect();
-        let Some(working_state) = self.working_state(call, &roles) else {
-            return BTreeMap::new();
-        };
-        let sender = *roles.iter().find(|role| self.send_at(working_state, call, **role).is_ok()).unwrap();
-        let works_later = self.refusal(working_state, call, sender, None, true).is_none();
-        let mut pauses = BTreeMap::new();
-        for (switch, pause) in switches(&self.mars) {
-            let at_once = self.refusal(working_state, call, sender, Some(&pause), false);
-            let stop = match at_once {
-                Some(code) => Some(Stop { code, later: false }),
-                None if works_later && switch.contract == Contract::Oracle => {
-                    let code = self.refusal(working_state, call, sender, Some(&pause), true);
-                    code.map(|code| Stop { code, later: true })
-                }
-                None => None,
-            };
-            // Accounts that already paused the same switch are not tried.
-            if let Some(stop) = stop.filter(|stop| stop.code != RefusalCode::AlreadyPaused) {
-                pauses.insert(switch, stop);
-            }
-        }
-        pauses
-    }
-
-    /// The refusal of a message in a given state, with or without a paused switch, immediately or in the next
-    /// epoch.
-    fn refusal(
-        &mut self,
-        working_state: usize,
-        call: &Call,
-        sender: Role,
-        pause: Option<&CosmosMsg>,
-        later: bool,
-    ) -> Option<RefusalCode> {
-        self.mars.restore(&self.states[working_state]);
-        if let Some(pause) = pause {
-            self.mars.transact(Owner, vec![pause.clone()]).unwrap();
-        }
-        if later {
-            self.mars.next_epoch();
-            // So that feeders can report again.
-            self.mars.advance(1);
-        }
-        self.send(call, sender).err().map(|refusal| refusal.code)
-    }
-
-    /// Events of the protocol caused by the message in all states in which it succeeds.
-    fn events(&mut self, call: &Call, senders: &BTreeSet<Role>) -> BTreeSet<(Contract, String)> {
-        let mut events = BTreeSet::new();
-        for working_state in 0..self.states.len() {
-            for role in senders {
-                let Ok(response) = self.send_at(working_state, call, *role) else { continue };
-                for event in response.events {
-                    let Some(name) = event.ty.strip_prefix("wasm-").filter(|name| name.starts_with("mars_"))
-                    else {
-                        continue;
-                    };
-                    let announcer = Addr::unchecked(&event.attributes[0].value);
-                    let contract = Contract::ALL
-                        .into_iter()
-                        .find(|contract| address(&self.mars, *contract) == announcer);
-                    events.insert((contract.expect("a contract of the protocol"), name.to_string()));
-                }
-            }
-        }
-        events
-    }
 }
 
 impl Call {
+    /// Its calls, among the samples of its contract.
+    fn among(&self, samples: &[Sample]) -> Vec<CosmosMsg> {
+        samples.iter().find(|(message, _)| *message == self.message).unwrap().1.clone()
+    }
+
+    /// The pauses and events of a cw20 `Send` are those of the contract that receives it.
+    fn is_send(&self) -> bool {
+        self.contract.is_token() && self.message.starts_with("send")
+    }
+
     /// Messages that are rejected for every sender.
     fn is_always_refused(&self) -> bool {
         let message = self.message.as_str();

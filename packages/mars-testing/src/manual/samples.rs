@@ -1,21 +1,22 @@
-//! One sample of every message of every contract. Each succeeds in some state if the sender has the role.
+//! Samples of every message of every contract. Each succeeds in some state if the sender has the role.
+//!
+//! A sample takes the longest path through its contract, so its amounts are not zero. A message has several
+//! variants if different pauses stop them.
 
+use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 use cosmwasm_std::{Coin, CosmosMsg, Uint128, to_json_binary, to_json_string};
 use cw_ownable::Action;
 use cw20::{Cw20ExecuteMsg, Logo};
-use mars_types::bridge::Switch as Switches;
 use mars_types::governance::{self, Choice};
 use mars_types::swap::{CreationFee, Fee, NewPool};
 use mars_types::treasury::{
     AssetCap, BasketTerms, ChainVote, ExecuteMsg, Level, LowerLimits, PositionKind, SwitchUnchecked,
 };
-use mars_types::{
-    Asset, AssetUnchecked, Bps, GuardianUnchecked, airdrop, collector, fixed_income, incentives, membership,
-    oracle, payments, staking, swap, treasury,
-};
+use mars_types::{Asset, AssetUnchecked, Bps, GuardianUnchecked, collector, oracle, staking, swap, treasury};
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::world::{USDC_BUSD, address};
 use super::{appchain, bridge, income, launch};
@@ -68,67 +69,49 @@ pub(super) fn samples(mars: &Mars, contract: Contract) -> Vec<Sample> {
     }
 }
 
-/// One switch of every kind, with the owner's message that pauses it.
-pub(super) fn switches(mars: &Mars) -> Vec<(Switch, CosmosMsg)> {
-    use treasury::SwitchUnchecked as Treasury;
-    let treasury = |name, switch| {
-        (Contract::Treasury, name, to(mars, Contract::Treasury, &ExecuteMsg::Pause { switch }))
+/// Every kind of switch, with the owner's messages that pause it for all assets and pools.
+pub(super) fn switches(mars: &Mars) -> BTreeMap<Switch, Vec<CosmosMsg>> {
+    use Contract::{
+        Airdrop, Bridge, Collector, FixedIncome, Incentives, Membership, Oracle, Payments, Staking, Swap,
+        Treasury,
     };
-    let oracle = |name, token| {
-        let pause = oracle::ExecuteMsg::Pause { asset: mars.unchecked(token) };
-        (Contract::Oracle, name, to(mars, Contract::Oracle, &pause))
+    let mut all: BTreeMap<Switch, Vec<CosmosMsg>> = BTreeMap::new();
+    let mut add = |contract, name, fields: Value| {
+        all.entry(Switch { contract, name }).or_default().push(to(
+            mars,
+            contract,
+            &json!({ "pause": fields }),
+        ));
     };
-    let swap =
-        |name, switch| (Contract::Swap, name, to(mars, Contract::Swap, &swap::ExecuteMsg::Pause { switch }));
-    let collector = |name, switch| {
-        (Contract::Collector, name, to(mars, Contract::Collector, &collector::ExecuteMsg::Pause { switch }))
-    };
-    let incentives = |name, switch| {
-        (
-            Contract::Incentives,
-            name,
-            to(mars, Contract::Incentives, &incentives::ExecuteMsg::Pause { switch }),
-        )
-    };
-    let bridge = |name, switch: fn(String) -> Switches| {
-        (Contract::Bridge, name, to(mars, Contract::Bridge, &bridge::pause(switch(CHANNEL.into()))))
-    };
-    let campaign = airdrop::ExecuteMsg::Pause { label: launch::CAMPAIGN.into() };
-    let stake = staking::ExecuteMsg::Pause { switch: staking::Switch::Stake };
-    let notes = |name, switch| {
-        let pause = fixed_income::ExecuteMsg::Pause { switch };
-        (Contract::FixedIncome, name, to(mars, Contract::FixedIncome, &pause))
-    };
-    let mint = membership::ExecuteMsg::Pause { switch: membership::Switch::Mint };
-    let pay = payments::ExecuteMsg::Pause { switch: payments::Switch::Pay };
-    let all = [
-        treasury("mint", Treasury::Mint),
-        treasury("redeem", Treasury::Redeem),
-        treasury("settle", Treasury::Settle),
-        treasury("allocate", Treasury::Allocate),
-        treasury("asset", Treasury::Asset(mars.unchecked(Token::Usdc))),
-        treasury("asset", Treasury::Asset(mars.unchecked(Token::Gold))),
-        oracle("asset", Token::Usdc),
-        oracle("asset", Token::Gold),
-        oracle("asset XMS", Token::Xms),
-        swap("swap:POOL", swap::Switch::Swap(XMS_USDC)),
-        swap("swap:POOL", swap::Switch::Swap(USDM_USDC)),
-        swap("provide:POOL", swap::Switch::Provide(XMS_USDC)),
-        swap("provide:POOL", swap::Switch::Provide(USDM_USDC)),
-        (Contract::Staking, "stake", to(mars, Contract::Staking, &stake)),
-        collector("convert", collector::Switch::Convert),
-        collector("distribute", collector::Switch::Distribute),
-        incentives("deposit", incentives::Switch::Deposit),
-        incentives("trades", incentives::Switch::Trades),
-        bridge("out:CHANNEL", Switches::Out),
-        bridge("home:CHANNEL", Switches::Home),
-        (Contract::Airdrop, "CAMPAIGN", to(mars, Contract::Airdrop, &campaign)),
-        notes("trade", fixed_income::Switch::Trade),
-        notes("borrow", fixed_income::Switch::Borrow),
-        (Contract::Membership, "mint", to(mars, Contract::Membership, &mint)),
-        (Contract::Payments, "pay", to(mars, Contract::Payments, &pay)),
+    let plain: [(Contract, &[&'static str]); 7] = [
+        (Treasury, &["mint", "redeem", "settle", "allocate"]),
+        (Staking, &["stake"]),
+        (Collector, &["convert", "distribute"]),
+        (Incentives, &["deposit", "trades"]),
+        (FixedIncome, &["trade", "borrow"]),
+        (Membership, &["mint"]),
+        (Payments, &["pay"]),
     ];
-    all.map(|(contract, name, pause)| (Switch { contract, name }, pause)).into()
+    for (contract, names) in plain {
+        for &name in names {
+            add(contract, name, json!({ "switch": name }));
+        }
+    }
+    for entry in mars.assets() {
+        let asset = AssetUnchecked::from(entry.asset);
+        add(Treasury, "asset", json!({ "switch": { "asset": asset } }));
+        add(Oracle, "asset", json!({ "asset": asset }));
+    }
+    add(Oracle, "asset XMS", json!({ "asset": mars.unchecked(Token::Xms) }));
+    let pools: swap::PoolsResponse = mars.ask_swap(&swap::QueryMsg::Pools { start_after: None, limit: None });
+    for pool in 1..=pools.pools.len() {
+        add(Swap, "swap:POOL", json!({ "switch": { "swap": pool } }));
+        add(Swap, "provide:POOL", json!({ "switch": { "provide": pool } }));
+    }
+    add(Bridge, "out:CHANNEL", json!({ "switch": { "out": CHANNEL } }));
+    add(Bridge, bridge::INBOUND, json!({ "switch": { "home": CHANNEL } }));
+    add(Airdrop, "CAMPAIGN", json!({ "label": launch::CAMPAIGN }));
+    all
 }
 
 fn to<T: Serialize + Debug>(mars: &Mars, contract: Contract, msg: &T) -> CosmosMsg {
@@ -303,7 +286,11 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::Cancel { id: 0 })
         .add(&Msg::ClaimBasket { id: 0, amount: None, basket: basket() })
         .add(&Msg::Allocate { pool: USDM_USDC, amount: one, deadline })
+        .add(&Msg::Allocate { pool: XMS_USDC, amount: one, deadline })
+        .variant("XMS position")
         .add(&Msg::Unwind { pool: USDM_USDC })
+        .add(&Msg::Unwind { pool: XMS_USDC })
+        .variant("XMS position")
         .add(&Msg::RegisterAsset { asset: xms, level: Level::Xms, decimals: 6, cap: one })
         .add(&Msg::UpdateAsset { asset: usdc.clone(), cap: Some(one), listed: None })
         .add(&Msg::UpdateNonCirculating { add: vec![mars.collector.to_string()], remove: vec![] })
@@ -313,9 +300,13 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::WithdrawReserve { amount: one, recipient: to.clone() })
         .add(&register)
         .add(&Msg::UpdatePosition { pool: USDC_BUSD, cap: None, exit_only: Some(true) })
+        .add(&Msg::UpdatePosition { pool: XMS_USDC, cap: None, exit_only: Some(false) })
+        .variant("reopen XMS position")
         .push("unregister_position", vec![registered, unregistered])
         .add(&Msg::Deposit { pool: USDC_BUSD, amounts: vec![one; 2], min_lp: min_out, deadline })
         .add(&Msg::Remove { pool: USDC_BUSD, lp: Uint128::new(1_000), deadline })
+        .add(&Msg::Remove { pool: XMS_USDC, lp: one, deadline })
+        .variant("XMS position")
         .add(&Msg::PayFees { asset: usdc.clone(), recipient: mars.collector.to_string() })
         .add(&Msg::Spend { asset: usdc, amount: one, recipient: to })
         .add(&Msg::VoteChain { proposal: 1, option: ChainVote::Yes })
@@ -341,6 +332,7 @@ fn swap(mars: &Mars) -> Vec<Sample> {
     let unchecked = |asset: &Asset| AssetUnchecked::from(asset.clone());
     let (buy, sell) = (vec![hop(XMS_USDC, &xms)], vec![hop(XMS_USDC, &usdc)]);
     let (coin, some) = (|| Coin::new(ONE, "uusdc"), Uint128::new(1_000));
+    let (amounts, farm) = (vec![zero, Uint128::new(ONE)], || Some(mars.incentives.to_string()));
     let stable = Msg::CreatePool {
         pool: NewPool::Stable { amplification: 50 },
         assets: assets([Token::Defi, Token::Usdc]),
@@ -350,7 +342,11 @@ fn swap(mars: &Mars) -> Vec<Sample> {
         .add(&stable)
         .variant("stable")
         .push("provide", mars.provide_messages(XMS_USDC, &[4 * ONE, ONE], 0, deadline))
+        .paying(coin(), &Msg::Provide { pool: XMS_USDC, amounts, min_lp: zero, deadline, recipient: farm() })
+        .variant("and stake")
         .sent(&xms, ONE, &Hook::Provide { pool: XMS_USDC, min_lp: zero, deadline, recipient: None })
+        .sent(&xms, ONE, &Hook::Provide { pool: XMS_USDC, min_lp: zero, deadline, recipient: farm() })
+        .variant("and stake")
         .sent(
             &lp,
             ONE,
@@ -395,7 +391,7 @@ fn swap(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::RampAmplification { pool: USDM_USDC, target: 200, end: mars.now() + 86_400 })
         .add(&Msg::StopRamp { pool: USDM_USDC })
         .add(&Msg::SetMined { pool: XMS_USDC, dollar: Some(unchecked(&usdc)) })
-        .add(&Msg::SetFarm { farm: Some(mars.incentives.to_string()) })
+        .add(&Msg::SetFarm { farm: farm() })
         .add(&Msg::ReservePool { pool: XMS_USDC, opener: None })
         .add(&Msg::SetPauser { pauser: None })
         .add(&Msg::Pause { switch: swap::Switch::Provide(XMS_USDC) })

@@ -120,7 +120,7 @@ impl World {
     pub fn new() -> Self {
         let mut world = Self { mars: prepared(), states: vec![] };
         world.remember();
-        let changes: [fn(&mut Mars); 26] = [
+        let changes: [fn(&mut Mars); 32] = [
             paused,
             epoch_is_due,
             queue_is_empty,
@@ -131,6 +131,9 @@ impl World {
             proposer_has_left,
             in_recovery,
             basket_is_open,
+            xms_position_is_open,
+            xms_position_is_closing,
+            xms_position_can_be_unwound,
             xms_has_no_price,
             recovery_is_due,
             end_of_recovery_is_due,
@@ -140,6 +143,8 @@ impl World {
             launch::events_are_closed,
             launch::events_are_cancelled,
             launch::airdrop_is_over,
+            income::loan_is_repaid,
+            income::loan_is_late,
             income::notes_are_due,
             income::collateral_has_no_price,
             income::loan_can_be_foreclosed,
@@ -147,6 +152,7 @@ impl World {
             appchain::coins_are_only_named,
             appchain::order_is_under_way,
             appchain::venue_is_another_dao,
+            appchain::delegator_serves_the_treasury,
         ];
         for change in changes {
             world.mars.restore(&world.states[0]);
@@ -348,6 +354,24 @@ fn basket_is_open(mars: &mut Mars) {
     for pool in [USDM_USDC, USDC_BUSD] {
         mars.tell_treasury(Keeper, &ExecuteMsg::Unwind { pool }).unwrap();
     }
+}
+
+fn xms_position_is_open(mars: &mut Mars) {
+    queue_is_empty(mars);
+    mars.fund_surplus(Owner, Token::Usdc, 1_000 * ONE).unwrap();
+    mars.register_position(XMS_USDC, PositionKind::Xms).unwrap();
+    mars.allocate(Keeper, XMS_USDC, 100 * ONE).unwrap();
+}
+
+fn xms_position_is_closing(mars: &mut Mars) {
+    xms_position_is_open(mars);
+    let close = ExecuteMsg::UpdatePosition { pool: XMS_USDC, cap: None, exit_only: Some(true) };
+    mars.tell_treasury(Owner, &close).unwrap();
+}
+
+fn xms_position_can_be_unwound(mars: &mut Mars) {
+    xms_position_is_closing(mars);
+    in_recovery(mars);
 }
 
 fn xms_has_no_price(mars: &mut Mars) {

@@ -22,13 +22,83 @@ const HEAD: &str = "\
 # Messages and events
 
 This page lists every contract's messages, queries and events. A name such as `receive: redeem`
-means the `redeem` message inside a cw20 `Send`. The owner is the MarsDAO, and a guardian's powers
-expire at its sunset.
+means the `redeem` message inside a cw20 `Send`, and `claim: restake` is one way to use `claim`. The
+owner is the MarsDAO, and a guardian's powers expire at its sunset.
 
 `scripts/generate messages` generates the page. Descriptions come from the contracts' types. A test
-(`packages/mars-testing/tests/all/messages.rs`) finds the senders, pauses and events by sending each
-message as every role, under every pause and in every phase of the protocol.
+(`packages/mars-testing/tests/all/messages.rs`) finds the senders, pauses and events by sending
+sample messages as every role, under every pause and in many states of the protocol.
 ";
+
+const BEFORE_PAUSES: &str = "
+## What each pause stops
+
+A pause of an asset, pool, channel or campaign stops only the calls that depend on it. Error codes
+other than `paused` are in parentheses. Every sample that a row does not list succeeded under that
+pause, but the notes below the table describe further effects.
+
+| contract | switch | stops |
+|---|---|---|
+";
+
+/// Effects that no sample shows.
+const AFTER_PAUSES: &str = "
+- A pool provides no price while its swaps, or the price of its quote asset, are paused. If that
+  was the last usable pool in the XMS price source, everything in the row `asset XMS` stops too.
+- `asset XMS` stops a mint at once if it deposits XMS or closes an epoch.
+- `trade` stops `liquidate`, `auction` and `foreclose` only by postponing the day on which a loan is
+  late, by up to 14 days. An undercollateralized loan can still be liquidated.
+- Pauses affect a delegator only if it stakes the treasury's assets. Its `give_back` still returns
+  unstaked funds, but `stake` and `propose_chain` fail while an asset in the treasury has no price.
+- A proposal cannot be executed while a pause stops one of its messages. If it moves the treasury's
+  assets, it can be neither queued nor executed while the last epoch close lacked a price.
+- A pause also stops the cw20 `send` that carries a stopped message.
+- An exit is never paused, but pays no XMS for a shortfall while `redeem` or the XMS price is paused.
+  Early repayment of a loan costs face value while a pause stops `sell`.
+";
+
+/// Messages from mars-control, which the page describes once.
+const COMMON: [&str; 5] = ["pause", "confirm_pause", "unpause", "set_guardian", "update_ownership"];
+
+/// Messages that emit no event of the protocol. Any other sample without one has skipped a branch.
+const SILENT: [(Contract, &[&str]); 6] = [
+    (Contract::Treasury, &["record_non_circulating", "vote_chain", "call_dao"]),
+    (Contract::Vesting, &["begin", "offer"]),
+    (Contract::Genesis, &["receive: fund", "recover"]),
+    (Contract::Sale, &["receive: fund", "collect", "recover"]),
+    (
+        Contract::Membership,
+        &["transfer_nft", "send_nft", "approve", "revoke", "approve_all", "revoke_all", "burn"],
+    ),
+    (Contract::Delegator, &["propose", "claim"]),
+];
+
+/// What docs/operate/emergency.md tells the guardian: a contract, its switch, and its messages that must stop.
+const MUST_STOP: [(Contract, &str, &[&str]); 11] = [
+    (Contract::Treasury, "mint", &["mint", "receive: mint"]),
+    (Contract::Treasury, "asset", &["mint", "receive: mint"]),
+    (Contract::Treasury, "redeem", &["receive: redeem", "receive: redeem: at once"]),
+    (Contract::Treasury, "settle", &["settle"]),
+    (Contract::Treasury, "allocate", &["allocate", "allocate: XMS position"]),
+    (Contract::FixedIncome, "borrow", &["borrow", "receive: borrow", "roll"]),
+    (Contract::FixedIncome, "trade", &["borrow", "receive: borrow", "roll", "receive: lend", "sell"]),
+    (Contract::Swap, "swap:POOL", &["swap", "receive: swap", "swap_exact_out", "receive: swap_exact_out"]),
+    (Contract::Swap, "provide:POOL", &["provide", "receive: provide"]),
+    (Contract::Staking, "stake", &["receive: stake"]),
+    (Contract::Bridge, "out:CHANNEL", &["receive: transfer"]),
+];
+
+/// What the same page says that nobody can pause, besides the common messages.
+const NEVER_STOPPED: [(Contract, &[&str]); 8] = [
+    (Contract::Usdm, &["transfer", "transfer_from"]),
+    (Contract::Xms, &["transfer", "transfer_from"]),
+    (Contract::Treasury, &["receive: claim_basket", "claim_basket", "cancel"]),
+    (Contract::Gateway, &["order: exit"]),
+    (Contract::Swap, &["receive: withdraw"]),
+    (Contract::Staking, &["unstake", "withdraw", "claim"]),
+    (Contract::Governance, &["vote"]),
+    (Contract::FixedIncome, &["receive: repay", "withdraw", "claim"]),
+];
 
 /// Names and descriptions of a message's variants.
 type Descriptions = BTreeMap<String, String>;
@@ -214,30 +284,44 @@ impl Chapter {
         }
     }
 
-    fn write(&self, page: &mut String, entries: &[Entry]) {
+    /// Whether the table of common messages covers this one: it behaves as in `model`, the treasury. Only
+    /// `pause` has descriptions that say more than the treasury's.
+    fn is_common(&self, entry: &Entry, model: &Self, entries: &[Entry]) -> bool {
+        let Some(usual) = common(entries).find(|usual| usual.message == entry.message) else { return false };
+        (&entry.senders, &entry.events) == (&usual.senders, &usual.events)
+            && (entry.message != "pause" || self.description(entry) == model.description(usual))
+    }
+
+    fn write(&self, page: &mut String, entries: &[Entry], model: &Self) {
         let names: Vec<&str> = self.contracts.iter().map(|contract| contract.title()).collect();
-        writeln!(page, "\n## {}\n\n{}\n", names.join(", "), self.about).unwrap();
+        writeln!(page, "\n## {}\n\n{}", names.join(", "), self.about).unwrap();
         let own = |contract: Contract| entries.iter().filter(move |entry| entry.contract == contract);
         match self.contracts {
             [contract] => {
+                let (shared, special): (Vec<&Entry>, _) =
+                    own(*contract).partition(|entry| self.is_common(entry, model, entries));
+                if !shared.is_empty() {
+                    page.push_str("See also the [common messages](#common-messages).\n");
+                }
                 page.push_str(
-                    "| message | sent by | paused by | events | description |\n|---|---|---|---|---|\n",
+                    "\n| message | sent by | paused by | events | description |\n|---|---|---|---|---|\n",
                 );
-                for entry in own(*contract) {
+                let mut previous = String::new();
+                for entry in special {
                     let stops = entry.pauses.iter().map(|(switch, stop)| {
                         let of = if switch.contract == *contract { "" } else { switch.contract.title() };
                         format!("{of} `{}`{}", switch.name, how(*stop)).trim_start().to_string()
                     });
                     let stops = stops.collect::<Vec<_>>().join(", ");
-                    let events = entry.events.iter().map(|event| format!("`{event}`"));
-                    let events = events.collect::<Vec<_>>().join(", ");
-                    let (message, who, description) =
-                        (&entry.message, senders(entry), self.description(entry));
-                    writeln!(page, "| `{message}` | {who} | {stops} | {events} | {description} |").unwrap();
+                    let (message, who, events) = (&entry.message, senders(entry), events(entry));
+                    let description = self.description(entry);
+                    let shown = if description == previous { "As above." } else { &description };
+                    writeln!(page, "| `{message}` | {who} | {stops} | {events} | {shown} |").unwrap();
+                    previous = description;
                 }
             }
             contracts => {
-                writeln!(page, "| message | {} | description |\n|---|---|---|---|---|", names.join(" | "))
+                writeln!(page, "\n| message | {} | description |\n|---|---|---|---|---|", names.join(" | "))
                     .unwrap();
                 for (at, entry) in own(contracts[0]).enumerate() {
                     let who = contracts.iter().map(|contract| senders(own(*contract).nth(at).unwrap()));
@@ -285,6 +369,19 @@ fn senders(entry: &Entry) -> String {
     }
 }
 
+fn events(entry: &Entry) -> String {
+    entry.events.iter().map(|event| format!("`{event}`")).collect::<Vec<_>>().join(", ")
+}
+
+fn has_common_name(entry: &Entry) -> bool {
+    COMMON.contains(&entry.message.split(": ").next().unwrap())
+}
+
+/// The common messages, as the treasury has them.
+fn common(entries: &[Entry]) -> impl Iterator<Item = &Entry> {
+    entries.iter().filter(|entry| entry.contract == Contract::Treasury && has_common_name(entry))
+}
+
 /// The code of the refusal unless it is `paused`, and whether it is rejected only from the next
 /// epoch on.
 fn how(stop: Stop) -> String {
@@ -317,12 +414,11 @@ fn write_roles(page: &mut String, entries: &[Entry]) {
 }
 
 fn write_pauses(page: &mut String, entries: &[Entry]) {
-    page.push_str(
-        "\n## What each pause stops\n\nError codes other than `paused` are shown in parentheses: messages that need a price \
-         or a pool fail while it is paused. Messages that are not listed cannot be paused.\n\n| contract | switch | stops \
-         |\n|---|---|---|\n",
-    );
-    let mut stopped: BTreeMap<Switch, Vec<String>> = BTreeMap::new();
+    page.push_str(BEFORE_PAUSES);
+    // Packets are not messages. contracts/bridge/tests/all/forged_vouchers.rs tests this switch.
+    let inbound = Switch { contract: Contract::Bridge, name: "home:CHANNEL" };
+    let mut stopped: BTreeMap<Switch, Vec<String>> =
+        BTreeMap::from([(inbound, vec!["inbound transfers, which the other chain refunds".into()])]);
     for entry in entries {
         for (switch, stop) in &entry.pauses {
             let text = format!("{} `{}`{}", entry.contract.title(), entry.message, how(*stop));
@@ -331,6 +427,49 @@ fn write_pauses(page: &mut String, entries: &[Entry]) {
     }
     for (switch, all) in stopped {
         writeln!(page, "| {} | `{}` | {} |", switch.contract.title(), switch.name, all.join(", ")).unwrap();
+    }
+    page.push_str(AFTER_PAUSES);
+}
+
+fn write_common(page: &mut String, entries: &[Entry], chapters: &[Chapter]) {
+    page.push_str(
+        "\n## Common messages\n\nNo pause stops these messages. If a contract's version differs, its own section \
+         lists it.\n\n| message | contracts | sent by | events | description |\n|---|---|---|---|---|\n",
+    );
+    let model = &chapters[0];
+    for usual in common(entries) {
+        let having = chapters.iter().flat_map(|chapter| {
+            let own = entries.iter().filter(|entry| chapter.contracts.contains(&entry.contract));
+            own.filter(|entry| entry.message == usual.message && chapter.is_common(entry, model, entries))
+        });
+        let contracts = having.map(|entry| entry.contract.title()).collect::<Vec<_>>().join(", ");
+        let (message, who, events) = (&usual.message, senders(usual), events(usual));
+        writeln!(page, "| `{message}` | {contracts} | {who} | {events} | {} |", model.description(usual))
+            .unwrap();
+    }
+}
+
+/// Compares what the samples did with expectations that do not come from them.
+fn assert_as_expected(entries: &[Entry]) {
+    let entry = |contract: Contract, message: &str| {
+        entries.iter().find(|entry| entry.contract == contract && entry.message == message).unwrap()
+    };
+    for (contract, name, messages) in MUST_STOP {
+        for entry in messages.iter().map(|message| entry(contract, message)) {
+            assert!(entry.pauses.contains_key(&Switch { contract, name }), "{name} does not stop {entry:?}");
+        }
+    }
+    let never_stopped = NEVER_STOPPED
+        .iter()
+        .flat_map(|(contract, messages)| messages.iter().map(|message| entry(*contract, message)));
+    for entry in never_stopped.chain(entries.iter().filter(|entry| has_common_name(entry))) {
+        assert!(entry.pauses.is_empty(), "a pause stops {entry:?}");
+    }
+    for entry in entries.iter().filter(|entry| !entry.contract.is_token() && !entry.senders.is_empty()) {
+        let is_silent = SILENT.iter().any(|(contract, messages)| {
+            *contract == entry.contract && messages.contains(&entry.message.as_str())
+        });
+        assert_eq!(entry.events.is_empty(), is_silent, "{entry:?}");
     }
 }
 
@@ -354,12 +493,14 @@ fn write_events(page: &mut String, manual: &Manual) {
 #[test]
 fn the_reference_page_matches_the_contracts() {
     let manual = Manual::generate();
-    let mut page = HEAD.to_string();
+    assert_as_expected(&manual.entries);
+    let (mut page, chapters) = (HEAD.to_string(), chapters());
     write_roles(&mut page, &manual.entries);
     write_pauses(&mut page, &manual.entries);
-    for chapter in chapters() {
+    write_common(&mut page, &manual.entries, &chapters);
+    for chapter in &chapters {
         chapter.assert_complete(&manual.entries);
-        chapter.write(&mut page, &manual.entries);
+        chapter.write(&mut page, &manual.entries, &chapters[0]);
     }
     let emitted: BTreeSet<&str> = manual.emitters.keys().map(String::as_str).collect();
     assert_eq!(emitted, EVENTS.iter().map(|event| event.name).collect());
