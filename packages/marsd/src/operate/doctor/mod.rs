@@ -1,9 +1,9 @@
 //! `marsd doctor`: checks the node, the network file and the protocol.
 
 mod backing;
+mod chain_security;
 mod code;
 mod control;
-mod doors;
 mod feeders;
 mod genesis;
 mod positions;
@@ -106,7 +106,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;
-            for (name, found) in doors::check(context, &chain).await {
+            for (name, found) in chain_security::check(context, &chain).await {
                 checkup.record(name, found);
             }
         }

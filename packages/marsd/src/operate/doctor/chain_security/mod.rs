@@ -3,9 +3,9 @@
 
 mod coins;
 mod consensus;
+mod denial_of_service;
 mod gas_prices;
 mod governance;
-mod jams;
 mod modules;
 
 use cosmwasm_std::Uint128;
@@ -57,9 +57,9 @@ async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str,
     Ok(vec![
         ("chain parameters", governance::parameters(chain, &dao).await),
         ("chain permissions", governance::permissions(context, chain).await),
-        ("chain fees", jams::fees(context, chain).await),
+        ("chain fees", denial_of_service::fees(context, chain).await),
         ("gas prices", gas_prices::check(context, chain).await),
-        ("chain messages", jams::messages(chain).await),
+        ("chain messages", denial_of_service::messages(chain).await),
         ("chain proposals", governance::proposals(context, chain).await),
         ("chain upgrades", governance::upgrades(chain).await),
         ("bond", consensus::bond(context, chain, &dao).await),
