@@ -29,7 +29,7 @@ impl Transaction {
             ("height", tx.height.to_string()),
             ("result", result(&tx)),
             ("gas", gas(&tx)),
-            ("fee", fee_text(context, &fee_paid(&tx))),
+            ("network fee", fee_text(context, &fee_paid(&tx))),
         ];
         if !note.is_empty() {
             rows.push(("note", note));

@@ -76,7 +76,7 @@ pub fn preview(
     if let Some(expected) = expected {
         text.push_str(&format!("{}\n", expected.text().trim_end()));
     }
-    let mut rows = vec![("gas limit", grouped(&estimate.gas_limit.to_string())), ("fee", fee)];
+    let mut rows = vec![("gas limit", grouped(&estimate.gas_limit.to_string())), ("network fee", fee)];
     if let (Some(object), Some(max)) = (json.as_object_mut(), max_fee) {
         let amount = context.show_coin(&max.denom, &max.amount);
         rows.push(("max fee", format!("{amount}, if the gas price rises while the transaction waits")));
@@ -108,7 +108,7 @@ pub fn with_receipt(context: &Context, tx: &Included, receipt: Option<Output>) -
         ("txhash", tx.txhash.clone()),
         ("height", tx.height.to_string()),
         ("gas", gas(tx)),
-        ("fee", fee_text(context, &fee_paid(tx))),
+        ("network fee", fee_text(context, &fee_paid(tx))),
     ];
     let table = fields(rows);
     let shown = match receipt {

@@ -24,7 +24,7 @@ pub fn campaigns(context: &Context, campaigns: &[CampaignResponse]) -> Result<Ta
             campaign.schedule.as_ref().map_or("immediately".into(), schedule),
         ]);
     }
-    Ok(list(&["campaign", ">accounts", ">left", "from", "until", "paid"], rows))
+    Ok(list(&["campaign", ">accounts", ">left", "from", "until", "released"], rows))
 }
 
 /// A published list, with extra table rows and JSON fields.
@@ -71,5 +71,5 @@ pub fn airdropped(context: &Context, tx: &Included) -> Option<Output> {
 }
 
 fn goes_to(vests: bool) -> &'static str {
-    if vests { "to vesting" } else { "paid" }
+    if vests { "to vesting" } else { "to the account" }
 }

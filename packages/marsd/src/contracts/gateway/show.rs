@@ -35,7 +35,7 @@ pub fn terms(context: &Context, order: &Order, quoted: &Quoted, min_out: Uint128
             ("forwarded to", describe::quoted(&forward.receiver)),
             ("if that fails, to", owner.clone()),
         ]),
-        None => rows.push(("paid to", owner.clone())),
+        None => rows.push(("recipient", owner.clone())),
     }
     let json = json!({"way": way, "expected": gets.value, "min_out": min_out, "forfeits": forfeits, "deadline": deadline});
     Output::new(json, fields(rows))
@@ -67,7 +67,7 @@ pub fn outbox(context: &Context, outbox: &OutboxResponse, refunds: &[Coin]) -> O
 }
 
 pub fn withdrawn(context: &Context, tx: &Included) -> Option<Output> {
-    listed(all::<OutboxWithdrawn>(tx), [">refund", "paid to"], |paid| {
+    listed(all::<OutboxWithdrawn>(tx), [">refund", "recipient"], |paid| {
         [context.show_coin(paid.text("denom"), paid.text("amount")), paid.text("owner").into()]
     })
 }

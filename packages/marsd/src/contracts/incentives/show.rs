@@ -70,7 +70,7 @@ pub fn harvested(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Harvested>(tx)?;
     let mut rows = vec![("rewards", receipt.token(context, "amount", "xms"))];
     if let Some(vested) = event::first::<events::Vested>(tx) {
-        rows.push(("paid now (all vesting)", vested.token(context, "amount", "xms")));
+        rows.push(("received now (all vesting)", vested.token(context, "amount", "xms")));
         rows.push(("total still vesting", vested.token(context, "locked", "xms")));
     }
     Some(receipt.with(fields(rows)))

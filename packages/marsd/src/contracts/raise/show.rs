@@ -98,7 +98,7 @@ pub fn part_of_genesis(
         ("bonus to vesting", token(context, "xms", receipt.vesting)?),
     ];
     if !receipt.bonus.is_zero() {
-        rows.push(("bonus paid", token(context, "xms", receipt.bonus)?));
+        rows.push(("bonus to the account", token(context, "xms", receipt.bonus)?));
     }
     Ok(fields(rows))
 }

@@ -71,7 +71,7 @@ pub fn unstaked(context: &Context, tx: &Included) -> Option<Output> {
 
 pub fn claimed(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Claimed>(tx)?;
-    let what = if receipt.text("restaked") == "true" { "staked" } else { "paid" };
+    let what = if receipt.text("restaked") == "true" { "staked" } else { "received" };
     let rows = [(what, receipt.token(context, "amount", "xms")), ("to", receipt.text("staker").to_string())];
     Some(receipt.with(fields(rows)))
 }

@@ -117,7 +117,7 @@ pub fn swapped(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Swapped>(tx)?;
     let rows = [
         ("paid", receipt.amount(context, "offered", "offer")),
-        ("got", receipt.amount(context, "received", "ask")),
+        ("received", receipt.amount(context, "received", "ask")),
         ("via pools", receipt.text("route").to_string()),
         ("to", receipt.text("recipient").to_string()),
     ];
@@ -125,11 +125,11 @@ pub fn swapped(context: &Context, tx: &Included) -> Option<Output> {
 }
 
 pub fn provided(context: &Context, pool: &PoolResponse, tx: &Included) -> Option<Output> {
-    liquidity(context, pool, event::first::<events::LiquidityAdded>(tx)?, ["provided", "got"])
+    liquidity(context, pool, event::first::<events::LiquidityAdded>(tx)?, ["provided", "received"])
 }
 
 pub fn withdrawn(context: &Context, pool: &PoolResponse, tx: &Included) -> Option<Output> {
-    liquidity(context, pool, event::first::<events::LiquidityRemoved>(tx)?, ["got", "burned"])
+    liquidity(context, pool, event::first::<events::LiquidityRemoved>(tx)?, ["received", "burned"])
 }
 
 /// `names` are the labels of the pool's assets and of its LP tokens.

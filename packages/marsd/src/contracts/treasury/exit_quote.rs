@@ -64,8 +64,8 @@ impl ExpectedExit {
 }
 
 pub fn basket_receipt(context: &Context, receipt: &BasketReceipt) -> Result<Table, Failure> {
-    let mut rows = vec![("burned", token(context, "usdm", receipt.usdm)?)];
-    rows.extend(receipt.paid.iter().map(|paid| ("paid", context.show_amount(&paid.asset, paid.amount))));
+    let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
+    rows.extend(receipt.paid.iter().map(|paid| ("gets", context.show_amount(&paid.asset, paid.amount))));
     rows.push(("external assets before", usd(receipt.external_high)));
     rows.push(("user-owned USDM before", token(context, "usdm", receipt.user_owned)?));
     if let Some(remaining) = receipt.remaining {
@@ -79,7 +79,7 @@ pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Fa
     let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
     for paid in &receipt.paid {
         let note = if unpriced.contains(&paid.asset) { " (no current price)" } else { "" };
-        rows.push(("pays", format!("{}{note}", context.show_amount(&paid.asset, paid.amount))));
+        rows.push(("gets", format!("{}{note}", context.show_amount(&paid.asset, paid.amount))));
     }
     let per_usdm = worth.and_then(|worth| worth.checked_multiply_ratio(1_000_000u128, receipt.usdm).ok());
     rows.push(("worth", worth.map_or("unknown: a price is missing".into(), usd)));
@@ -103,7 +103,7 @@ pub fn claimed(context: &Context, tx: &Included) -> Option<Output> {
     });
     let rows = [
         ("burned", receipt.token(context, "usdm", "usdm")),
-        ("paid", paid.collect::<Vec<_>>().join(", ")),
+        ("received", paid.collect::<Vec<_>>().join(", ")),
         ("to", receipt.text("recipient").to_string()),
     ];
     Some(receipt.with(fields(rows)))

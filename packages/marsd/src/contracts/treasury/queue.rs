@@ -16,6 +16,9 @@ use crate::output::units::token;
 use crate::output::{Output, event};
 use crate::submit::flags::TxArgs;
 
+/// The columns of a list of settled claims.
+const SETTLED: [&str; 6] = [">claim", "owner", ">burned", ">received", ">returned", ">still queued"];
+
 pub async fn settle(context: &Context, limit: u32, tx: &TxArgs) -> Outcome {
     let receipt: Option<SettleReceipt> = simulate(context, tx, &QueryMsg::SimulateSettle { limit }).await?;
     let expected = expected(receipt.as_ref(), |receipt| settle_receipt(context, receipt))?;
@@ -46,7 +49,7 @@ pub fn settle_receipt(context: &Context, receipt: &SettleReceipt) -> Result<Tabl
         ])
     });
     let rows: Vec<[String; 6]> = rows.collect::<Result<_, Failure>>()?;
-    Ok(list(&[">claim", "owner", ">burned", ">paid", ">returned", ">still queued"], rows))
+    Ok(list(&SETTLED, rows))
 }
 
 pub fn cancel_receipt(context: &Context, receipt: &CancelReceipt) -> Result<Table, Failure> {
@@ -63,7 +66,7 @@ pub fn queue(context: &Context, response: &Queue) -> Result<Table, Failure> {
         ("first in line", response.head.to_string()),
         ("next claim", response.next.to_string()),
         ("queued in total", token(context, "usdm", response.submitted)?),
-        ("paid in XMS", token(context, "usdm", response.paid)?),
+        ("redeemed for XMS", token(context, "usdm", response.paid)?),
         ("cancelled", token(context, "usdm", response.cancelled)?),
         ("returned", token(context, "usdm", response.returned)?),
         ("burned for assets", token(context, "usdm", response.claimed)?),
@@ -106,8 +109,7 @@ pub fn recovery(response: &RecoveryResponse) -> Table {
 
 /// The settled claims, or `why_nothing` if there are none.
 pub fn settled(context: &Context, tx: &Included, why_nothing: &str) -> Option<Output> {
-    let header = [">claim", "owner", ">burned", ">paid", ">returned", ">still queued"];
-    let claims = event::listed(event::all::<events::ClaimSettled>(tx), header, |claim| {
+    let claims = event::listed(event::all::<events::ClaimSettled>(tx), SETTLED, |claim| {
         [
             claim.text("id").to_string(),
             claim.text("owner").to_string(),
@@ -117,7 +119,7 @@ pub fn settled(context: &Context, tx: &Included, why_nothing: &str) -> Option<Ou
             claim.token(context, "remaining", "usdm"),
         ]
     });
-    Some(claims.unwrap_or_else(|| Output::new(json!([]), format!("nothing was paid: {why_nothing}"))))
+    Some(claims.unwrap_or_else(|| Output::new(json!([]), format!("nothing was settled: {why_nothing}"))))
 }
 
 pub fn cancelled(context: &Context, tx: &Included) -> Option<Output> {

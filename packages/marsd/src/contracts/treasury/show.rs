@@ -35,7 +35,7 @@ pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Tabl
         rows.push(("waiting in the queue", token(context, "usdm", receipt.queued)?));
     }
     if !receipt.settled.is_empty() {
-        rows.push(("claims paid first", receipt.settled.len().to_string()));
+        rows.push(("claims settled first", receipt.settled.len().to_string()));
     }
     Ok(fields(rows))
 }
@@ -90,7 +90,7 @@ pub fn minted(context: &Context, tx: &Included) -> Option<Output> {
     Some(receipt.with(fields(rows)))
 }
 
-/// Shows what was paid immediately and what was queued.
+/// Shows what was redeemed immediately and what was queued.
 pub fn redeemed(context: &Context, tx: &Included) -> Option<Output> {
     let queued = event::first::<events::ClaimQueued>(tx);
     let waits = queued.as_ref().map(|receipt| {
@@ -105,7 +105,7 @@ pub fn redeemed(context: &Context, tx: &Included) -> Option<Output> {
         ("burned", receipt.token(context, "usdm", "usdm")),
         ("price of XMS", format!("{} USD", receipt.text("price"))),
         ("fee", receipt.token(context, "fee", "xms")),
-        ("paid", receipt.token(context, "xms", "xms")),
+        ("received", receipt.token(context, "xms", "xms")),
         ("to", receipt.text("recipient").to_string()),
     ];
     Some(receipt.with(fields(rows.into_iter().chain(waits.into_iter().flatten()))))

@@ -64,7 +64,7 @@ pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, F
 
 pub fn claim_receipt(context: &Context, receipt: &ClaimReceipt) -> Result<Table, Failure> {
     Ok(fields([
-        ("paid", token(context, "xms", receipt.paid)?),
+        ("gets", token(context, "xms", receipt.paid)?),
         ("still vesting", token(context, "xms", receipt.locked)?),
     ]))
 }
@@ -72,7 +72,7 @@ pub fn claim_receipt(context: &Context, receipt: &ClaimReceipt) -> Result<Table,
 pub fn vested(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Vested>(tx)?;
     let rows = [
-        ("paid", receipt.token(context, "amount", "xms")),
+        ("received", receipt.token(context, "amount", "xms")),
         ("still vesting", receipt.token(context, "locked", "xms")),
         ("to", receipt.text("account").to_string()),
     ];

@@ -60,7 +60,7 @@ fn terms(context: &Context, file: &TxFile) -> Vec<(&'static str, String)> {
         found => format!("{found}, not verified"),
     };
     let rows = [
-        ("fee", Some(coins(context, &fee.amount))),
+        ("network fee", Some(coins(context, &fee.amount))),
         ("gas limit", Some(grouped(&fee.gas_limit.to_string()))),
         ("fee payer", named(&fee.payer)),
         ("fee granter", named(&fee.granter)),
