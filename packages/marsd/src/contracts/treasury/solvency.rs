@@ -14,6 +14,8 @@ use crate::output::figures::{decimal, percent, price_status, span, usd, utc};
 use crate::output::table::{Table, fields};
 use crate::output::units::token;
 
+type Rows = Vec<(&'static str, String)>;
+
 #[derive(Serialize)]
 pub struct Solvency {
     /// The treasury's own figures, which count an asset at its lowest report, and as 0 without a current price.
@@ -29,14 +31,34 @@ impl Solvency {
         Ok(Self { backing: Reserves::query(chain, network, response.usdm_supply).await?, response })
     }
 
+    /// The coverage and what it is computed from, followed by the details in groups.
     pub fn table(&self, context: &Context) -> Result<Table, Failure> {
-        let Self { response, backing } = self;
-        let is_complete = response.unpriced.is_empty();
-        let mut rows = vec![("external assets", total(backing.holdings.iter()))];
-        let names = ["  stablecoins", "  digital gold", "  layer-1 coins", "  DeFi tokens"];
-        for (name, level) in names.into_iter().zip(Level::EXTERNAL) {
-            rows.push((name, total(backing.holdings.iter().filter(|each| each.level == level))));
+        let mut rows = self.summary(context)?;
+        for (title, group) in [
+            ("Assets", self.assets()),
+            ("Supply", self.supply(context)?),
+            ("Redemptions", self.redemptions(context)?),
+            ("Income and spending", self.income()),
+        ] {
+            rows.extend([("", String::new()), (title, String::new())]);
+            rows.extend(group);
         }
+        Ok(fields(rows))
+    }
+
+    /// Whether the treasury's own figures include every asset.
+    fn is_complete(&self) -> bool {
+        self.response.unpriced.is_empty()
+    }
+
+    fn summary(&self, context: &Context) -> Result<Rows, Failure> {
+        let Self { response, backing } = self;
+        let coverage = if backing.unpriced.is_empty() { percent(backing.coverage) } else { "unknown".into() };
+        let mut rows = vec![("coverage", coverage)];
+        if self.is_complete() && response.coverage != backing.coverage {
+            rows.push(("  at the lowest prices", percent(response.coverage)));
+        }
+        rows.push(("external assets", total(backing.holdings.iter())));
         for Holding { asset, status, age, .. } in &backing.holdings {
             let symbol = context.symbol(asset);
             match status {
@@ -50,44 +72,54 @@ impl Solvency {
         }
         rows.extend([
             ("user-owned USDM", token(context, "usdm", response.user_owned)?),
-            ("treasury-owned, for the cap", token(context, "usdm", response.treasury_owned_cap)?),
-            ("treasury-owned, now", token(context, "usdm", response.treasury_owned_now)?),
-            (
-                "coverage",
-                if backing.unpriced.is_empty() { percent(backing.coverage) } else { "unknown".into() },
-            ),
-        ]);
-        if is_complete && response.coverage != backing.coverage {
-            rows.push(("  at the lowest prices", percent(response.coverage)));
-        }
-        rows.extend([
-            ("surplus", partial_sum(response.surplus, is_complete)),
-            ("can be spent today", usd(response.spend_left)),
-            ("redemption reserve", token(context, "xms", response.reserve)?),
-            (
-                "control ratio",
-                response.control_ratio.filter(|_| is_complete).map_or("-".into(), |bp| decimal(bp, 4)),
-            ),
-            ("cap", token(context, "usdm", response.cap_user)?),
-            ("room under the cap", token(context, "usdm", response.room)?),
-            ("cap limited by", binding(response.binding).into()),
-            ("minted in total", token(context, "usdm", response.minted)?),
-            ("redeemed in total", token(context, "usdm", response.redeemed)?),
-            ("waiting in the queue", token(context, "usdm", response.queue)?),
+            ("surplus", partial_sum(response.surplus, self.is_complete())),
             (
                 "recovery",
                 response.recovery.map_or("no".into(), |recovery| format!("since {}", utc(recovery.since))),
             ),
-            ("mint fees earned", usd(response.fees_captured)),
         ]);
-        if let Some(income) = &response.fee_income {
+        Ok(rows)
+    }
+
+    fn assets(&self) -> Rows {
+        let names = ["  stablecoins", "  digital gold", "  layer-1 coins", "  DeFi tokens"];
+        let of_level = |level| total(self.backing.holdings.iter().filter(move |each| each.level == level));
+        names.into_iter().zip(Level::EXTERNAL.map(of_level)).collect()
+    }
+
+    fn supply(&self, context: &Context) -> Result<Rows, Failure> {
+        let (response, usdm) = (&self.response, |value| token(context, "usdm", value));
+        let control_ratio = response.control_ratio.filter(|_| self.is_complete());
+        Ok(vec![
+            ("  cap", usdm(response.cap_user)?),
+            ("  room under the cap", usdm(response.room)?),
+            ("  cap limited by", binding(response.binding).into()),
+            ("  control ratio", control_ratio.map_or("-".into(), |bp| decimal(bp, 4))),
+            ("  minted in total", usdm(response.minted)?),
+            ("  treasury-owned, for the cap", usdm(response.treasury_owned_cap)?),
+            ("  treasury-owned, now", usdm(response.treasury_owned_now)?),
+        ])
+    }
+
+    fn redemptions(&self, context: &Context) -> Result<Rows, Failure> {
+        Ok(vec![
+            ("  redemption reserve", token(context, "xms", self.response.reserve)?),
+            ("  waiting in the queue", token(context, "usdm", self.response.queue)?),
+            ("  redeemed in total", token(context, "usdm", self.response.redeemed)?),
+        ])
+    }
+
+    fn income(&self) -> Rows {
+        let mut rows = vec![("  mint fees earned", usd(self.response.fees_captured))];
+        if let Some(income) = &self.response.fee_income {
             rows.extend([
-                ("exit fees earned", usd(income.exit)),
-                ("fees paid out", usd(income.paid)),
-                ("fees payable now", usd(income.payable)),
+                ("  exit fees earned", usd(income.exit)),
+                ("  fees paid out", usd(income.paid)),
+                ("  fees payable now", usd(income.payable)),
             ]);
         }
-        Ok(fields(rows))
+        rows.push(("  can be spent today", usd(self.response.spend_left)));
+        rows
     }
 }
 
