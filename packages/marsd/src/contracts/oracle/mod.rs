@@ -1,5 +1,6 @@
 //! Prices and their sources.
 
+mod pools;
 pub mod query;
 pub mod reports;
 pub mod show;

@@ -3,13 +3,12 @@ use mars_client::chain::Chain;
 use mars_types::oracle::{InspectResponse, MarketResponse, PriceResponse, PricesResponse, QueryMsg, Source};
 use mars_types::{AssetUnchecked, Price};
 
-use super::reports::{Ignored, reports, sources};
+use super::reports::{Ignored, reports, sources, why_no_price};
 use super::show::price_table;
 use crate::context::names::ORACLE;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
-use crate::failure::refusal::refusal_text;
 use crate::operate::pauses::switches::until;
 use crate::output::figures::{count, grouped, length, percent, span, utc};
 use crate::output::table::{fields_of, list};
@@ -86,10 +85,13 @@ impl Oracle {
                     rows.push(row("resulting price", price));
                     rows.extend(response.anchor.map(|_| row("in exits", price.at_least(response.anchor))));
                 }
-                rows.extend(response.verdicts.iter().map(|verdict| {
-                    let verdict_text = verdict.refusal.as_ref().map_or("open".into(), refusal_text);
-                    ["for".into(), format!("{:?}", verdict.action).to_lowercase(), verdict_text]
-                }));
+                for verdict in &response.verdicts {
+                    let state = match &verdict.refusal {
+                        Some(refusal) => why_no_price(context, chain, &response.asset, refusal).await,
+                        None => "open".into(),
+                    };
+                    rows.push(["for".into(), format!("{:?}", verdict.action).to_lowercase(), state]);
+                }
                 Ok(Output::new(json_of(&response)?, list(&["asset", "source", "band"], rows)))
             }
             Self::Prices { assets } => {

@@ -5,6 +5,7 @@ use mars_client::chain::Chain;
 use mars_types::oracle::{FeedEntry, FeederRules, FeedsResponse, MAX_ASSETS, QueryMsg, SourcesResponse};
 use mars_types::{Asset, AssetUnchecked, Refusal, RefusalCode};
 
+use super::pools::why_unusable;
 use crate::context::names::ORACLE;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
@@ -83,15 +84,28 @@ impl Reports {
     }
 }
 
-/// Explains why an asset has no price, with details from its reports.
+/// Explains why an asset has no price, with details from its reports or pools.
 pub async fn why_no_price(context: &Context, chain: &Chain, asset: &Asset, refusal: &Refusal) -> String {
     let text = context.with_symbols(&refusal_text(refusal));
-    if refusal.code != RefusalCode::NoPrice {
-        return text;
+    match refusal.code {
+        RefusalCode::NoPrice => {
+            // Only assets with feeders have reports.
+            let found = reports(context, chain, &asset.clone().into()).await.ok();
+            found
+                .and_then(|reports| reports.out_of_band())
+                .map_or(text.clone(), |why| format!("{text}: {why}"))
+        }
+        RefusalCode::PoolShallow | RefusalCode::PoolYoung => {
+            match why_unusable(context, chain, asset).await.ok().flatten() {
+                Some(why) => why,
+                None if refusal.code == RefusalCode::PoolShallow => {
+                    format!("{text}; only the quote side counts, and at most its 30-minute average")
+                }
+                None => text,
+            }
+        }
+        _ => text,
     }
-    // Only assets with feeders have reports.
-    let found = reports(context, chain, &asset.clone().into()).await.ok();
-    found.and_then(|reports| reports.out_of_band()).map_or(text.clone(), |why| format!("{text}: {why}"))
 }
 
 #[cfg(test)]
