@@ -32,7 +32,7 @@ pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
     cli::completions::complete_shell_request();
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
-        Err(e) => return print_clap_error(&without_globals(e)),
+        Err(e) => return print_clap_error(e),
     };
     let (style, globals) = (cli.globals.style(), cli.globals.clone());
     let context = OnceLock::new();
@@ -68,20 +68,22 @@ fn without_globals(mut error: clap::Error) -> clap::Error {
 }
 
 /// Prints an error of clap, or the help text that was requested.
-fn print_clap_error(error: &clap::Error) -> ExitCode {
-    let help_requested = matches!(
-        error.kind(),
-        ErrorKind::DisplayHelp
-            | ErrorKind::DisplayVersion
-            | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
-    );
-    if !help_requested && OutputFormat::of_raw_arguments(std::env::args()) == OutputFormat::Json {
-        let text = error.to_string();
-        let text = text.trim_start_matches("error: ").trim_end().to_string();
-        Failure::from(mars_client::Error::Usage(text)).print(Style::Json, None);
-    } else {
-        // If this fails, the exit code still reports the error.
-        let _ = error.print();
-    }
-    ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(2))
+fn print_clap_error(error: clap::Error) -> ExitCode {
+    let code = ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(2));
+    let error = match error.kind() {
+        ErrorKind::DisplayVersion => error,
+        ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
+            cli::help::by_role(error)
+        }
+        _ if OutputFormat::of_raw_arguments(std::env::args()) == OutputFormat::Json => {
+            let text = without_globals(error).to_string();
+            let text = text.trim_start_matches("error: ").trim_end().to_string();
+            Failure::from(mars_client::Error::Usage(text)).print(Style::Json, None);
+            return code;
+        }
+        _ => cli::suggest::other_commands(without_globals(error), &Cli::command()),
+    };
+    // If this fails, the exit code still reports the error.
+    let _ = error.print();
+    code
 }

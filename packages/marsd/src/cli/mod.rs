@@ -1,9 +1,11 @@
 //! The command tree and the global options.
 
 pub mod completions;
+pub mod help;
 pub mod man;
 pub mod query;
 pub mod signal;
+pub mod suggest;
 pub mod tx;
 
 use std::path::PathBuf;
@@ -36,14 +38,17 @@ Amounts are written like 1.5USDM or 1500000uusdm; several are separated by comma
 Wherever an address is expected, you can use the name of a key or of a contract of the network.
 
 Examples:
-  marsd keys add minter
-  marsd query bank balances minter
-  marsd tx bank send trader 5MARS --from minter
-  marsd tx treasury mint 100USDC --from minter
+  marsd up
+
+That runs a practice chain; skip it if scripts/start already runs one. Then, in another terminal:
+  marsd query account minter
   marsd tx treasury mint 100USDC --from minter --dry-run
+  marsd tx treasury mint 100USDC --from minter
+  marsd query account minter
+  marsd tx trade 50USDM USDC --from minter
+  marsd tx treasury exit 20USDM --from minter
+  marsd tx token send trader 5USDM --from minter
   marsd query treasury solvency --output json
-  marsd deploy deploy/local.toml --dry-run
-  marsd dev trace HASH
   marsd doctor
 
 Exit codes:

@@ -53,7 +53,7 @@ pub enum Noun {
     /// Prices
     #[command(subcommand)]
     Oracle(oracle::query::Oracle),
-    /// USDM backing, and mint and redemption limits
+    /// USDM backing, and the limits on mints, exits and redemptions
     #[command(subcommand)]
     Treasury(treasury::query::Treasury),
     /// Stakes, rewards and votes

@@ -30,7 +30,7 @@ pub enum Tx {
     /// Report prices and manage their sources
     #[command(subcommand)]
     Oracle(oracle::tx::Oracle),
-    /// Mint and redeem USDM, and manage the treasury
+    /// Mint USDM, exit to its backing or redeem it for XMS, and manage the treasury
     #[command(subcommand)]
     Treasury(treasury::args::Treasury),
     /// Stake XMS, claim rewards and delegate votes
@@ -51,7 +51,7 @@ pub enum Tx {
     /// Earn liquidity and trading rewards
     #[command(subcommand)]
     Incentives(incentives::tx::Incentives),
-    /// Lend and borrow USDM at a fixed rate until maturity
+    /// Lend and borrow USDM in loans with a fixed rate and maturity
     #[command(subcommand)]
     Notes(notes::args::Notes),
     /// Pay invoices, and manage merchant accounts

@@ -6,22 +6,33 @@ use crate::bench::{Home, text};
 
 const SNAPSHOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/all/tree.txt");
 
+pub fn help(home: &Home, path: &[&str]) -> String {
+    text(&home.exits(0, &[path, &["--help"]].concat()).get_output().stdout)
+}
+
+/// The heading, the name and the first line of the summary of each command in a help text.
+fn listed(help: &str) -> Vec<(String, String, String)> {
+    let mut commands = Vec::new();
+    for section in help.split("\n\n").filter(|section| section.starts_with("Commands")) {
+        let (heading, rows) = section.split_once('\n').unwrap();
+        for row in rows.lines().filter(|row| !row.starts_with("   ")) {
+            let (name, summary) = row.trim().split_once(' ').unwrap();
+            commands.push((heading.into(), name.into(), summary.trim().into()));
+        }
+    }
+    commands
+}
+
 /// Writes every command below `path` with its usage, its first line of help and its options. Global options
 /// are only listed once.
 fn tree(home: &Home, path: &mut Vec<String>, out: &mut String) {
-    let mut arguments: Vec<&str> = path.iter().map(String::as_str).collect();
-    arguments.push("--help");
-    let assert = home.exits(0, &arguments);
-    let help = text(&assert.get_output().stdout);
+    let help = help(home, &path.iter().map(String::as_str).collect::<Vec<_>>());
     let usage = help.lines().find_map(|line| line.strip_prefix("Usage: ")).unwrap();
     writeln!(out, "{usage}\n    {}", help.lines().next().unwrap()).unwrap();
     let mut section = "";
-    let mut commands = Vec::new();
     for line in help.lines() {
         if line.ends_with(':') && !line.starts_with(' ') {
             section = line;
-        } else if section == "Commands:" && line.starts_with("  ") && !line.starts_with("   ") {
-            commands.push(line.split_whitespace().next().unwrap().to_string());
         } else if line.trim_start().starts_with('-') && (path.is_empty() || section != "Network and output:")
         {
             let option = line.trim().split("  ").next().unwrap();
@@ -30,7 +41,7 @@ fn tree(home: &Home, path: &mut Vec<String>, out: &mut String) {
             }
         }
     }
-    for command in commands.into_iter().filter(|command| command != "help") {
+    for (_, command, _) in listed(&help).into_iter().filter(|(_, command, _)| command != "help") {
         path.push(command);
         tree(home, path, out);
         path.pop();
@@ -54,7 +65,7 @@ fn command_tree_matches_its_snapshot() {
 
 #[test]
 fn exit_codes_are_documented() {
-    let help = text(&Home::empty().exits(0, &["--help"]).get_output().stdout);
+    let help = help(&Home::empty(), &[]);
     for line in [
         "0  success",
         "1  internal",
@@ -74,21 +85,60 @@ fn exit_codes_are_documented() {
 }
 
 #[test]
-fn examples_in_help_are_valid() {
-    let home = Home::with_network();
-    let help = text(&home.exits(0, &["--help"]).get_output().stdout);
-    let examples: Vec<&str> = help.lines().filter_map(|line| line.strip_prefix("  marsd ")).collect();
-    assert!(examples.len() >= 8);
-    let repository = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
-    for example in examples {
-        // The key in the first example exists already.
-        let example = example.replace("keys add minter", "keys add somebody");
-        let arguments: Vec<&str> = example.split(' ').collect();
-        let assert = home.run(&arguments).current_dir(repository).assert();
-        let code = assert.get_output().status.code().unwrap();
-        // The example works, or fails only because there is no node.
-        assert!([0, 4, 10].contains(&code), "marsd {example}: {code} {}", text(&assert.get_output().stderr));
+fn the_treasury_summaries_name_the_exit() {
+    for group in ["tx", "query"] {
+        let help = help(&Home::empty(), &[group]);
+        assert!(help.lines().any(|line| line.starts_with("  treasury ") && line.contains("exit")), "{help}");
     }
+}
+
+#[test]
+fn commands_for_the_owner_and_the_guardian_are_listed_apart() {
+    let home = Home::empty();
+    let groups = listed(&help(&home, &["tx"]));
+    for (_, group, _) in groups.iter().filter(|(_, group, _)| group != "help") {
+        for (heading, name, summary) in listed(&help(&home, &["tx", group])) {
+            let role = summary.split_once(": ").map_or("", |(role, _)| role);
+            let expected = match role {
+                "Owner" | "Owner or genesis" | "Collector or owner" => "Commands for the owner",
+                _ if role.to_lowercase().contains("guardian") => "Commands for the guardian",
+                _ => "Commands:",
+            };
+            assert!(heading.starts_with(expected), "tx {group} {name} is under {heading}");
+        }
+    }
+    let treasury = help(&home, &["tx", "treasury"]);
+    let names: Vec<String> = listed(&treasury).into_iter().map(|(_, name, _)| name).collect();
+    let place = |name: &str| names.iter().position(|each| each == name).unwrap();
+    assert!(["mint", "help", "pause", "spend"].map(place).is_sorted(), "{treasury}");
+    // Every way to ask shows the same help.
+    assert_eq!(text(&home.exits(0, &["help", "tx", "treasury"]).get_output().stdout), treasury);
+    let bare = home.run(&["tx", "treasury"]).env_remove("MARSD_HOME").assert().code(2);
+    assert_eq!(text(&bare.get_output().stderr), treasury);
+}
+
+#[test]
+fn a_command_in_the_wrong_group_suggests_the_right_one() {
+    let home = Home::empty();
+    let error = |line: &str| text(&home.exits(2, &line.split(' ').collect::<Vec<_>>()).get_output().stderr);
+    for (line, expected) in [
+        ("tx mint 100USDC --from minter", "tx treasury mint"),
+        ("tx exit", "tx treasury exit"),
+        ("--quiet tx redeem", "tx treasury redeem"),
+        ("tx loans", "tx notes"),
+        ("tx swap exit", "tx treasury exit"),
+        ("mint", "tx treasury mint"),
+        ("query loans", "query notes loans"),
+        ("q --height 5 solvency", "query treasury solvency"),
+        ("query exit", "query treasury exit-window"),
+        ("key", "keys"),
+    ] {
+        let error = error(line);
+        let first = error.lines().find_map(|line| line.strip_prefix("  tip: "));
+        assert_eq!(first, Some(format!("try 'marsd {expected}'").as_str()), "{line}: {error}");
+    }
+    assert!(error("tx tresury").contains("'treasury'"), "a misspelling still gets clap's guess");
+    assert!(!error("tx xyzzy").contains("tip"));
 }
 
 #[test]
@@ -105,6 +155,7 @@ fn shells_complete_commands_keys_and_contracts() {
             text(&command.assert().success().get_output().stdout)
         };
         assert!(complete(&["marsd", "tx", "treasury", "fund"]).contains("fund-reserve"), "{shell}");
+        assert!(complete(&["marsd", "tx", "treasury", ""]).contains("withdraw-reserve"), "{shell}");
         assert!(complete(&["marsd", "tx", "bank", "send", "tra"]).contains("trader"), "{shell}");
         assert!(complete(&["marsd", "query", "account", "stak"]).contains("staking"), "{shell}");
         assert!(
@@ -120,9 +171,13 @@ fn every_command_has_a_manual_page() {
     let home = Home::empty();
     let folder = home.folder.path().join("man/man1");
     home.exits(0, &["man", folder.to_str().unwrap()]);
-    for (page, word) in
-        [("marsd.1", "Exit codes"), ("marsd-start.1", "faucet"), ("marsd-tx-bank-send.1", "from")]
-    {
+    for (page, word) in [
+        ("marsd.1", "Exit codes"),
+        ("marsd-start.1", "faucet"),
+        ("marsd-tx-bank-send.1", "from"),
+        ("marsd-tx-treasury.1", "spend"),
+        ("marsd-tx-treasury-spend.1", "Owner"),
+    ] {
         let text = std::fs::read_to_string(folder.join(page)).unwrap();
         assert!(text.contains(word), "{page}");
     }

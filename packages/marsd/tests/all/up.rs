@@ -1,5 +1,7 @@
 //! `marsd up` as a process, with the contracts that are built into it.
 
+mod first_steps;
+
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;

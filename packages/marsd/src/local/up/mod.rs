@@ -1,7 +1,8 @@
 //! `marsd up`: the commands `start`, `deploy`, `keeper run feed` and `app` in one process.
 
 mod chain;
-pub mod show;
+pub mod notes;
+mod show;
 
 use std::fs::{self, File};
 use std::io::Write;
@@ -202,6 +203,7 @@ impl<'a> Setup<'a> {
             home: &self.home,
             prices: &self.prices,
             is_launched: !self.up.before_launch,
+            notes: notes::notes(&context).await,
             took: self.started.elapsed(),
         };
         let content = json_of(context.network()?)?;

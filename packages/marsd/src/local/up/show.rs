@@ -21,6 +21,8 @@ pub struct Ready<'a> {
     pub prices: &'a Path,
     /// Whether USDM can be minted from the start.
     pub is_launched: bool,
+    /// Lines on how the chain differs from the launch.
+    pub notes: String,
     pub took: Duration,
 }
 
@@ -36,11 +38,12 @@ impl Ready<'_> {
         let app = if app::is_built_in() { format!("The web app: {}", self.app) } else { app::MISSING.into() };
         let text = format!(
             "\n{contracts}\n\n{}\nTo change a price, edit {}. The logs are in {}.\n\
-             Everything is ready after {} s. Stop it with Ctrl-C.\n\n{app}\n\nTry in another terminal\n{}",
+             Everything is ready after {} s. Stop it with Ctrl-C.\n\n{}\n{app}\n\nTry in another terminal\n{}",
             self.chain.tables(),
             self.prices.display(),
             self.home.display(),
             self.took.as_secs(),
+            self.notes,
             self.commands().iter().map(|command| format!("  {command}\n")).collect::<String>(),
         );
         Output::new(json, text).with_brief(&self.app)
@@ -59,7 +62,11 @@ impl Ready<'_> {
             commands.push(format!("export MARSD_HOME={}", quoted(&home)));
         }
         let examples: &[&str] = match self.is_launched {
-            true => &["marsd tx treasury mint 100USDC --from minter", "marsd query treasury solvency"],
+            true => &[
+                "marsd tx treasury mint 100USDC --from minter",
+                "marsd query account minter",
+                "marsd query treasury solvency",
+            ],
             false => &["marsd query genesis event"],
         };
         commands.extend(examples.iter().map(|example| example.to_string()));
