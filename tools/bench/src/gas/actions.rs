@@ -10,8 +10,19 @@ use mars_types::treasury::BasketTerms;
 use mars_types::{AssetUnchecked, collector, governance, staking, swap, treasury};
 use serde::Serialize;
 
+use crate::cost::Cost;
 use crate::economy::*;
+use crate::growth::REGISTERED;
 use crate::stage::{Action, Step};
+
+fn asks_for_a_report(cost: &Cost) -> bool {
+    cost.calls.iter().any(|call| call.message == "non_circulating")
+}
+
+/// The treasury allows 300,000 gas, which also pays for loading the code.
+fn runs_the_endless_contract(cost: &Cost) -> bool {
+    cost.calls.iter().any(|call| call.contract == "endless" && call.instructions > 200_000)
+}
 
 impl Economy {
     /// All actions. The effects of one are reverted before the next.
@@ -34,7 +45,12 @@ impl Economy {
 
     /// Waits and then reports new prices.
     pub(crate) fn later(&self, seconds: u64) -> Vec<Step> {
-        let time = self.now() + seconds;
+        self.later_again(0, seconds)
+    }
+
+    /// The same, after earlier steps have already waited.
+    fn later_again(&self, waited: u64, seconds: u64) -> Vec<Step> {
+        let time = self.now() + waited + seconds;
         let report = |feeder| Step::Send(feeder, vec![self.report(feeder, 5, time)]);
         [vec![Step::Wait(seconds)], ["feeder1", "feeder2", "feeder3"].map(report).into()]
             .into_iter()
@@ -95,9 +111,16 @@ impl Economy {
         let some = || Step::Send("minter", redeem(100 * THOUSAND, true));
         let short = || Step::Send("minter", redeem(100 * ONE, true));
         let next_epoch = || [self.later(900), vec![Step::Send("keeper", poke())]].concat();
+        // A poke queries one registered contract: the first whose report is an hour old. This renews the
+        // reports of so many contracts, and then waits for the next epoch.
+        let reported = |contracts| {
+            [self.later(3_600), vec![Step::Send("keeper", poke()); contracts], self.later_again(3_600, 900)]
+                .concat()
+        };
         let recovery = || Step::Send("owner", self.call("owner", "treasury", &Msg::DeclareRecovery {}));
         let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: LATER, recipient: None };
         let basket = treasury::Cw20HookMsg::ClaimBasket { basket };
+        let exit = || self.call("minter", "usdm", &self.to("treasury", THOUSAND, &basket));
         let allocate = |pool| {
             let msg = Msg::Allocate { pool, amount: Uint128::new(THOUSAND), deadline: LATER };
             self.call("keeper", "treasury", &msg)
@@ -135,19 +158,25 @@ impl Economy {
                 self.call("minter", "treasury", &Msg::Cancel { id: 0 }),
             )
             .after([long()]),
-            Action::of(
-                "treasury: claim basket",
-                "minter",
-                self.call("minter", "usdm", &self.to("treasury", THOUSAND, &basket)),
-            )
-            .after([recovery()]),
-            Action::of("treasury: close an epoch", "keeper", poke()).after(self.later(900)),
-            Action::of("treasury: close twelve epochs", "keeper", poke()).after(self.later(12 * 900)),
+            Action::of("treasury: exit", "minter", exit()),
+            Action::of("treasury: exit in recovery", "minter", exit()).after([recovery()]),
+            Action::of("treasury: close an epoch", "keeper", poke())
+                .after(reported(REGISTERED))
+                .verified_by(|cost| !asks_for_a_report(cost)),
             Action::of("treasury: close an epoch and query a registered contract", "keeper", poke())
-                .after(self.later(3_600)),
-            // One of the contracts uses up all gas that it is given.
-            Action::of("treasury: the same with a contract that uses up its gas", "keeper", poke())
-                .after([vec![Step::Send("owner", register)], self.later(3_600)].concat()),
+                .after(self.later(3_600))
+                .verified_by(asks_for_a_report),
+            Action::of("treasury: the same after twelve epochs", "keeper", poke())
+                .after(self.later(12 * 900))
+                .verified_by(asks_for_a_report),
+            // Staking and the collector come before it.
+            Action::of(
+                "treasury: close an epoch and query a contract that uses up its gas",
+                "keeper",
+                poke(),
+            )
+            .after([vec![Step::Send("owner", register)], reported(2)].concat())
+            .verified_by(runs_the_endless_contract),
             Action::of("treasury: allocate with USDM", "keeper", allocate(USDM_USDC)),
             Action::of("treasury: allocate with XMS", "keeper", allocate(XMS_USDC)),
             Action::of(

@@ -68,7 +68,7 @@ const WATCHED: [&str; 39] = [
 /// Users between two reports of prices, which are valid for ten minutes.
 const REPORT_EVERY: usize = 400;
 /// Contracts that hold XMS which does not circulate.
-const REGISTERED: u32 = 7;
+pub const REGISTERED: usize = 7;
 /// Drop from which users mint.
 const DROP: u32 = 2;
 

@@ -167,7 +167,12 @@ async fn main() -> ExitCode {
     }
     match args.output {
         _ if args.check || args.update => (),
-        Output::Text => pages.iter().for_each(|(_, text)| println!("{text}")),
+        Output::Text => {
+            pages.iter().for_each(|(_, text)| println!("{text}"));
+            if has(Part::Actions) {
+                println!("{}", table::calls(&ours));
+            }
+        }
         Output::Json => println!("{}", Value::Object(all)),
     }
     if stale { ExitCode::FAILURE } else { ExitCode::SUCCESS }

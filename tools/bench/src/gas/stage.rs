@@ -48,15 +48,21 @@ pub struct Action {
     pub before: Vec<Step>,
     pub by: &'static str,
     pub messages: Vec<Any>,
+    /// Whether the transaction did what the name says. A transaction can succeed without doing so.
+    pub is_as_named: fn(&Cost) -> bool,
 }
 
 impl Action {
     pub fn of(name: &'static str, by: &'static str, messages: Vec<Any>) -> Self {
-        Self { name, before: vec![], by, messages }
+        Self { name, before: vec![], by, messages, is_as_named: |_| true }
     }
 
     pub fn after(self, before: impl Into<Vec<Step>>) -> Self {
         Self { before: before.into(), ..self }
+    }
+
+    pub fn verified_by(self, is_as_named: fn(&Cost) -> bool) -> Self {
+        Self { is_as_named, ..self }
     }
 }
 
@@ -195,6 +201,8 @@ impl Stage {
         let trace = self.dev.trace(included.hash()).await.unwrap();
         assert_eq!((trace.omitted, trace.gas_used), (0, included.result().unwrap().gas_used));
         self.dev.revert(before).await.unwrap();
-        Cost::of(&trace, &self.names)
+        let cost = Cost::of(&trace, &self.names);
+        assert!((action.is_as_named)(&cost), "{:?} measured something else: {cost:#?}", action.name);
+        cost
     }
 }

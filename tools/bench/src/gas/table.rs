@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use cosmwasm_std::Checksum;
+
 use crate::cost::{Call, Cost, Totals};
 
 /// Actions and their gas, in order.
@@ -39,9 +41,9 @@ pub fn head(text: &mut String, cells: &[&str]) {
 /// The page that CI checks to the unit.
 pub fn actions(measured: &Measured) -> String {
     let mut text = "# Gas of every action\n\nWritten by `scripts/bench gas --part actions --update`; \
-                    [gas](../gas.md) explains the columns.\n"
+                    [gas](../gas.md) explains the columns. Without `--update`, the command also prints the \
+                    share of each contract call.\n\n"
         .to_owned();
-    text.push_str("\n## Transactions\n\n");
     head(
         &mut text,
         &["action", "gas", "calls", "token calls", "queries", "storage", "instructions", "bytes written"],
@@ -59,7 +61,16 @@ pub fn actions(measured: &Measured) -> String {
         ];
         row(&mut text, &[vec![(*name).to_owned()], numbers.map(thousands).into()].concat());
     }
-    text.push_str("\n## Contracts\n\n");
+    // Fails the check even if gas only moves from one call of a transaction to another.
+    let checksum = Checksum::generate(calls(measured).as_bytes());
+    writeln!(text, "\n<!-- SHA-256 of the table of contract calls: {checksum} -->").unwrap();
+    text
+}
+
+/// The contract calls of each action, which are printed but not published.
+pub fn calls(measured: &Measured) -> String {
+    let mut text =
+        "# Gas of every contract call\n\nBare storage omits the chain's 33-byte key prefix.\n\n".to_owned();
     head(
         &mut text,
         &[
