@@ -5,9 +5,9 @@ use mars_types::events;
 use mars_types::fixed_income::{BorrowReceipt, Size, Switch};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
-use crate::calm::assert_calm;
 use crate::error::ContractError;
 use crate::market::{Market, Trade};
+use crate::pause_checks::assert_calm;
 use crate::pay::{self, Payout};
 use crate::state::Books;
 use crate::{prices, search};

@@ -4,9 +4,9 @@ use mars_math::{minus, plus, yearly_bps_floor};
 use mars_types::events;
 use mars_types::fixed_income::{LendReceipt, Size, Switch};
 
-use crate::calm::assert_calm;
 use crate::error::ContractError;
 use crate::market::{Market, Trade};
+use crate::pause_checks::assert_calm;
 use crate::pay::{self, Payment};
 use crate::state::{Books, Holder, BOOKS};
 use crate::{prices, search};

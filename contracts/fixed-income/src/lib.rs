@@ -13,7 +13,6 @@
 pub mod auction;
 pub mod borrow;
 pub mod borrower;
-pub mod calm;
 pub mod claim;
 pub mod contract;
 pub mod dates;
@@ -27,6 +26,7 @@ pub mod liquidation;
 pub mod market;
 pub mod migrate;
 pub mod overdue;
+pub mod pause_checks;
 pub mod pay;
 pub mod prices;
 pub mod provide;

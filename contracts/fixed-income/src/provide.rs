@@ -4,10 +4,10 @@ use mars_math::{minus, mul_div_ceil, plus};
 use mars_types::events;
 use mars_types::fixed_income::{ProvideReceipt, Switch, LOCKED_UNITS, MIN_FIRST};
 
-use crate::calm::assert_calm;
 use crate::error::ContractError;
 use crate::lend::{bought, change};
 use crate::market::{Market, Trade};
+use crate::pause_checks::assert_calm;
 use crate::pay::Payment;
 use crate::state::{Books, Holder, BOOKS};
 use crate::{dates, prices, search};

@@ -7,10 +7,10 @@ use mars_types::fixed_income::{
 use mars_types::{checked_address, Asset, Bps};
 
 use crate::borrower::{Borrower, LoanKey};
-use crate::calm::assert_traded;
 use crate::error::ContractError;
 use crate::market::Market;
 use crate::overdue::Overdue;
+use crate::pause_checks::assert_traded;
 use crate::state::{Books, Holder, Term, BOOKS, COLLATERAL, CONFIG, LOANS, PARAMS, TERMS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {

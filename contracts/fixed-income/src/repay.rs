@@ -5,8 +5,8 @@ use mars_types::events;
 use mars_types::fixed_income::{RepayReceipt, Size};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
-use crate::calm::assert_traded;
 use crate::error::ContractError;
+use crate::pause_checks::assert_traded;
 use crate::pay::{self, Payment};
 use crate::search;
 use crate::state::Books;

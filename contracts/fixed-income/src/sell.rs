@@ -5,9 +5,9 @@ use mars_types::events;
 use mars_types::fixed_income::{SellReceipt, Size, Switch};
 
 use crate::borrow::{fewest_notes, yearly_cost};
-use crate::calm::assert_calm;
 use crate::error::ContractError;
 use crate::market::{Market, Trade};
+use crate::pause_checks::assert_calm;
 use crate::pay::{self, Payout};
 use crate::prices;
 use crate::state::{Books, Holder, BOOKS};
