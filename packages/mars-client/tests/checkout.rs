@@ -1,6 +1,7 @@
 //! The checkout's shared vectors, which the TypeScript package must pass too.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
+use cosmwasm_std::HexBinary;
 use mars_client::checkout::{CheckoutError, Details, LocalPrice, Rate};
 use mars_client::invoice::SignedInvoice;
 use mars_client::keyring::Key;
@@ -68,5 +69,27 @@ fn verified_links() {
                 .join("|")
         });
         assert_eq!(outcome(texts), expected, "{name}");
+    }
+}
+
+#[test]
+fn released_links() {
+    #[derive(serde::Deserialize)]
+    struct Released {
+        link: String,
+        public_key: HexBinary,
+        chain_id: String,
+        contract: String,
+        invoice: Invoice,
+        signature: HexBinary,
+        details: Details,
+    }
+    let all: Vec<Released> =
+        serde_json::from_str(include_str!("../../../tests/vectors/released-invoices.json")).unwrap();
+    assert!(!all.is_empty());
+    for Released { link, public_key, chain_id, contract, invoice, signature, details } in all {
+        let signed = SignedInvoice::parse(&link).unwrap();
+        assert_eq!(signed, SignedInvoice { chain_id, contract, invoice, signature: signature.into() });
+        assert_eq!(Details::verify(&link, &signed, &[public_key]), Ok(details));
     }
 }

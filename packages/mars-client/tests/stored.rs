@@ -11,6 +11,7 @@ use mars_client::drop_list::DropList;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
 use mars_merkle::{Leaf, root_of};
+use serde_json::json;
 
 /// The first of the published test accounts.
 const MINTER: &str = "mars1qpfeuun0k8fu7quw3vst0g9g9344w6phrxt99d";
@@ -129,4 +130,19 @@ fn published_drop_list() {
     assert_eq!(DropList::new(&list.chain_id, &list.contract, list.drop, &entries).unwrap(), list);
     let (limit, proof) = list.proof(MINTER).unwrap();
     assert_eq!((entries.len(), limit, proof.len()), (3, 2, 1));
+}
+
+/// Saving it again must keep the settings that only the web app reads.
+#[test]
+fn network_file_with_another_chain_and_a_rate_source() {
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.18.0/network.json");
+    let folder = tempfile::tempdir().unwrap();
+    let copy = folder.path().join("network.json");
+    Network::load(&path).unwrap().save(&copy).unwrap();
+    let mars = Network::load(&copy).unwrap().mars;
+    assert_eq!(mars.other["rate_sources"], json!(["https://rates.example.org/latest"]));
+    let [injective] = mars.chains.as_slice() else { panic!("{:?}", mars.chains) };
+    assert_eq!(injective.chain_id, "injective-1");
+    assert_eq!(injective.other["key_algos"], json!(["ethsecp256k1"]));
+    assert_eq!(injective.other["extra_codecs"], json!(["injective"]));
 }

@@ -47,3 +47,16 @@ fn example_of_0_17() {
     assert_eq!(assets.collect::<Vec<_>>(), [("BTC", 3), ("USDC", 3), ("ETH", 6)]);
     assert!(peg.is_some() && guard_on_behalf_of.is_some() && config.liquidate.is_some());
 }
+
+/// `marsd chain collect` wrote these.
+#[test]
+fn launch_files_of_0_18() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.18.0");
+    let load = |name| Settings::load(&folder.join(name)).unwrap();
+    let feeder = load("feeder.toml").config;
+    let xms = feeder.assets.iter().find(|asset| asset.name == "XMS").unwrap();
+    assert_eq!(xms.sources.iter().map(ToString::to_string).collect::<Vec<_>>(), ["pool"]);
+    let guardian = load("guard.toml").guard_on_behalf_of.unwrap();
+    assert_eq!(guardian.as_ref(), "mars1ef9njfjrrs37sr0lsqqlpxs4kuq5dfkcujmsd4");
+    assert_eq!(load("keeper.toml").config.liquidate.unwrap().max_usdm, "250000USDM");
+}

@@ -12,3 +12,4 @@ mod release_0_1;
 mod release_0_15;
 mod release_0_16;
 mod release_0_17;
+mod release_0_18;

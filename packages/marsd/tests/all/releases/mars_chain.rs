@@ -1,5 +1,5 @@
-//! The Mars chain's files of 0.16.0: a chain file with every setting, and what `marsd chain collect` made of it.
-//! The stored genesis lacks the bytes of its codes, which are in `contracts.tar.xz`.
+//! The Mars chain's files of 0.16.0 and 0.18.0: a chain file with every setting, and what `marsd chain collect` made
+//! of it. The stored genesis lacks the bytes of its codes, which are in `contracts.tar.xz`.
 
 use std::fs;
 use std::path::Path;
@@ -9,8 +9,8 @@ use serde_json::Value;
 use super::{stored, unpack_contracts};
 use crate::bench::Home;
 
-/// Where a new genesis differs from that of the release on purpose.
-const CHANGED: [&str; 11] = [
+/// Where a new genesis differs from that of 0.16.0 on purpose.
+const CHANGED_SINCE_0_16: [&str; 11] = [
     // The node is no longer wasmd. It has a list of fee coins, and disables some messages and interchain accounts.
     "/app_name",
     "/app_state/bank/send_enabled",
@@ -44,17 +44,23 @@ fn differences(place: &str, old: &Value, now: &Value) -> Vec<String> {
 
 #[test]
 fn the_chain_file_gives_the_same_chain() {
-    let (home, folder) = (Home::empty(), stored("0.16.0/mars-chain"));
+    assert_collects("0.16.0", &CHANGED_SINCE_0_16);
+    assert_collects("0.18.0", &[]);
+}
+
+fn assert_collects(release: &str, changed: &[&str]) {
+    let (home, folder) = (Home::empty(), stored(release).join("mars-chain"));
     let path = |name: &str| home.folder.path().join(name);
-    unpack_contracts("0.16.0", &home);
+    unpack_contracts(release, &home);
     fs::copy(folder.join("chain.toml"), path("chain.toml")).unwrap();
     let mut collect = home.run(&["chain", "collect", "chain.toml", "--out", "."]);
-    collect.args(["minter.json", "trader.json"].map(|gentx| folder.join(gentx)));
+    // Both chains have the same validators.
+    collect.args(["minter.json", "trader.json"].map(|gentx| stored("0.16.0/mars-chain").join(gentx)));
     collect.current_dir(home.folder.path()).assert().success();
 
     let compare = |name: &str| differences("", &read(&folder.join(name)), &read(&path(name)));
-    assert_eq!(compare("genesis.json"), CHANGED);
-    assert_eq!(compare("network.json"), [""; 0]);
+    assert_eq!(compare("genesis.json"), changed, "{release}");
+    assert_eq!(compare("network.json"), [""; 0], "{release}");
 }
 
 #[test]

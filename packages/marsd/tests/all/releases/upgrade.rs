@@ -21,11 +21,21 @@ fn release_0_16_upgrades_through_the_dao() {
     upgrade("0.16.0");
 }
 
-/// The stored chain has two loans against BTC, which has no price. The late one has been in auction for two hours.
 #[test]
 fn production_of_release_0_17_upgrades_with_its_loans_and_auction() {
-    let folder = stored("0.17.0/mainnet");
-    let (home, chain) = open_in("0.17.0", &folder);
+    upgrade_production("0.17.0", "USDC=1 XMS=0.25");
+}
+
+#[test]
+fn production_of_release_0_18_upgrades_with_its_loans_and_auction() {
+    upgrade_production("0.18.0", "XMS=0.25");
+}
+
+/// The stored chain has two loans against BTC, which has no price. The late one has been in auction for two hours.
+/// The feeders report the other `prices`.
+fn upgrade_production(release: &str, prices: &str) {
+    let folder = stored(release).join("mainnet");
+    let (home, chain) = open_in(release, &folder);
     let mars = Protocol::new(home);
     let (late, running) = ("2030-02-15", "2030-05-16");
     let books = || {
@@ -39,7 +49,7 @@ fn production_of_release_0_17_upgrades_with_its_loans_and_auction() {
     };
     let before = books();
 
-    use_deployment_of(&mars, "0.17.0");
+    use_deployment_of(&mars, release);
     fs::copy(folder.join("launch.toml"), mars.path("deploy/launch.toml")).unwrap();
     for id in [1, 2] {
         mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
@@ -48,7 +58,7 @@ fn production_of_release_0_17_upgrades_with_its_loans_and_auction() {
             [("2 --step 1d", "vote ID for"), ("2 --step 5d", "queue ID"), ("5100 --step 2m", "execute ID")]
         {
             mars.run(&format!("dev mine {blocks}"));
-            mars.feed("USDC=1 XMS=0.25");
+            mars.feed(prices);
             mars.run("tx treasury poke --from keeper");
             mars.run(&format!("tx gov {} --from deployer", step.replace("ID", &id.to_string())));
         }
