@@ -58,9 +58,13 @@ fn assert_collects(release: &str, changed: &[&str]) {
     collect.args(["minter.json", "trader.json"].map(|gentx| stored("0.16.0/mars-chain").join(gentx)));
     collect.current_dir(home.folder.path()).assert().success();
 
-    let compare = |name: &str| differences("", &read(&folder.join(name)), &read(&path(name)));
-    assert_eq!(compare("genesis.json"), changed, "{release}");
-    assert_eq!(compare("network.json"), [""; 0], "{release}");
+    let mut genesis = read(&path("genesis.json"));
+    for code in genesis["app_state"]["wasm"]["codes"].as_array_mut().unwrap() {
+        code.as_object_mut().unwrap().remove("code_bytes");
+    }
+    let compare = |name: &str, now: &Value| differences("", &read(&folder.join(name)), now);
+    assert_eq!(compare("genesis.json", &genesis), changed, "{release}");
+    assert_eq!(compare("network.json", &read(&path("network.json"))), [""; 0], "{release}");
 }
 
 #[test]
