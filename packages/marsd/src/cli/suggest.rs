@@ -39,14 +39,16 @@ fn candidates(root: &Command, usage: &str, word: &str) -> Vec<String> {
     let has_word = |text: &str| text.split([' ', '-', ',']).any(|part| !part.is_empty() && is_word(part));
     let named = |command: &Command| is_word(command.get_name());
     let partly_named = |command: &Command| has_word(command.get_name());
-    let described = |command: &Command| command.get_about().is_some_and(|about| has_word(&about.to_string()));
+    let is_group_about = |command: &Command| {
+        command.has_subcommands() && command.get_about().is_some_and(|about| has_word(&about.to_string()))
+    };
     let search = |among: &Vec<Located>, matches: &dyn Fn(&Command) -> bool| -> Vec<String> {
         among.iter().filter(|each| matches(each.command)).map(|each| each.path.clone()).collect()
     };
     let searches = [
+        search(&children, &partly_named),
         search(&below, &named),
-        search(&below, &partly_named),
-        search(&children, &described),
+        search(&children, &is_group_about),
         search(&everywhere, &named),
     ];
     searches.into_iter().find(|found| !found.is_empty()).unwrap_or_default()

@@ -130,7 +130,8 @@ fn a_command_in_the_wrong_group_suggests_the_right_one() {
         ("mint", "tx treasury mint"),
         ("query loans", "query notes loans"),
         ("q --height 5 solvency", "query treasury solvency"),
-        ("query exit", "query treasury exit-window"),
+        ("query exit", "query treasury"),
+        ("tx pause", "tx pause-all"),
         ("key", "keys"),
     ] {
         let error = error(line);
@@ -139,6 +140,7 @@ fn a_command_in_the_wrong_group_suggests_the_right_one() {
     }
     assert!(error("tx tresury").contains("'treasury'"), "a misspelling still gets clap's guess");
     assert!(!error("tx xyzzy").contains("tip"));
+    assert!(!error("stop").contains("stop-ramp"), "a part of a name counts only in the same group");
 }
 
 #[test]
