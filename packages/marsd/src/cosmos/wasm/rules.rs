@@ -56,8 +56,9 @@ pub enum Cause {
 
 /// Error messages of cosmwasm-vm 3.0.10 and its parser, which are the only way to distinguish the causes. The
 /// version is pinned and tests cover every line. The first match counts.
-const MESSAGES: [(&str, Cause); 16] = [
+const MESSAGES: [(&str, Cause); 17] = [
     ("bulk memory support is not enabled", Cause::BulkMemory),
+    ("the bulk-memory proposal", Cause::BulkMemory),
     ("support is not enabled", Cause::Proposal),
     ("must be enabled", Cause::Proposal),
     ("interface_version_*", Cause::Interface),
@@ -265,6 +266,7 @@ pub(super) mod tests {
             let wasm = contract(&format!("(func i32.const 0 i32.const 0 i32.const 0 {operation})"));
             refused(&wasm, Cause::BulkMemory, "bulk memory support is not enabled");
         }
+        refused(&contract(r#"(data "passive")"#), Cause::BulkMemory, "the bulk-memory proposal");
     }
 
     #[test]
