@@ -12,7 +12,7 @@ const btc = network.asset("BTC");
 const text = (units: bigint | undefined, decimals = 0) =>
   units === undefined ? null : formatUnits(units, decimals);
 
-test.each(vectors.prices)("$name", async ({ refused, last_median, expected, ...inspection }) => {
+test.each(vectors.prices)("$name", async ({ refused, last_median, expected, fixed, ...inspection }) => {
   const verdicts = Object.entries(refused).map(([action, code]) => ({ action, refusal: { code } }));
   const query = lastPrice(network, btc);
   serve(
@@ -20,13 +20,14 @@ test.each(vectors.prices)("$name", async ({ refused, last_median, expected, ...i
       if (method === "status") return { node_info: { network: file.chain_id } };
       const response =
         data === query.data
-          ? { ...inspection, verdicts }
+          ? { path: [], ...inspection, verdicts }
           : { last_median: last_median && { price: last_median } };
       return abci(fromHex(encodeFields(JSON.stringify(response))));
     }),
   );
   const { price: it } = await new Mars(file).query(query);
   expect(it ? [text(it.usd, 18), text(it.low, 18), it.age, it.status] : null).toEqual(expected);
+  expect(it?.fixed).toBe(fixed);
 });
 
 test.each(vectors.backing)("$name", (vector) => {

@@ -5,8 +5,10 @@ import {
   basketTerms,
   lossLimit,
   lossOf,
+  PoorPrice,
   type Refusal,
   smallerHelps,
+  type TradeQuote,
   type Way,
   warningsOf,
 } from "../src/index.js";
@@ -76,4 +78,20 @@ test("a valuation names the assets that it leaves out", () => {
   const gets = [amount(["uusdc", "60"]), amount(["uodd", "40"])];
   const quote = valued(prices, asset("uusdc"), { way: "exit", pays: amount(["uusdm", "100"]), gets });
   expect(quote).toMatchObject({ getsValue: 60n, unpriced: [asset("uodd")] });
+});
+
+test("a paused fixed price keeps its warning, but is not called outdated", () => {
+  const paused = { decimals: 6, usd: 10n ** 18n, stale: true, fixed: false };
+  const prices = new Map([
+    [asset("uusdc").key, { ...paused, fixed: true }],
+    [asset("sats").key, paused],
+  ]);
+  const gets = [amount(["uusdc", "60"]), amount(["sats", "10"])];
+  const quote = valued(prices, asset("uusdc"), {
+    way: "exit",
+    pays: amount(["usdm", "100"]),
+    gets,
+  }) as TradeQuote;
+  expect(quote.stale).toContainEqual(asset("uusdc"));
+  expect(new PoorPrice(quote, 0n).message).toMatch(/USDC is only assumed.*BTC is not current/);
 });

@@ -11,7 +11,7 @@ export const MAX_LOSS = 500n;
 /**
  * - `loss`: it loses more than `WARN_LOSS`.
  * - `unpriced`: an asset has no price, so the loss is unknown.
- * - `stale`: an exit pays assets whose price is not current.
+ * - `stale`: an exit pays assets whose price is late or paused.
  * - `held`: an exit loses because the treasury's prices trail the reports. It pays more once they have caught up.
  * - `xms_withheld`: an exit loses, and includes no XMS for the shortfall.
  */
@@ -98,7 +98,11 @@ export class PoorPrice extends Error {
     const { way, refusal, fits } = (comparison && treasuryRefusal(comparison)) ?? {};
     const sentences = [
       `${showAmount(quote.pays)} for ${proceeds(quote)} can lose ${limit}.`,
-      ...quote.stale.map(({ symbol }) => `The price of ${symbol} is not current.`),
+      ...quote.stale.map(({ key, symbol }) =>
+        quote.fixed?.some((each) => each.key === key)
+          ? `The price of ${symbol} is only assumed, and has been paused.`
+          : `The price of ${symbol} is not current.`,
+      ),
       refusal && `The treasury refuses to ${way}: ${refusal.message}.`,
     ];
     super(sentences.filter(Boolean).join(" "));

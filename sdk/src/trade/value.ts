@@ -13,10 +13,12 @@ export type Valuation = {
   getsValue: bigint | undefined;
   /** The assets that `getsValue` leaves out. */
   unpriced: Asset[];
-  /** An exit's assets whose price is not current. They may have crashed since. */
+  /** An exit's assets whose price is late or paused. They may have crashed since. */
   stale: Asset[];
   /** An exit's assets whose price the speed limit holds back. */
   held?: Asset[];
+  /** An exit's assets whose price is assumed. A pause makes them `stale` too. */
+  fixed?: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
   /** The further basis points lost if the `stale` assets other than the wanted one are worth nothing. */
@@ -35,9 +37,9 @@ export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer
   const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
   const doubtful = offer.gets.filter(({ asset }) => offer.way === "exit" && prices.get(asset.key)?.stale);
   const stale = doubtful.map(({ asset }) => asset);
-  const held = offer.gets
-    .map(({ asset }) => asset)
-    .filter(({ key }) => offer.way === "exit" && prices.get(key)?.status === "held");
+  const basket = offer.way === "exit" ? offer.gets.map(({ asset }) => asset) : [];
+  const held = basket.filter(({ key }) => prices.get(key)?.status === "held");
+  const fixed = basket.filter(({ key }) => prices.get(key)?.fixed);
   const unwanted = doubtful.filter(({ asset }) => asset.key !== wanted.key);
   const atRisk = paysValue ? ((totalValue(prices, unwanted).value ?? 0n) * 10_000n) / paysValue : 0n;
   const distance =
@@ -45,7 +47,7 @@ export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer
   const amount = amountOf(wanted, offer.gets);
   const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
   const otherAssets = amount === 0n || offer.gets.some((each) => (dollarValue(prices, each) ?? 0n) > own);
-  return { ...offer, paysValue, getsValue, unpriced, stale, held, distance, atRisk, otherAssets };
+  return { ...offer, paysValue, getsValue, unpriced, stale, held, fixed, distance, atRisk, otherAssets };
 }
 
 /** The value of all proceeds less that of the payment, in µUSD. Only what has a price counts. */

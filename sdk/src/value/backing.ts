@@ -24,6 +24,8 @@ export type Backing = Reserves & {
   status: PriceStatus;
   /** Of the oldest price, in seconds. */
   age: number;
+  /** The assets whose price is assumed. If one loses its peg, `value` and `coverage` do not show it. */
+  fixed?: Asset[];
 };
 
 /** Takes the treasury's `assets` and `positions`, and the supply of USDM. */
@@ -56,7 +58,8 @@ export function backingOf(prices: LastPrices, { holdings, owed }: Reserves): Bac
   const isKnown = value !== undefined && unpriced.length === 0 && owed > 0n;
   const coverage = isKnown ? (value * 10_000n) / owed : undefined;
   const assets = holdings.map(({ asset }) => asset);
-  return { holdings, owed, value, unpriced, coverage, ...reliability(prices, assets) };
+  const fixed = assets.filter(({ key }) => prices.get(key)?.fixed);
+  return { holdings, owed, value, unpriced, coverage, fixed, ...reliability(prices, assets) };
 }
 
 export async function queryBacking(chain: Querier, network: Network): Promise<Backing> {

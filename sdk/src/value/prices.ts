@@ -27,13 +27,18 @@ export type LastPrice = {
   stale: boolean;
   /** During a pause, the price that the contracts use. `usd` is lower if the reports have been since. */
   frozen?: bigint;
+  /** Set if the oracle assumes this price instead of measuring it. It can be paused, but `age` means nothing. */
+  fixed?: boolean;
 };
 
 /** By the key of the asset. An asset whose price is unknown has no entry. */
 export type LastPrices = Map<string, LastPrice>;
 
 /** As much of `LastPrices` as it takes to value amounts. */
-export type Prices = Map<string, { usd: bigint; decimals: number; stale?: boolean; status?: PriceStatus }>;
+export type Prices = Map<
+  string,
+  { usd: bigint; decimals: number; stale?: boolean; status?: PriceStatus; fixed?: boolean }
+>;
 
 const ONE = 10n ** 18n;
 
@@ -58,7 +63,7 @@ const lower = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 
 /** `lastMedian` is that of the feeders, if the inspection hides it. */
 function priceOf(inspection: InspectResponse, decimals: number, lastMedian?: string): LastPrice | undefined {
-  const { price, held, anchor } = inspection;
+  const { price, held, anchor, path } = inspection;
   if (!price) return undefined;
   const code = mintRefusal(inspection)?.code;
   const reported = parseUnits(lastMedian ?? price.median, 18);
@@ -69,7 +74,9 @@ function priceOf(inspection: InspectResponse, decimals: number, lastMedian?: str
   const status = code === "paused" ? code : code ? "stale" : lags ? "held" : "current";
   const low = lower(usd, parseUnits(price.band.low, 18));
   const frozen = code === "paused" && { frozen: parseUnits(price.median, 18) };
-  return { usd, low, decimals, age: price.age, status, stale: code !== undefined, ...frozen };
+  // Later legs price other assets, such as the one that a pool is quoted in.
+  const fixed = path[0]?.source === "fixed" && { fixed: true };
+  return { usd, low, decimals, age: price.age, status, stale: code !== undefined, ...frozen, ...fixed };
 }
 
 /** One asset's price, which is undefined if it is unknown. For USDM, use `USDM_PRICE`. */
@@ -93,7 +100,7 @@ export function lastPrice(
     ...page(inspect, (bytes) => priceOf(inspect.read(bytes), decimals)),
     more({ price }, first) {
       const inspection = inspect.read(first);
-      if (!price || !hidesReports(inspection)) return undefined;
+      if (!price || price.fixed || !hidesReports(inspection)) return undefined;
       return page(feeds, (bytes) => priceOf(inspection, decimals, feeds.read(bytes).last_median?.price));
     },
   };
