@@ -5,7 +5,7 @@ use cw20::{BalanceResponse, Cw20QueryMsg, TokenInfoResponse};
 use mars_types::pause::PausesResponse;
 use mars_types::treasury::{
     AssetEntry, AssetsResponse, ClaimEntry, ConfigResponse, EpochResponse, ExitWindowResponse, QueryMsg,
-    Queue, RecoveryResponse, SolvencyResponse, Switch,
+    Queue, RecoveryResponse, ReserveLimits, ReserveLimitsResponse, SolvencyResponse, Switch,
 };
 use mars_types::{Asset, InvariantsResponse, Price, Refusal, oracle};
 use serde::de::DeserializeOwned;
@@ -51,6 +51,10 @@ impl Mars {
 
     pub fn exit_window(&self) -> ExitWindowResponse {
         self.ask_treasury(&QueryMsg::ExitWindow {})
+    }
+
+    pub fn reserve_limits(&self) -> Option<ReserveLimits> {
+        self.ask_treasury::<ReserveLimitsResponse>(&QueryMsg::ReserveLimits {}).limits
     }
 
     pub fn recovery(&self) -> RecoveryResponse {

@@ -146,3 +146,18 @@ fn assets_cannot_be_moved_while_the_control_ratio_is_low() {
     // the message.
     assert_eq!(mars.execute(id).unwrap_err().code, RefusalCode::MessageFailed);
 }
+
+#[test]
+fn the_reserve_can_be_limited_while_the_control_ratio_is_low() {
+    let mut mars = dao();
+    mars.mint(Minter, Usdc, 1_000 * ONE).unwrap();
+    let (per_day, per_usdm) = ((100_000 * ONE).into(), mars_testing::decimal("0.6"));
+    let limit = mars_types::treasury::ExecuteMsg::SetReserveLimits { per_day, per_usdm };
+    let bill = Bill::of(vec![mars.call(&mars.treasury, &limit)]);
+    let id = succeeded(&mut mars, bill);
+    without_a_price(&mut mars);
+    mars.queue(id).unwrap();
+    mars.until_ready(id);
+    mars.execute(id).unwrap();
+    assert_eq!(mars.reserve_limits().unwrap().per_usdm, per_usdm);
+}

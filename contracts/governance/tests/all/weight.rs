@@ -52,6 +52,7 @@ fn unlisted_messages_are_heavy() {
     );
     for name in [
         "withdraw_reserve",
+        "set_reserve_limits",
         "update_params",
         "update_non_circulating",
         "set_guardian",

@@ -1,11 +1,11 @@
-use cosmwasm_std::{Deps, DepsMut, Env, Event, Response, Storage, Uint128};
+use cosmwasm_std::{Decimal, Deps, DepsMut, Env, Event, Response, Storage, Uint128};
 use mars_math::{Ceiling, CeilingRules};
 use mars_types::oracle::Market;
-use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, DAY};
-use mars_types::{events, token, Epoch, RefusalCode, TokenBucket};
+use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, ReserveLimits, DAY};
+use mars_types::{events, token, Bps, Epoch, RefusalCode, TokenBucket};
 
 use crate::control::recovery::{self, Change, RecoveryInputs};
-use crate::control::{budget, control_ratio, queue};
+use crate::control::{budget, control_ratio, queue, reserve_limits};
 use crate::error::ContractError;
 use crate::state::{Closing, State, CLOSING, DAY_BUDGET, EPOCH_BUDGET, MINT_LIMIT};
 use crate::valuation::assets::External;
@@ -53,6 +53,8 @@ pub struct Control {
     /// The budget stored by the last redemption, until [`Control::refresh_budgets`] refreshes it.
     epoch_budget: Option<TokenBucket>,
     day_budget: Option<TokenBucket>,
+    /// Loaded by [`Control::refresh_budgets`], if the owner has set any.
+    reserve_limits: Option<ReserveLimits>,
     budgets_spent: bool,
     closed_now: bool,
     changed: bool,
@@ -138,6 +140,7 @@ impl Control {
             mint_limit: MINT_LIMIT.load(storage)?.refilled(now, DAY)?,
             epoch_budget: EPOCH_BUDGET.may_load(storage)?,
             day_budget: DAY_BUDGET.may_load(storage)?,
+            reserve_limits: None,
             budgets_spent: false,
             closed_now: false,
             changed: false,
@@ -165,6 +168,7 @@ impl Control {
         Ok(Self {
             epoch_budget: current(self.epoch_budget, Epoch::SECONDS, state.params.epoch_budget)?,
             day_budget: current(self.day_budget, DAY, state.params.day_budget)?,
+            reserve_limits: reserve_limits::load(deps.storage, env)?,
             ..self
         })
     }
@@ -175,6 +179,19 @@ impl Control {
 
     pub fn day_budget(&self) -> TokenBucket {
         self.day_budget.unwrap_or_else(|| TokenBucket::full(Uint128::zero(), self.closing.closed_at))
+    }
+
+    /// The daily budget, narrowed to what the reserve's daily limit pays for if XMS has a `price`. It is never
+    /// stored, because the price changes.
+    pub fn day_budget_at(&self, price: Option<Decimal>, fee: Bps) -> Result<TokenBucket, ContractError> {
+        match (&self.reserve_limits, price) {
+            (Some(limits), Some(price)) => reserve_limits::narrow(self.day_budget(), limits, price, fee),
+            _ => Ok(self.day_budget()),
+        }
+    }
+
+    pub fn has_reserve_limits(&self) -> bool {
+        self.reserve_limits.is_some()
     }
 
     /// Fails during recovery, including a recovery that this epoch close has just started.
@@ -199,14 +216,18 @@ impl Control {
         Ok(())
     }
 
-    /// Deducts `usdm` from the epoch and daily budgets. Fails if either is insufficient.
-    pub fn spend_budgets(&mut self, usdm: Uint128) -> Result<(), ContractError> {
+    /// Deducts `usdm` from the epoch and daily budgets, and the `xms` paid for it from the reserve's daily
+    /// limit. Fails if any of them is insufficient.
+    pub fn spend_budgets(&mut self, usdm: Uint128, xms: Uint128) -> Result<(), ContractError> {
         if usdm.is_zero() {
             return Ok(());
         }
         let epoch =
             self.epoch_budget().take(usdm).map_err(|left| ContractError::EpochBudget { usdm, left })?;
         let day = self.day_budget().take(usdm).map_err(|left| ContractError::DayBudget { usdm, left })?;
+        if let Some(ReserveLimits { per_day, .. }) = &mut self.reserve_limits {
+            per_day.level = per_day.level.checked_sub(xms)?;
+        }
         self.epoch_budget = Some(epoch);
         self.day_budget = Some(day);
         self.budgets_spent = true;
@@ -253,6 +274,9 @@ impl Control {
         if self.budgets_spent {
             EPOCH_BUDGET.save(storage, &self.epoch_budget())?;
             DAY_BUDGET.save(storage, &self.day_budget())?;
+            if let Some(limits) = &self.reserve_limits {
+                reserve_limits::save(storage, limits)?;
+            }
         }
         Ok(())
     }

@@ -57,6 +57,11 @@ impl Prices {
         self.0.as_ref().ok()?.market.as_ref()?.market
     }
 
+    /// The price at which redemptions value XMS, even while stress holds them back.
+    pub fn payout_price(&self) -> Option<Decimal> {
+        Some(self.market()?.payout_price())
+    }
+
     /// Whether the oracle returned this error code instead of XMS market data.
     pub fn has_market_error(&self, code: RefusalCode) -> bool {
         let market = self.0.as_ref().ok().and_then(|response| response.market.as_ref());

@@ -62,6 +62,7 @@ fn every_message_by_every_role() {
                     "declare_recovery",
                     "end_recovery",
                     "update_params",
+                    "set_reserve_limits",
                 ],
             ),
         ],

@@ -68,6 +68,7 @@ mod recovery;
 mod recovery_claims;
 mod redeem;
 mod reserve_drain;
+mod reserve_limits;
 mod round_trip_profit;
 mod roundings;
 mod runs;

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
-use cosmwasm_std::{Coin, CosmosMsg, Uint128, to_json_binary, to_json_string};
+use cosmwasm_std::{Coin, CosmosMsg, Decimal, Uint128, to_json_binary, to_json_string};
 use cw_ownable::Action;
 use cw20::{Cw20ExecuteMsg, Logo};
 use mars_types::governance::{self, Choice};
@@ -298,6 +298,7 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .paying(Coin::new(ONE, "uusdc"), &Msg::Launch { terms: launch::terms(ONE), min_out })
         .sent(&gold, whole_gold, &Hook::Launch { terms: launch::terms(whole_gold), min_out })
         .add(&Msg::WithdrawReserve { amount: one, recipient: to.clone() })
+        .add(&Msg::SetReserveLimits { per_day: Uint128::new(100_000 * ONE), per_usdm: Decimal::percent(60) })
         .add(&register)
         .add(&Msg::UpdatePosition { pool: USDC_BUSD, cap: None, exit_only: Some(true) })
         .add(&Msg::UpdatePosition { pool: XMS_USDC, cap: None, exit_only: Some(false) })

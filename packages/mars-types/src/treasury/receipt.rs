@@ -48,7 +48,7 @@ pub struct RedeemReceipt {
     pub settled: Vec<Settlement>,
     /// Remaining redemption budget for the epoch, in uusdm.
     pub epoch_budget: Uint128,
-    /// Remaining daily redemption budget, in uusdm.
+    /// Remaining daily redemption budget, in uusdm. At most what the reserve's daily limit still pays for.
     pub day_budget: Uint128,
     /// XMS remaining in the reserve, in uxms.
     pub reserve: Uint128,

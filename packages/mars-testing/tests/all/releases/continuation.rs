@@ -1,6 +1,6 @@
 //! What users do after an upgrade.
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Decimal, Uint128};
 use cw_ownable::Action;
 use cw20::Cw20ExecuteMsg;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
@@ -21,6 +21,11 @@ pub fn continue_using(mars: &mut Mars) {
     mars.settle(Keeper, 30).unwrap();
     assert_eq!(mars.redemption_queue().waiting.u128(), 0);
     mars.redeem(Minter, ONE).unwrap();
+    assert_eq!(mars.reserve_limits(), None, "a migration sets no limits");
+    let (per_day, per_usdm) = (Uint128::new(100 * THOUSAND), Decimal::percent(60));
+    mars.tell_treasury(Owner, &treasury::ExecuteMsg::SetReserveLimits { per_day, per_usdm }).unwrap();
+    let paid = mars.redeem(Minter, ONE).unwrap().xms;
+    assert_eq!(mars.reserve_limits().unwrap().per_day.level, per_day - paid);
     mars.mint(Minter, Busd, 100 * ONE).unwrap();
     mars.allocate(Keeper, USDM_USDC, ONE).unwrap();
     let transfer = Cw20ExecuteMsg::TransferFrom {

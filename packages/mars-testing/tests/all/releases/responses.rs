@@ -105,7 +105,7 @@ pub fn responses(mars: &Mars) -> String {
     use treasury::QueryMsg as Treasury;
     responses.add_except(
         &mars.treasury,
-        &["simulate_launch"],
+        &["simulate_launch", "reserve_limits"],
         &[
             Treasury::Config {},
             Treasury::Ownership {},

@@ -51,6 +51,7 @@ pub const DRIVER: Driver = Driver {
         ("treasury/declare_recovery", 2),
         ("treasury/end_recovery", 4),
         ("treasury/update_params", 3),
+        ("treasury/set_reserve_limits", 1),
         ("treasury/lower_limits", 2),
         ("treasury/pause", 2),
         ("treasury/confirm_pause", 4),
@@ -82,6 +83,7 @@ pub const DRIVER: Driver = Driver {
         "unpause",
         "set_guardian",
         "update_ownership",
+        "set_reserve_limits",
     ],
     act,
     dao_message,
@@ -390,6 +392,10 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
             let amount = dice.part(world.seen.solvency.reserve.u128() / 20).into();
             ExecuteMsg::WithdrawReserve { amount, recipient: person(dice) }
         }
+        "set_reserve_limits" => ExecuteMsg::SetReserveLimits {
+            per_day: dice.choose(&[100 * THOUSAND, THOUSAND, 1_000 * MILLION]).into(),
+            per_usdm: dice.choose(&[Decimal::percent(60), Decimal::zero(), Decimal::MAX]),
+        },
         "register_position" => {
             let taken =
                 |pool: u32| world.seen.positions.positions.iter().any(|one| one.position.pool == pool);
