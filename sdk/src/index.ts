@@ -32,3 +32,4 @@ export * from "./transaction.js";
 export * from "./value/backing.js";
 export * from "./value/loan.js";
 export * from "./value/prices.js";
+export type { ReserveLimits } from "./value/reserve.js";

@@ -30,6 +30,7 @@ import { valued } from "./trade/value.js";
 import { exit, mint, NoRoute, type Offer, redeem, toleranceOf, type Way } from "./trade/ways.js";
 import { type Backing, queryBacking } from "./value/backing.js";
 import { oraclePrices } from "./value/prices.js";
+import { queryReserveLimits, type ReserveLimits } from "./value/reserve.js";
 
 /** An amount with its asset, or as text: `"12.5 USDM"`. */
 export type Amount = AssetAmount | string;
@@ -111,6 +112,11 @@ export class Mars {
       { query: async (query) => (await runQuery(this.rpc, query, height)).value },
       this.network,
     );
+  }
+
+  /** The limits on the XMS that redemptions and exits pay. Undefined if the treasury has none, as up to 0.18.0. */
+  reserveLimits(): Promise<ReserveLimits | undefined> {
+    return queryReserveLimits(this, this.network);
   }
 
   /**

@@ -3,8 +3,7 @@
 import type { AssetAmount } from "../amount.js";
 import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
-import type { Querier } from "../node.js";
-import { NodeError } from "../rpc.js";
+import { type Querier, unlessUnknown } from "../node.js";
 import { oraclePrices } from "../value/prices.js";
 import { type Comparison, quoteTrade, type TradeQuote } from "./index.js";
 import { amountOf, netValue, rank } from "./value.js";
@@ -30,15 +29,10 @@ export async function gatewayFeatures(
   chain: Querier,
   network: Network,
 ): Promise<{ exit: boolean; pay: boolean }> {
-  try {
-    const { contract } = await chain.query(network.query("gateway", { payments: {} }));
-    return { exit: true, pay: network.has("payments") && contract === network.address("payments") };
-  } catch (error) {
-    // Before 0.18.0, the gateway has neither this query nor those orders.
-    if (error instanceof NodeError && /unknown variant/.test(error.message))
-      return { exit: false, pay: false };
-    throw error;
-  }
+  const found = await unlessUnknown(chain.query(network.query("gateway", { payments: {} })));
+  // Before 0.18.0, the gateway has neither this query nor those orders.
+  if (!found) return { exit: false, pay: false };
+  return { exit: true, pay: network.has("payments") && found.contract === network.address("payments") };
 }
 
 export function assertCoin({ id, coin, symbol }: Asset): void {
