@@ -15,7 +15,7 @@ test("without a current price nothing is minted, until the feeders report again"
   const page = await stage().open("/mint?way=mint&pay=1BTC");
   await page.getByRole("button", { name: /^Mint [\d,.]+ USDM$/ }).waitFor();
   await chain.dev("increaseTime", { seconds: 600 });
-  await sees(page, "This asset has no current price.");
+  await sees(page, "The oracle lacks a price that this needs.");
   await chain.feed();
   await page.getByRole("button", { name: /^Mint [\d,.]+ USDM$/ }).waitFor();
 });

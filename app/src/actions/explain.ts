@@ -19,7 +19,7 @@ const PROBLEMS: Partial<Record<RefusalCode, (figures: Explained) => string>> = {
   reserve_short: () => t("The reserve does not hold enough XMS."),
   claim_minimum: () => t("The minimum for the queue is 10 USDM."),
   stress: () => t("The price of XMS is moving too fast."),
-  no_price: () => t("This asset has no current price."),
+  no_price: () => t("The oracle lacks a price that this needs."),
   below_stable_gate: () => t("This stablecoin is trading below its peg."),
   bootstrap_level_one: () => t("Only stablecoins are accepted for now."),
   class_limit: ({ limit }) =>

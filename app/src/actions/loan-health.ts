@@ -33,6 +33,7 @@ export const formatHealth = (health: bigint | undefined): string =>
 /** The price that a loan's health is based on. */
 export function priceFact({ asset: { key, symbol }, prices }: Collateral): Fact {
   const price = prices.get(key);
+  if (price?.fixed) return { name: t("Assumed price of {symbol}", { symbol }), value: dollars(price.low) };
   return {
     name: price?.stale ? t("Last price of {symbol}", { symbol }) : t("Price of {symbol}", { symbol }),
     value: dollars(price?.low),
@@ -80,13 +81,19 @@ export function healthWarning(collateral: Collateral, after: Loan): Outcome["war
 /** With an `urgent` alert, waiting can cost the borrower money. */
 export type Alert = { text: string; urgent: boolean };
 
-export function priceAlert({ risk, health, status }: LoanHealth, { symbol }: Asset): Alert | undefined {
+export function priceAlert(collateral: Collateral, loan: Loan): Alert | undefined {
+  const { risk, health, status } = healthOf(collateral, loan);
+  const { key, symbol } = collateral.asset;
   if (risk === "safe") return undefined;
   if (risk === "unknown" || health === undefined) {
-    const text = t(
-      "{symbol} has no current price, so this loan may be at risk. Compare its liquidation price with the market.",
-      { symbol },
-    );
+    const text = collateral.prices.get(key)?.fixed
+      ? t("The assumed price of {symbol} is paused. Compare this loan's liquidation price with the market.", {
+          symbol,
+        })
+      : t(
+          "{symbol} has no current price, so this loan may be at risk. Compare its liquidation price with the market.",
+          { symbol },
+        );
     return { text, urgent: false };
   }
   const danger =

@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { answered, network } from "../test/network";
 import type { Exchange, Input, Preview } from "./exchange";
 import { addCollateral, borrow, extend, repay, rollWarning, takeCollateral } from "./loan";
-import type { Collateral } from "./loan-health";
+import { type Collateral, priceAlert, priceFact } from "./loan-health";
 import { lend, provideTerm } from "./notes";
 
 const ONE = 1_000_000n;
@@ -211,4 +211,14 @@ test("providing warns if it buys notes above the market's price", () => {
   // At 8% a year, 1,000 notes are worth 980.66 USDM 90 days before maturity.
   expect(warning("982000000")).toBeUndefined();
   expect(warning("1000000000")?.losses).toEqual({ impact: 193n });
+});
+
+test("a paused fixed price of collateral is called an assumption", () => {
+  const asset = network.asset("USDC");
+  const paused = { ...USDM_PRICE, fixed: true, stale: true, status: "paused" as const };
+  const collateral = { ...gold, asset, prices: new Map([[asset.key, paused]]) };
+  expect(priceFact(collateral).name).toBe("Assumed price of USDC");
+  expect(priceAlert(collateral, { collateral: "200", debt: "100" })?.text).toMatch(
+    /^The assumed price of USDC is paused/,
+  );
 });

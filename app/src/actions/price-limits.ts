@@ -63,14 +63,20 @@ export function valueWarning(
 /** Why a quote may be worth less than shown, or why an exit loses. None of this needs consent. */
 export function caveats(quote: Parameters<typeof warningsOf>[0]): Outcome["warning"] {
   const found = warningsOf(quote);
+  const assumed = quote.stale.filter(({ key }) => quote.fixed?.some((each) => each.key === key));
+  const outdated = quote.stale.filter((asset) => !assumed.includes(asset));
   const text = [
     quote.paysValue === undefined &&
       t("The oracle has no price for {symbol}, so check this rate yourself.", {
         symbol: quote.pays.asset.symbol,
       }),
-    found.includes("stale") &&
+    outdated.length > 0 &&
       t("The price of {assets} is not current, so this exit may be worth less than shown.", {
-        assets: symbolsOf(quote.stale),
+        assets: symbolsOf(outdated),
+      }),
+    assumed.length > 0 &&
+      t("The price of {assets} is only assumed, so this exit may be worth less than shown.", {
+        assets: symbolsOf(assumed),
       }),
     found.includes("held") &&
       t(

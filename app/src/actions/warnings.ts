@@ -15,7 +15,7 @@ export function redemptionWarning({ mint, twap_24h }: Pick<Market, "mint" | "twa
   if (parseDecimal(twap_24h) * 100n <= parseDecimal(mint) * MAX_PREMIUM) return undefined;
   return {
     text: t(
-      "XMS has fallen to {now}, but redemptions still value it higher, and the queue can wait up to a day. An exit pays the treasury's assets at once.",
+      "XMS has fallen to {now}, but redemptions still value it higher, and the queue can take a day or longer. An exit pays the treasury's assets at once.",
       { now: `$${formatPrice(mint)}` },
     ),
     severe: false,

@@ -1,9 +1,9 @@
-import type { ContractName, Network, Querier } from "mars-sdk";
+import type { AssetId, ContractName, Network, Querier } from "mars-sdk";
 import { allPauses, allSources } from "mars-sdk";
 import { t } from "../i18n";
 
-/** `until` is absent if only the MarsDAO can end the pause. */
-export type Paused = { what: string; until: number | undefined };
+/** `until` is absent if only the MarsDAO can end the pause. `asset` is set if the pause is of one asset. */
+export type Paused = { what: string; until: number | undefined; asset?: AssetId | undefined };
 
 /** `incomplete` is set if a contract could not be read. */
 export type PauseList = { found: Paused[]; incomplete: boolean };
@@ -53,11 +53,12 @@ function stopped(network: Network, contract: string, named: string | object): st
 /** Everything that is paused in any contract at the time `now`. */
 export async function readPauses(chain: Querier, network: Network, now: number): Promise<PauseList> {
   const running = async (contract: ContractName): Promise<Paused[]> =>
-    (await chain.query(allPauses(network, contract))).pauses
+    (await chain.query(allPauses<string | { asset?: AssetId }>(network, contract))).pauses
       .filter(({ paused }) => paused)
       .map((entry) => ({
         what: stopped(network, contract, entry.switch),
         until: entry.state.pause?.until ?? undefined,
+        asset: contract === "treasury" && typeof entry.switch === "object" ? entry.switch.asset : undefined,
       }));
   const prices = async (): Promise<Paused[]> => {
     if (!network.has("oracle")) return [];
@@ -67,6 +68,7 @@ export async function readPauses(chain: Querier, network: Network, now: number):
         ? {
             what: t("the price of {symbol}", { symbol: network.assetOf(asset).symbol }),
             until: pause.until ?? undefined,
+            asset,
           }
         : [],
     );

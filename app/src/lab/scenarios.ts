@@ -26,33 +26,37 @@ export type Scenario = {
 
 export const dollars = (price: number) => `$${formatFloat(price, 4)}`;
 
-export const scenarios: Scenario[] = results.map(({ name, title, stage, usual, keeper, rivals }) => {
-  const coins = [{ coin: "USDM", ...usual }, { coin: t("USDM + keeper"), ...keeper }, ...rivals];
-  const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
-  const got: number | null = usual.sellers_got;
-  return {
-    title: t("{title} (stage {stage})", { title: translate(title), stage }),
-    lowest: usual.lowest,
-    runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
-    facts: [
-      { name: t("Highest price"), value: dollars(usual.highest) },
-      {
-        name: t("Time within {from} to {to}", {
-          from: formatDollars(998_000n, 3),
-          to: formatDollars(1_002_000n, 3),
-        }),
-        value: `${Math.round(100 * usual.in_band)} %`,
-      },
-      ...(got === null
-        ? []
-        : [{ name: t("Sellers got"), value: t("{price} per USDM", { price: dollars(got) }) }]),
-      { name: t("Minting was closed for"), value: `${usual.hours_without_mint} h` },
-      {
-        name: t("Assets at the end"),
-        value: t("{price} per USDM", { price: `$${formatFloat(usual.assets, 3)}` }),
-      },
-      { name: t("XMS left in the reserve"), value: t("{reserve} million", { reserve: usual.reserve }) },
-    ],
-    ...(plot !== undefined && { plot }),
-  };
-});
+export const scenarios: Scenario[] = results.map(
+  ({ name, title, stage, unlimited, usual, keeper, rivals }) => {
+    const coins = [{ coin: "USDM", ...usual }, { coin: t("USDM + keeper"), ...keeper }, ...rivals];
+    const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
+    const got: number | null = usual.sellers_got;
+    return {
+      title: unlimited
+        ? t("{title} (stage {stage}, without reserve limits)", { title: translate(title), stage })
+        : t("{title} (stage {stage})", { title: translate(title), stage }),
+      lowest: usual.lowest,
+      runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
+      facts: [
+        { name: t("Highest price"), value: dollars(usual.highest) },
+        {
+          name: t("Time within {from} to {to}", {
+            from: formatDollars(998_000n, 3),
+            to: formatDollars(1_002_000n, 3),
+          }),
+          value: `${Math.round(100 * usual.in_band)} %`,
+        },
+        ...(got === null
+          ? []
+          : [{ name: t("Sellers got"), value: t("{price} per USDM", { price: dollars(got) }) }]),
+        { name: t("Minting was closed for"), value: `${usual.hours_without_mint} h` },
+        {
+          name: t("Assets at the end"),
+          value: t("{price} per USDM", { price: `$${formatFloat(usual.assets, 3)}` }),
+        },
+        { name: t("XMS left in the reserve"), value: t("{reserve} million", { reserve: usual.reserve }) },
+      ],
+      ...(plot !== undefined && { plot }),
+    };
+  },
+);

@@ -93,7 +93,7 @@ function Overview() {
           </Link>
         ))}
       </div>
-      <section className="slip history">{traded.value && <UsdmHistory pool={market?.pool} />}</section>
+      <section className="slip history">{traded.value && <UsdmHistory market={market} />}</section>
     </div>
   );
 }

@@ -14,6 +14,7 @@ import { DetailList } from "../features/payments/invoice-details";
 import { MerchantPayments } from "../features/payments/merchant-payments";
 import { ShopWarnings } from "../features/payments/shop";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/payments/till-setup";
+import { useDoubtedCoins, usePauses } from "../features/treasury/pauses";
 import { rich, t } from "../i18n";
 import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
@@ -65,6 +66,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
     ]);
     ask(next);
   };
+  const doubted = useDoubtedCoins(usePauses().value?.found);
   const publicKey = usePublicKey(till.key);
   useEffect(() => {
     if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
@@ -87,6 +89,14 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
       {(shop) => (
         <div className="page">
           <div className="till stack">
+            {doubted.map((symbol) => (
+              <p key={symbol} className="note warn">
+                {rich(
+                  "<b>Check the price of {symbol} before you charge.</b> USDM follows it, but this till counts 1 USDM as one US dollar.",
+                  { symbol },
+                )}
+              </p>
+            ))}
             {hidden.map((each) => (
               <HiddenInvoice
                 key={each.link}

@@ -5,26 +5,23 @@ import type { AssetEntry } from "mars-sdk/schema/treasury";
 import { lazy, Suspense, useCallback, useEffect, useState } from "react";
 import { Link, useLocation, useSearch } from "wouter";
 import { acceptedAssets } from "../actions/exchange";
-import { cents, exitLimits } from "../actions/exit";
 import { isNear, type Used } from "../actions/limit";
 import { mintLimits } from "../actions/mint";
-import { redeemLimits } from "../actions/redeem";
 import { pooledAssets, trade, WAY_NAMES } from "../actions/trade";
 import { Answer, together } from "../features/figures/answer";
 import { ExchangeForm } from "../features/forms/exchange";
 import { readAddress, withPair } from "../features/forms/form-address";
 import { Rulers } from "../features/forms/ruler";
 import { useTreasuryWarning } from "../features/treasury/use-treasury-warning";
-import { listOf, rich, t } from "../i18n";
-import { percent } from "../money/amount";
+import { rich, t } from "../i18n";
 import { type Foreign, isForeign, linkName, localOf } from "../money/located";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { useForeignAssets } from "../state/use-reach";
-import { useRelease } from "../state/use-release";
 import { Tabs } from "../ui/tabs";
 
 const PoolRow = lazy(() => import("../features/pools/pool-row"));
-const Queue = lazy(() => import("../features/treasury/queue"));
+const ExitTerms = lazy(() => import("../features/treasury/exit-terms"));
+const RedemptionLimits = lazy(() => import("../features/treasury/redemption-limits"));
 const CrossingForm = lazy(() => import("../features/transfers/crossing-form"));
 
 const LISTED_POOLS = 6;
@@ -204,9 +201,13 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
               )}
             </div>
           ) : way === "exit" ? (
-            <ExitTerms used={used} />
+            <Suspense>
+              <ExitTerms used={used} />
+            </Suspense>
           ) : way === "redeem" ? (
-            <RedemptionLimits used={used} />
+            <Suspense>
+              <RedemptionLimits used={used} />
+            </Suspense>
           ) : (
             <MintLimits used={used} paid={held.find(({ asset }) => assetKey(asset) === pay?.key)} />
           )}
@@ -226,70 +227,5 @@ function MintLimits({ used, paid }: { used: Used; paid: AssetEntry | undefined }
       <h2>{t("Mint limits")}</h2>
       <Rulers limits={near} used={used} />
     </>
-  );
-}
-
-function RedemptionLimits({ used }: { used: Used }) {
-  const { network } = useApp();
-  const epoch = useAnswer(network.query("treasury", { epoch: {} }));
-  const reserve = useAnswer(network.query("treasury", { solvency: {} })).value?.reserve;
-  return (
-    <>
-      <h2>{t("Redemption limits")}</h2>
-      <Answer of={epoch} height="18rem">
-        {(control) => <Rulers limits={redeemLimits(control, reserve)} used={used} />}
-      </Answer>
-      <Suspense>
-        <Queue />
-      </Suspense>
-    </>
-  );
-}
-
-function ExitTerms({ used }: { used: Used }) {
-  const { network } = useApp();
-  const window = useAnswer(network.query("treasury", { exit_window: {} })).value;
-  const hasBudget = useRelease("treasury", "0.17.0") === false;
-  return (
-    window && (
-      <section className="stack">
-        <h2>{WAY_NAMES.exit}</h2>
-        <ExitWords fee={window.fee} />
-        {hasBudget && <Rulers limits={exitLimits(window)} used={used} />}
-      </section>
-    )
-  );
-}
-
-export function ExitWords({ fee }: { fee: number }) {
-  const { network } = useApp();
-  const unpriced = useAnswer(network.query("treasury", { solvency: {} })).value?.unpriced ?? [];
-  const pauses = useAnswer(network.query("treasury", { pauses: {} })).value?.pauses ?? [];
-  const missing = listOf(unpriced.map((asset) => network.assetOf(asset).symbol));
-  return (
-    <div className="stack dim">
-      <p>
-        {t(
-          "You get your share of every asset in the treasury, less {percent}. If USDM is fully backed, that is {amount} cents per USDM.",
-          { percent: percent(fee), amount: cents(fee) },
-        )}
-      </p>
-      <p>
-        {t(
-          "Exits need no current price, and the contracts cannot pause them. No exit lowers the share of those who stay. A full dollar is not guaranteed: the reserve pays a shortfall in XMS, but a pause or a missing price stops that, so later exits can get less.",
-        )}
-      </p>
-      {missing !== "" && (
-        <p className="note">
-          {t(
-            "There is no current price for {missing}. You still get your share of every asset, but you may get no XMS for a shortfall.",
-            { missing },
-          )}
-        </p>
-      )}
-      {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
-        <p className="note">{t("While redemption is paused, exits pay no XMS for a shortfall.")}</p>
-      )}
-    </div>
   );
 }

@@ -1,14 +1,15 @@
-import type { Network } from "mars-sdk";
+import type { Backing, Network } from "mars-sdk";
 import type { Position } from "mars-sdk/schema/treasury";
 import { Answer, together } from "../features/figures/answer";
 import { PriceNotes } from "../features/figures/price-notes";
 import { Source } from "../features/figures/source";
 import { Composition } from "../features/treasury/composition";
 import { Pauses } from "../features/treasury/pauses";
+import { ReserveLimitRows } from "../features/treasury/reserve-limits";
 import { TreasuryAssets } from "../features/treasury/treasury-assets";
-import { useBacking } from "../features/treasury/use-backing";
+import { formatBacking, soleCoin, useBacking } from "../features/treasury/use-backing";
 import { listOf, t } from "../i18n";
-import { format, formatDollars, formatSignificant } from "../money/amount";
+import { format, formatSignificant } from "../money/amount";
 import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
 import { type Column, Table } from "../ui/table";
@@ -24,28 +25,16 @@ export default function Treasury() {
   const answer = together(useAnswer(solvency), useAnswer(assets), useBacking());
   return (
     <Answer of={answer} height="36rem">
-      {([books, { assets: held }, { holdings, owed, value, unpriced }]) => (
+      {([books, { assets: held }, backing]) => (
         <div className="page">
           <section>
-            <h1>
-              {unpriced.length > 0
-                ? t("The value of the assets behind {supply} USDM is unknown", { supply: whole(owed) })
-                : t("{assets} of assets back {supply} USDM", {
-                    assets: formatDollars(value, 0),
-                    supply: whole(owed),
-                  })}
-            </h1>
-            <Composition of={holdings} />
-            <PriceNotes assets={holdings.map(({ asset }) => asset)} />
+            <h1>{headline(backing)}</h1>
+            <Composition of={backing.holdings} />
+            <PriceNotes assets={backing.holdings.map(({ asset }) => asset)} />
             <dl className="facts-list narrow">
-              {value !== undefined &&
-                unpriced.length === 0 &&
-                (value < owed ? (
-                  <Row name={t("Shortfall")} value={formatDollars(owed - value, 0)} />
-                ) : (
-                  <Row name={t("Surplus")} value={formatDollars(value - owed, 0)} />
-                ))}
+              <Surplus of={backing} />
               <Row name={t("XMS reserve")} value={`${whole(books.reserve)} XMS`} />
+              <ReserveLimitRows />
               <Row
                 name={t("Market value of XMS")}
                 value={
@@ -70,6 +59,25 @@ export default function Treasury() {
         </div>
       )}
     </Answer>
+  );
+}
+
+function headline(backing: Backing): string {
+  const [assets, supply] = [formatBacking(backing), whole(backing.owed)];
+  if (backing.unpriced.length > 0)
+    return t("The value of the assets behind {supply} USDM is unknown", { supply });
+  return soleCoin(backing)
+    ? t("{assets} back {supply} USDM", { assets, supply })
+    : t("{assets} of assets back {supply} USDM", { assets, supply });
+}
+
+function Surplus({ of }: { of: Backing }) {
+  const { value, owed, unpriced } = of;
+  if (value === undefined || unpriced.length > 0) return null;
+  return value < owed ? (
+    <Row name={t("Shortfall")} value={formatBacking(of, owed - value)} />
+  ) : (
+    <Row name={t("Surplus")} value={formatBacking(of, value - owed)} />
   );
 }
 

@@ -4,7 +4,9 @@ import { expect, test } from "vitest";
 import type { ChainProposal } from "../chain/modules";
 import { readPauses } from "../chain/pauses";
 import { network } from "../test/network";
+import { fixedPrice, inspection, oracleOf } from "../test/oracle";
 import { textOf } from "../test/render";
+import { treasury } from "../test/treasury";
 import Alerts, { Banner } from "./alerts";
 import LaunchNotice from "./launch-notice";
 
@@ -70,4 +72,30 @@ test("a failed query hides no other pause, and is reported", async () => {
   });
   const answers = { treasury: { recovery: new Error("out of gas") } };
   expect(textOf(<Alerts />, { answers, now })).toContain("Some checks failed");
+});
+
+test.each([
+  ["treasury", "uusdc", "fixed", true],
+  ["oracle", "uusdc", "fixed", true],
+  ["treasury", "uusdc", "reported", false],
+  ["oracle", "sats", "fixed", false],
+] as const)("the %s pauses %s, whose price is %s: warning %s", async (contract, native, source, warns) => {
+  const asset = { native };
+  const query = async ({ key }: { key: string }) =>
+    key.startsWith(network.address(contract))
+      ? {
+          pauses: [{ switch: { asset }, paused: true, state: {} }],
+          sources: [{ asset, switch: { pause: {} } }],
+        }
+      : { pauses: [], sources: [] };
+  const { found } = await readPauses({ query } as Querier, network, now);
+  const price = source === "fixed" ? fixedPrice() : inspection("1");
+  const text = textOf(
+    <Banner votes={[]} proposals={[]} pauses={found} incomplete={false} recovery={undefined} />,
+    {
+      answers: { treasury, oracle: oracleOf({ USDC: price, BTC: price }) },
+      now,
+    },
+  );
+  expect(text.includes("USDM follows")).toBe(warns);
 });

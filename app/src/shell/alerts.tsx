@@ -5,7 +5,7 @@ import { lazy, Suspense } from "react";
 import { Link, useLocation } from "wouter";
 import { type ChainProposal, chainProposals } from "../chain/modules";
 import type { Paused } from "../chain/pauses";
-import { ALERTS_EVERY, PauseLines, Unchecked, usePauses } from "../features/treasury/pauses";
+import { ALERTS_EVERY, PauseLines, Unchecked, useDoubtedCoins, usePauses } from "../features/treasury/pauses";
 import { listOf, rich, t } from "../i18n";
 import { formatDollars } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -74,6 +74,7 @@ type Props = {
 
 export function Banner({ votes, proposals, pauses, recovery, incomplete }: Props) {
   const now = useNow();
+  const doubted = useDoubtedCoins(pauses);
   const queued = proposals.filter(
     ({ heavy, status }) => heavy && (status === "queued" || status === "ready"),
   );
@@ -101,6 +102,14 @@ export function Banner({ votes, proposals, pauses, recovery, incomplete }: Props
   if (!noticed && !incomplete) return null;
   return (
     <section className="band" role="status" aria-label={t("Notice to holders")}>
+      {doubted.map((symbol) => (
+        <p key={symbol}>
+          {rich(
+            "<b>USDM follows {symbol}, which Mars has paused.</b> If {symbol} has lost its peg, so has USDM, and the dollar values here are too high.",
+            { symbol },
+          )}
+        </p>
+      ))}
       {recovery?.running && (
         <p>{rich("<b>The treasury is in recovery.</b> Minting and redemption are stopped until it ends.")}</p>
       )}

@@ -1,5 +1,6 @@
 import { type Asset, reliability } from "mars-sdk";
 import { listOf, t } from "../../i18n";
+import { formatPrice } from "../../money/amount";
 import { formatDuration } from "../../money/time";
 import { usePrices } from "../../state/use-prices";
 
@@ -19,7 +20,7 @@ const NOTES: Record<string, (assets: string, age: string) => string> = {
     ),
 };
 
-/** Says which prices behind a figure are not current, and how old they are. */
+/** Says which prices behind a figure are assumed, which are not current, and how old those are. */
 export function PriceNotes({ assets }: { assets: Asset[] }) {
   const prices = usePrices(assets).value;
   if (prices === undefined) return null;
@@ -27,9 +28,24 @@ export function PriceNotes({ assets }: { assets: Asset[] }) {
     const price = prices.get(key);
     return price?.frozen !== undefined && price.usd < (price.frozen * 99n) / 100n;
   };
-  return Object.entries(NOTES).map(([status, note]) => {
-    const affected = assets.filter((asset) => reliability(prices, [asset]).status === status);
-    const symbols = listOf([...new Set(affected.map(({ symbol }) => symbol))]);
+  const distinct = [...new Map(assets.map((asset) => [asset.key, asset])).values()];
+  const measured = distinct.filter(({ key }) => !prices.get(key)?.fixed);
+  const assumptions = distinct.map(({ key, symbol }) => {
+    const price = prices.get(key);
+    return (
+      price?.fixed && (
+        <p key={key} className="dim">
+          {t("Mars assumes that {symbol} is worth {price}, whatever it trades at.", {
+            symbol,
+            price: `$${formatPrice(price.usd)}`,
+          })}
+        </p>
+      )
+    );
+  });
+  const warnings = Object.entries(NOTES).map(([status, note]) => {
+    const affected = measured.filter((asset) => reliability(prices, [asset]).status === status);
+    const symbols = listOf(affected.map(({ symbol }) => symbol));
     return (
       affected.length > 0 && (
         <p key={status} className="note warn">
@@ -42,4 +58,5 @@ export function PriceNotes({ assets }: { assets: Asset[] }) {
       )
     );
   });
+  return [...assumptions, ...warnings];
 }

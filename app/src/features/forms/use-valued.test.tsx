@@ -2,7 +2,7 @@ import type { BasketReceipt } from "mars-sdk/schema/treasury";
 import { expect, test } from "vitest";
 import type { Terms } from "../../actions/exchange";
 import { network } from "../../test/network";
-import { oracleOf, inspection as priced } from "../../test/oracle";
+import { fixedPrice, oracleOf, inspection as priced } from "../../test/oracle";
 import { textOf } from "../../test/render";
 import { useValued } from "./use-valued";
 
@@ -27,6 +27,13 @@ test("an exit warns of a loss or a missing price, once the oracle has answered",
 
 test("an exit warns of a price that is not current", () => {
   expect(warning(priced("40000", "paused"))).toMatch(/^The price of BTC is not current/);
+});
+
+test("a paused fixed price is called an assumption", () => {
+  expect(warning(priced("40000"), fixedPrice())).toBe("");
+  expect(warning(priced("40000", "paused"), fixedPrice("paused"))).toMatch(
+    /^The price of BTC is not current.*USDC is only assumed/,
+  );
 });
 
 test("an exit cannot be signed while a price is loading", () => {

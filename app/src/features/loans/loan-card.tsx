@@ -20,7 +20,7 @@ export const ACTIONS = {
 export type Action = keyof typeof ACTIONS;
 
 export const alertsOf = ({ market, owed, collateral }: Position, now: number) =>
-  [priceAlert(healthOf(collateral, owed.loan), collateral.asset), dateAlert(owed, market.date, now)].filter(
+  [priceAlert(collateral, owed.loan), dateAlert(owed, market.date, now)].filter(
     (alert) => alert !== undefined,
   );
 

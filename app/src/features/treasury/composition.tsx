@@ -1,5 +1,5 @@
 import { type AssetAmount, assetKey } from "mars-sdk";
-import { t } from "../../i18n";
+import { listOf, t } from "../../i18n";
 import { percent, ratio } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -12,7 +12,7 @@ const LEVELS = {
   defi: t("DeFi tokens"),
 };
 
-/** The assets by risk class, on one bar. Their shares are unknown unless all have a price. */
+/** The assets on one bar: by risk class, or by name if their price is assumed. All must have a price. */
 export function Composition({ of }: { of: AssetAmount[] }) {
   const { network } = useApp();
   const entries = useAnswer(network.query("treasury", { assets: {} })).value?.assets ?? [];
@@ -20,14 +20,12 @@ export function Composition({ of }: { of: AssetAmount[] }) {
   const prices = usePrices(of.map(({ asset }) => asset)).value;
   const total = prices && dollarValue(of, prices);
   if (!prices || !total) return null;
-  const parts = (Object.keys(LEVELS) as (keyof typeof LEVELS)[]).map((level) => ({
-    level,
-    worth:
-      dollarValue(
-        of.filter(({ asset }) => levels.get(asset.key) === level),
-        prices,
-      ) ?? 0n,
-  }));
+  const parts = (Object.keys(LEVELS) as (keyof typeof LEVELS)[]).map((level) => {
+    const held = of.filter(({ asset }) => levels.get(asset.key) === level);
+    const isAssumed = held.every(({ asset }) => prices.get(asset.key)?.fixed);
+    const name = isAssumed ? listOf(held.map(({ asset }) => asset.symbol)) : LEVELS[level];
+    return { level, name, worth: dollarValue(held, prices) ?? 0n };
+  });
   return (
     <div className="composition">
       <div className="bar" aria-hidden="true">
@@ -41,9 +39,9 @@ export function Composition({ of }: { of: AssetAmount[] }) {
       <ul>
         {parts
           .filter(({ worth }) => worth > 0n)
-          .map(({ level, worth }) => (
+          .map(({ level, name, worth }) => (
             <li key={level} className={level}>
-              {LEVELS[level]} <b>{percent((worth * 10_000n) / total)}</b>
+              {name} <b>{percent((worth * 10_000n) / total)}</b>
             </li>
           ))}
       </ul>

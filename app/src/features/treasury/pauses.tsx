@@ -1,9 +1,11 @@
+import { assetKey } from "mars-sdk";
 import type { Paused, PauseList } from "../../chain/pauses";
 import { readPauses } from "../../chain/pauses";
 import { listOf, t } from "../../i18n";
 import { formatTime } from "../../money/time";
 import type { Answered } from "../../state/hooks";
-import { useApp, useLoad, useNow } from "../../state/hooks";
+import { useAnswer, useApp, useLoad, useNow } from "../../state/hooks";
+import { usePrices } from "../../state/use-prices";
 import { Answer } from "../figures/answer";
 
 /** Reading all switches takes over a dozen queries, too many for every block. In milliseconds. */
@@ -15,6 +17,22 @@ export function usePauses(): Answered<PauseList> {
   return useLoad(["pauses"], now > 0 ? () => readPauses(live, network, now) : undefined, {
     every: ALERTS_EVERY,
   });
+}
+
+/**
+ * The symbols of the backing assets that are paused and have a fixed price. A pause is the only sign on the chain that
+ * such a coin may have lost its peg.
+ */
+export function useDoubtedCoins(pauses: Paused[] = []): string[] {
+  const { network } = useApp();
+  const paused = pauses.flatMap(({ asset }) => (asset ? assetKey(asset) : []));
+  const entries =
+    useAnswer(paused.length > 0 ? network.query("treasury", { assets: {} }) : undefined).value?.assets ?? [];
+  const assets = entries
+    .filter(({ asset, held }) => held !== "0" && paused.includes(assetKey(asset)))
+    .map(({ asset }) => network.assetOf(asset));
+  const prices = usePrices(assets).value;
+  return assets.filter(({ key }) => prices?.get(key)?.fixed).map(({ symbol }) => symbol);
 }
 
 /** One line for all pauses that end in the same minute. */

@@ -15,7 +15,7 @@ import { useValued } from "../forms/use-valued";
 const MAX_SETTLED = 30;
 
 /** The redemption queue in total, and the claims of this account. */
-export default function Queue() {
+export function Queue() {
   const { network } = useApp();
   const account = useAccount();
   const treasury = network.address("treasury");

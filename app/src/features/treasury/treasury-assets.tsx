@@ -12,7 +12,7 @@ import { Source } from "../figures/source";
 
 /** Where a price comes from. */
 function sourceText(source: PriceSource): string {
-  if ("fixed" in source) return t("Fixed");
+  if ("fixed" in source) return t("Assumed");
   if ("feeders" in source)
     return t("{count, plural, one {# feeder} other {# feeders}}", { count: source.feeders.feeders.length });
   if ("twap" in source) return t("Average of pool {list}", { list: listOf(source.twap.pools.map(String)) });
@@ -42,7 +42,7 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
     {
       name: t("Price age"),
       number: true,
-      text: ({ price }) => (price ? formatDuration(price.age) : ""),
+      text: ({ price }) => (price && !price.fixed ? formatDuration(price.age) : ""),
     },
     {
       name: t("Worth"),

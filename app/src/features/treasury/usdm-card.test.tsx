@@ -1,20 +1,16 @@
 import { expect, test } from "vitest";
 import Treasury from "../../pages/treasury";
-import { inspection, oracleOf } from "../../test/oracle";
+import { network } from "../../test/network";
+import { fixedPrice, inspection, oracleOf } from "../../test/oracle";
 import { textOf } from "../../test/render";
+import { reserve_limits, treasury } from "../../test/treasury";
 import { UsdmCard } from "./usdm-card";
 
-const asset = { native: "uusdc" };
-const held = "600000000000";
-const treasury = {
-  assets: { assets: [{ asset, held, cap: held, decimals: 6, level: "stable" }] },
-  positions: { positions: [] },
-  // The contract counts an asset without a current price as 0.
-  solvency: { usdm_supply: held, external_low: "0", spend_left: "0", reserve: "0", unpriced: [asset] },
-  simulate_claim_basket: { receipt: { usdm: "1000000000", paid: [{ asset, amount: "999500000" }] } },
-};
-const shown = (USDC: object, page = <UsdmCard />) =>
-  textOf(page, { answers: { treasury, oracle: oracleOf({ USDC }) }, now: 0 });
+const shown = (USDC: object, page = <UsdmCard />, changed = {}) =>
+  textOf(page, {
+    answers: { treasury: { ...treasury, ...changed }, oracle: oracleOf({ USDC, XMS: inspection("0.25") }) },
+    now: 0,
+  });
 
 test("a calm day shows what an exit pays, without urging one", () => {
   const text = shown(inspection("1"));
@@ -43,4 +39,35 @@ test("an unknown price gives no figure in dollars", () => {
     expect(text).toContain("the price is unknown: USDC");
     expect(text).not.toMatch(/[$%]/);
   }
+});
+
+test.each([undefined, "paused"] as const)(
+  "a fixed price gives figures in USDC, and no age (refusal: %s)",
+  (code) => {
+    const [card, page] = [shown(fixedPrice(code)), shown(fixedPrice(code), <Treasury />)];
+    expect(card).toMatch(/1 USDM pays 0\.9995 USDC An exit.*600,000 USDC for 600,000 USDM/);
+    expect(page).toMatch(/600,000 USDC back 600,000 USDM.*Surplus 0 USDC/);
+    for (const text of [card, page]) {
+      expect(text).toContain("assumes that USDC is worth $1.00");
+      expect(text).not.toMatch(/Stablecoins|second|not current|last prices/);
+    }
+  },
+);
+
+test("XMS for spent backing is not counted as USDC", () => {
+  const paid = [
+    { asset: network.asset("USDC").id, amount: "900000000" },
+    { asset: network.asset("XMS").id, amount: "398000000" },
+  ];
+  const simulate_claim_basket = { receipt: { usdm: "1000000000", paid } };
+  expect(shown(fixedPrice(), <UsdmCard />, { simulate_claim_basket })).toContain(
+    "1 USDM pays 0.9000 USDC and 0.3980 XMS",
+  );
+});
+
+test("the reserve's limits are shown if the treasury has any", () => {
+  const page = (answer: object) => shown(inspection("1"), <Treasury />, { reserve_limits: answer });
+  expect(page(reserve_limits)).toMatch(/100,000 XMS a day.*40,000 XMS.*0\.6 XMS per USDM/);
+  expect(page({ limits: null })).not.toContain("at most");
+  expect(page(new Error("unknown variant `reserve_limits`"))).toBe(page({ limits: null }));
 });

@@ -1,19 +1,26 @@
 import { allPools } from "mars-sdk";
 import { Link } from "wouter";
 import { listOf, rich, t } from "../../i18n";
-import { format, formatDollars, formatPrice, formatSignificant, percent } from "../../money/amount";
+import { format, formatPrice, formatSignificant, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";
 import { Answer } from "../figures/answer";
 import { PriceNotes } from "../figures/price-notes";
 import { Composition } from "./composition";
+import { formatBacking, soleCoin } from "./use-backing";
 import { isShort, type Payout, usePayout } from "./use-payout";
 
 const EXIT = "/swap?way=exit";
 
-function headline({ backing, rate, stale }: Payout): string {
+function headline({ backing, usdm, gets, rate, stale }: Payout): string {
   if (backing.owed === 0n) return t("Nobody holds USDM yet");
+  if (soleCoin(backing) && gets.length > 0) {
+    const each = gets.map(
+      ({ asset, amount }) => `${format((amount * 1_000_000n) / usdm, asset.decimals, 4)} ${asset.symbol}`,
+    );
+    return t("1 USDM pays {list}", { list: listOf(each) });
+  }
   if (rate === undefined) return t("1 USDM pays a share of the assets");
   const price = `$${format(rate, 4, 4)}`;
   return stale
@@ -102,7 +109,9 @@ function Proceeds(payout: Payout) {
   );
 }
 
-function Assets({ backing: { holdings, value, owed, coverage, status, age } }: Payout) {
+function Assets({ backing }: Payout) {
+  const { holdings, owed, coverage, status, age } = backing;
+  const assets = formatBacking(backing);
   const supply = format(owed, 6, 0);
   return (
     <section>
@@ -110,11 +119,17 @@ function Assets({ backing: { holdings, value, owed, coverage, status, age } }: P
       <p>
         {coverage === undefined
           ? t("The value of the assets behind {supply} USDM is unknown", { supply })
-          : rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
-              assets: formatDollars(value, 0),
-              supply,
-              coverage: percent(coverage),
-            })}
+          : soleCoin(backing)
+            ? rich("<b>{assets}</b> for <b>{supply}</b> USDM: {coverage}.", {
+                assets,
+                supply,
+                coverage: percent(coverage),
+              })
+            : rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
+                assets,
+                supply,
+                coverage: percent(coverage),
+              })}
       </p>
       <Composition of={holdings} />
       <div className="more">

@@ -1,4 +1,4 @@
-import { lastPrice, queryBacking, unlessRefused } from "mars-sdk";
+import { type Asset, lastPrice, queryBacking, unlessRefused } from "mars-sdk";
 import { type ComponentProps, useState } from "react";
 import { sampleEvents } from "../../chain/history";
 import { queryPast, sampleState } from "../../chain/past";
@@ -7,6 +7,7 @@ import { numberLocale } from "../../i18n/language";
 import { formatFloat, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";
 import { useApp, useLoad } from "../../state/hooks";
+import { usePrices } from "../../state/use-prices";
 import { Tabs } from "../../ui/tabs";
 import { Chart } from "../figures/chart";
 
@@ -17,9 +18,12 @@ const EPOCH = 180;
 
 const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
 
-/** The peg, the backing and the supply over time. `pool` is where USDM trades. */
-export function UsdmHistory({ pool }: { pool: number | undefined }) {
-  const [view, choose] = useState<keyof typeof VIEWS>(pool === undefined ? "backing" : "price");
+/** Where USDM trades, and for what. */
+type Market = { pool: number; quote: Asset };
+
+/** The peg, the backing and the supply over time. */
+export function UsdmHistory({ market }: { market: Market | undefined }) {
+  const [view, choose] = useState<keyof typeof VIEWS>(market === undefined ? "backing" : "price");
   return (
     <>
       <div className="lead">
@@ -27,7 +31,11 @@ export function UsdmHistory({ pool }: { pool: number | undefined }) {
         <Tabs name={t("History")} of={VIEWS} chosen={view} choose={choose} />
       </div>
       {view === "price" &&
-        (pool === undefined ? <p className="empty">{t("USDM is not traded yet")}</p> : <Price pool={pool} />)}
+        (market === undefined ? (
+          <p className="empty">{t("USDM is not traded yet")}</p>
+        ) : (
+          <Price {...market} />
+        ))}
       {view === "backing" && <Backing />}
       {view === "supply" && <Supply />}
       <p className="dim small">
@@ -51,20 +59,25 @@ const StateChart = (props: Omit<ComponentProps<typeof Chart>, "empty" | "series"
   />
 );
 
-function Price({ pool }: { pool: number }) {
+/** In dollars, unless the price of the pool's other coin is only assumed. */
+function Price({ pool, quote }: Market) {
   const { live, network } = useApp();
-  const points = useLoad(["peg", pool], () =>
+  const prices = usePrices([quote]).value;
+  const inCoin = prices?.get(quote.key)?.fixed;
+  const load = () =>
     sampleState(live, network.query("swap", { pool: { pool } }), POINTS, async (state, height) => {
       const market = usdmMarket(network, [state]);
-      const quote = market && (await queryPast(live, lastPrice(network, market.quote), height))?.price;
-      return market && quote ? Number(market.price * quote.usd) / 1e36 : null;
-    }),
-  );
+      if (!market) return null;
+      if (inCoin) return Number(market.price) / 1e18;
+      const price = (await queryPast(live, lastPrice(network, quote), height))?.price;
+      return price ? Number(market.price * price.usd) / 1e36 : null;
+    });
+  const points = useLoad(["peg", pool, inCoin], prices && load);
   return (
     <StateChart
       of={points}
-      name={t("Price of USDM in dollars")}
-      label={(price) => `$${formatFloat(price, 3)}`}
+      name={inCoin ? t("Price of USDM in {symbol}", { symbol: quote.symbol }) : t("Price of USDM in dollars")}
+      label={(price) => `${inCoin ? "" : "$"}${formatFloat(price, 3)}`}
       includes={[0.99, 1.01]}
     />
   );

@@ -1,4 +1,5 @@
-import { type Backing, backingOf, reservesOf } from "mars-sdk";
+import { type AssetAmount, type Backing, backingOf, reservesOf } from "mars-sdk";
+import { format, formatDollars } from "../../money/amount";
 import { type Answered, useAnswer, useApp } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 import { mapAnswer, together } from "../figures/answer";
@@ -17,4 +18,15 @@ export function useBacking(): Answered<Backing> {
   );
   const prices = usePrices(reserves.value?.holdings.map(({ asset }) => asset) ?? []);
   return mapAnswer(together(prices, reserves), (both) => backingOf(...both));
+}
+
+/** The only holding, if its price is assumed, as in stage 1. USDM is then a claim on that coin, not on a dollar. */
+export const soleCoin = ({ holdings, fixed }: Backing): AssetAmount | undefined =>
+  holdings.length === 1 && fixed?.length === 1 ? holdings[0] : undefined;
+
+/** A part of the backing, given in µUSD, in whole units of its sole coin or else in dollars. */
+export function formatBacking(backing: Backing, part = backing.value): string {
+  const coin = soleCoin(backing);
+  if (!coin || !backing.value || part === undefined) return formatDollars(part, 0);
+  return `${format((coin.amount * part) / backing.value, coin.asset.decimals, 0)} ${coin.asset.symbol}`;
 }

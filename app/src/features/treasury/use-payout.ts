@@ -20,7 +20,7 @@ export type Payout = {
   gets: AssetAmount[];
   /** In basis points of a dollar per USDM. Undefined without a quote or a price. */
   rate: bigint | undefined;
-  /** Whether `rate` rests on a late or paused price. */
+  /** Whether `rate` rests on a late or paused report. */
   stale: boolean;
   /** The assets whose price in the treasury trails a fall, if that makes the exit lose. */
   lagging: Asset[];
@@ -44,7 +44,7 @@ export function usePayout(): Answered<Payout> {
   return mapAnswer(together(backed, usePrices(assets), exit), ([backing, prices]) => {
     const value = usdm > 0n ? dollarValue(gets, prices) : undefined;
     const rate = value === undefined ? undefined : (value * PAR) / usdm;
-    const stale = assets.some(({ key }) => prices.get(key)?.stale);
+    const stale = assets.some(({ key }) => prices.get(key)?.stale && !prices.get(key)?.fixed);
     const lagging = assets.filter(({ key }) => isShort(rate) && prices.get(key)?.status === "held");
     const troubled =
       backing.owed > 0n &&

@@ -1,0 +1,77 @@
+import { cents, exitLimits } from "../../actions/exit";
+import type { Used } from "../../actions/limit";
+import { WAY_NAMES } from "../../actions/trade";
+import { listOf, t } from "../../i18n";
+import { percent } from "../../money/amount";
+import { useAnswer, useApp } from "../../state/hooks";
+import { useRelease } from "../../state/use-release";
+import { Rulers } from "../forms/ruler";
+import { useReserveLimits, xmsPerUsdm } from "./reserve-limits";
+import { soleCoin, useBacking } from "./use-backing";
+
+/** What an exit pays, and why that can be less than a dollar. */
+export default function ExitTerms({ used }: { used: Used }) {
+  const { network } = useApp();
+  const window = useAnswer(network.query("treasury", { exit_window: {} })).value;
+  const hasBudget = useRelease("treasury", "0.17.0") === false;
+  return (
+    window && (
+      <section className="stack">
+        <h2>{WAY_NAMES.exit}</h2>
+        <ExitWords fee={window.fee} />
+        {hasBudget && <Rulers limits={exitLimits(window)} used={used} />}
+      </section>
+    )
+  );
+}
+
+export function ExitWords({ fee }: { fee: number }) {
+  const { network } = useApp();
+  const unpriced = useAnswer(network.query("treasury", { solvency: {} })).value?.unpriced ?? [];
+  const pauses = useAnswer(network.query("treasury", { pauses: {} })).value?.pauses ?? [];
+  const limits = useReserveLimits();
+  const { value: backing, error } = useBacking();
+  if (!backing && error === undefined) return null;
+  const symbol = backing && soleCoin(backing)?.asset.symbol;
+  const missing = listOf(
+    unpriced
+      .map((asset) => network.assetOf(asset))
+      .filter(({ key }) => !backing?.fixed?.some((each) => each.key === key))
+      .map((asset) => asset.symbol),
+  );
+  return (
+    <div className="stack dim">
+      <p>
+        {symbol
+          ? t(
+              "You get your share of the treasury's {symbol}, less {percent}. If {symbol} loses its peg, the reserve does not make up the difference.",
+              { symbol, percent: percent(fee) },
+            )
+          : t(
+              "You get your share of every asset in the treasury, less {percent}. If USDM is fully backed, that is {amount} cents per USDM.",
+              { percent: percent(fee), amount: cents(fee) },
+            )}
+      </p>
+      <p>
+        {t(
+          "Exits need no current price, and the contracts cannot pause them. No exit lowers the share of those who stay. A full dollar is not guaranteed: the reserve pays a shortfall in XMS, but a pause or a missing price stops that, so later exits can get less.",
+        )}{" "}
+        {limits &&
+          t("The reserve pays at most {limit}, which may not cover a large shortfall.", {
+            limit: xmsPerUsdm(limits),
+          })}
+      </p>
+      {missing !== "" && (
+        <p className="note">
+          {t(
+            "There is no current price for {missing}. You still get your share of every asset, but you may get no XMS for a shortfall.",
+            { missing },
+          )}
+        </p>
+      )}
+      {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
+        <p className="note">{t("While redemption is paused, exits pay no XMS for a shortfall.")}</p>
+      )}
+    </div>
+  );
+}
