@@ -1,4 +1,4 @@
-// On each bad day, the web app, marsd and mars-sdk show the same true figures, and pay what they previewed.
+// On bad days of both stages, the web app, marsd and mars-sdk show the same true figures, and pay what they previewed.
 
 import { readFile } from "node:fs/promises";
 import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
@@ -10,6 +10,7 @@ import {
   Mars,
   oraclePrices,
   PoorPrice,
+  parseUnits,
   quoteTrade,
   treasuryRefusal,
 } from "mars-sdk";
@@ -18,7 +19,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, assert, beforeAll, beforeEach, describe, expect, test } from "vitest";
 
 import { press, sees, type } from "./act";
-import { assetsAt, type Books, DAYS, exitRate } from "./bad-days/days";
+import { assetsAt, type Books, DAYS, type Day, exitRate } from "./bad-days/days";
 import { Production } from "./bad-days/production";
 import { Chain } from "./chain";
 import { repository, start } from "./processes";
@@ -58,7 +59,35 @@ beforeAll(async () => {
 }, 400_000);
 afterAll(() => (stage ? stage.end() : chain.stop()));
 
-describe.each(DAYS)("$name", (day) => {
+describe.each([1, 2] as const)("stage %i", (number) => {
+  beforeAll(async () => {
+    const revert = await production.snapshot();
+    await production.enter(number);
+    return revert;
+  });
+
+  if (number === 1)
+    test("the package and the app show the reserve's limits, and the wait that they cause", async () => {
+      mars = new Mars(await chain.network());
+      const perDay = mars.network.amount("100000 XMS");
+      expect(await mars.reserveLimits()).toEqual({ perDay, left: perDay, perUsdm: parseUnits("0.6", 18) });
+      // At $0.25, the limit pays about 25,000 USDM at once, and as much each day.
+      const page = await stage.open("/swap?pay=290000USDM&get=XMS&way=redeem");
+      await sees(page, "100,000 XMS a day");
+      await sees(page, "a new claim would wait at least 10 days");
+      await stage.closePages();
+    });
+
+  describe.each(DAYS[number])("$name", (day) => testDay(number, day));
+});
+
+/** How the first page states the backing, and what a USDM pays. */
+const CARD = {
+  1: { assets: /([\d,]+) USDC for/, rate: /1 USDM pays ([\d.]+) USDC\n/ },
+  2: { assets: /\$([\d,]+) of assets/, rate: /1 USDM pays \$([\d.]+)/ },
+};
+
+function testDay(number: 1 | 2, day: Day): void {
   let books: Books;
 
   beforeAll(async () => {
@@ -86,7 +115,7 @@ describe.each(DAYS)("$name", (day) => {
     const folder = process.env.SCREENSHOTS;
     if (folder)
       await page.screenshot({
-        path: `${folder}/${day.name.replaceAll(" ", "-")}-${name}.png`,
+        path: `${folder}/${number}-${day.name.replaceAll(" ", "-")}-${name}.png`,
         fullPage: true,
       });
   }
@@ -102,17 +131,27 @@ describe.each(DAYS)("$name", (day) => {
 
     const page = await stage.open("/", { wallet: null, width: 360 });
     const card = page.locator(".backing");
-    expect(await figure(card, /\$([\d,]+) of assets/)).toBe(Math.round(dollars));
+    expect(await figure(card, CARD[number].assets)).toBe(Math.round(dollars));
     await photograph(page, "first");
     expect(await figure(card, /USDM: ([\d.]+)/)).toBe(coverage / 100);
-    expect(Math.abs((await figure(card, /1 USDM pays \$([\d.]+)/)) - exitRate(day, books))).toBeLessThan(
-      0.0002,
-    );
-    expect(await card.innerText()).toMatch(
-      day.warnings.includes("stale") ? /\d at the last prices/ : /\d now/,
-    );
+    expect(Math.abs((await figure(card, CARD[number].rate)) - exitRate(day, books))).toBeLessThan(0.0002);
+    if (number === 1) expect(await card.innerText()).not.toMatch(/Stablecoins| ago|not current/);
+    else
+      expect(await card.innerText()).toMatch(
+        day.warnings.includes("stale") ? /\d at the last prices/ : /\d now/,
+      );
     expect(await card.getByRole("link", { name: "Exit to the assets" }).isVisible()).toBe(day.alarming);
+    if (day.followsUsdc) await sees(page, "USDM follows USDC");
   });
+
+  if (day.followsUsdc)
+    test("the till warns that USDM follows USDC", async () => {
+      const page = await open("/till");
+      await type(page, "Name of a new shop", "Mars Cafe");
+      await press(page, "Open the shop");
+      await sees(page, "Check the price of USDC before you charge");
+      await photograph(page, "till");
+    });
 
   test("a loan's health follows the last report", async () => {
     const { network } = mars;
@@ -175,6 +214,7 @@ describe.each(DAYS)("$name", (day) => {
     const page = await open("/swap?pay=USDM&get=USDC");
     await type(page, "You pay", String(SALE));
     await sees(page, "Fee and shortfall");
+    await sees(page, "at most 0.6 XMS per USDM");
     await photograph(page, "trade");
     await press(page, "Exit 1,000,000 USDM");
     const review = page.getByRole("dialog");
@@ -229,7 +269,7 @@ describe.each(DAYS)("$name", (day) => {
       expect(await figure(page.locator("main"), /still takes ([\d,.]+) USDC/)).toBeCloseTo(whole(fits), 1);
     }
   });
-});
+}
 
 const whole = ({ asset, amount }: AssetAmount): number => Number(amount) / 10 ** asset.decimals;
 

@@ -9,7 +9,7 @@ export type Day = {
   begin?(production: Production): Promise<unknown>;
   /** The seconds between `begin` and the block that the clients see. */
   silence: number;
-  /** What the feeders last reported. */
+  /** What the feeders last reported, or the oracle assumes. */
   prices: Prices;
   status: PriceStatus;
   risk: LoanHealth["risk"];
@@ -21,6 +21,8 @@ export type Day = {
   purchase: { way: Way } | { refusal: string; fits?: number };
   /** Whether the first page and Portfolio must link to the exit. */
   alarming: boolean;
+  /** Whether the app must warn that USDM follows USDC. */
+  followsUsdc?: true;
 };
 
 const USUAL: Omit<Day, "name"> = {
@@ -47,15 +49,45 @@ const CRASH = { ...CALM, BTC: 42_000 };
 // XMS trades against USDC, and falls with it.
 const DEPEG = { ...CALM, USDC: 0.9, XMS: 0.225 };
 
-export const DAYS: Day[] = [
-  { ...UNPRICED, name: "late prices", silence: 180 },
+const LATE: Day = { ...UNPRICED, name: "late prices", silence: 180 };
+const ALL_PAUSED: Day = {
+  ...UNPRICED,
+  name: "everything paused",
+  begin: ({ tx }) => tx("pause-all --stop-liquidations", "guardian"),
+  status: "paused",
+  purchase: { refusal: "paused" },
+};
+const RECOVERY: Day = {
+  ...USUAL,
+  name: "a recovery",
+  begin: ({ decree }) => decree({ declare_recovery: {} }),
+  exit: { fee: 0, USDC: 1, BTC: 60_000 },
+  purchase: { refusal: "recovery" },
+};
+
+/** No report affects an exit while USDC at a fixed price is the only backing. */
+const UNAFFECTED = { status: "current", warnings: [], alarming: false } satisfies Partial<Day>;
+
+const STAGE_1: Day[] = [
+  { ...LATE, ...UNAFFECTED },
+  { ...ALL_PAUSED, followsUsdc: true },
   {
-    ...UNPRICED,
-    name: "everything paused",
-    begin: ({ tx }) => tx("pause-all --stop-liquidations", "guardian"),
-    status: "paused",
+    ...USUAL,
+    ...UNAFFECTED,
+    name: "a depeg",
+    // The chain sees only the guard's pauses.
+    async begin({ tx }) {
+      for (const name of ["USDC", "redeem", "settle"]) await tx(`treasury pause ${name}`, "guardian");
+    },
     purchase: { refusal: "paused" },
+    followsUsdc: true,
   },
+  RECOVERY,
+];
+
+const STAGE_2: Day[] = [
+  LATE,
+  ALL_PAUSED,
   {
     ...USUAL,
     name: "a crash behind the speed limit",
@@ -84,15 +116,11 @@ export const DAYS: Day[] = [
     purchase: { refusal: "mint_limit", fits: 1_000 },
     alarming: false,
   },
-  {
-    ...USUAL,
-    name: "a recovery",
-    begin: ({ decree }) => decree({ declare_recovery: {} }),
-    exit: { fee: 0, USDC: 1, BTC: 60_000 },
-    purchase: { refusal: "recovery" },
-  },
+  RECOVERY,
   { ...UNPRICED, name: "the first block after a halt of a week", silence: 7 * DAY },
 ];
+
+export const DAYS = { 1: STAGE_1, 2: STAGE_2 };
 
 /** In whole tokens: what the treasury's account holds, and all USDM. */
 export type Books = { USDC: number; BTC: number; supply: number };

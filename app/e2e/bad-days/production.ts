@@ -1,4 +1,4 @@
-// deploy/mainnet.toml after its launch, in stage 2: BTC is 7.5% of the backing. The account `minter` holds most USDM,
+// deploy/mainnet.toml after its launch. In stage 2, BTC is 7.5% of the backing. The account `minter` holds most USDM,
 // and has borrowed against 1 BTC. Blocks come only with transactions, so every client reads the same one.
 
 import { cp, readFile, symlink, writeFile } from "node:fs/promises";
@@ -18,6 +18,7 @@ export class Production {
   readonly mars: Mars;
   /** Of the loan. */
   maturity = 0;
+  private stage: 1 | 2 = 1;
 
   private constructor(chain: Chain, mars: Mars) {
     this.chain = chain;
@@ -28,9 +29,15 @@ export class Production {
     await chain.marsd("deploy", await writeLaunchFile(chain), "--yes");
     const production = new Production(chain, new Mars(await chain.network()));
     await production.launch();
-    await production.addBtc();
-    await production.borrow();
     return production;
+  }
+
+  /** Goes from the launch to a calm day of this stage. */
+  async enter(stage: 1 | 2): Promise<void> {
+    this.stage = stage;
+    if (stage === 2) await this.addBtc();
+    else await this.pass(DAY);
+    await this.borrow();
   }
 
   /** Runs a command line, and returns its JSON. */
@@ -45,9 +52,11 @@ export class Production {
     this.tx(`wasm execute treasury ${JSON.stringify(message)} --impersonate`, "governance");
 
   /** Lets time pass, and then has the feeders report. */
-  async pass(seconds: number, prices: Partial<Prices> = CALM): Promise<void> {
+  async pass(seconds: number, prices = CALM): Promise<void> {
     await this.chain.dev("increaseTime", { seconds });
-    const reports = Object.entries(prices).map((report) => report.join("="));
+    const reports = Object.entries(prices)
+      .filter(([symbol]) => this.stage === 2 || symbol !== "USDC")
+      .map((report) => report.join("="));
     await this.tx(`oracle feed ${reports.join(" ")} --from feeder1 --from feeder2`, "feeder3");
     // A pool gives a price a second after its other asset has one.
     await this.chain.dev("increaseTime", { seconds: 1 });
@@ -73,19 +82,18 @@ export class Production {
   }
 
   private async launch(): Promise<void> {
-    const prices = { BTC: CALM.BTC, XMS: CALM.XMS };
     await this.marsd("dev set-balance minter 12000000USDC,14BTC");
-    await this.pass(14 * DAY, prices);
+    await this.marsd("dev set-balance governance 100MARS");
+    await this.pass(14 * DAY);
     await this.tx("treasury poke");
     await this.tx("genesis deposit 9000000USDC");
-    await this.pass(3 * DAY, prices);
+    await this.pass(3 * DAY);
     await this.tx("genesis launch");
     await this.tx("genesis claim");
   }
 
   private async addBtc(): Promise<void> {
     const { params } = await this.mars.query(this.mars.network.query("treasury", { config: {} }));
-    await this.marsd("dev set-balance governance 100MARS");
     await this.tx(
       "oracle set-source USDC --feeders feeder1,feeder2,feeder3,faucet,staker --impersonate",
       "governance",
