@@ -238,6 +238,17 @@ pub struct BondSpec {
     pub min_validators: Option<usize>,
 }
 
+/// Limits on the XMS that leaves the treasury's reserve.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReserveLimitsSpec {
+    /// What redemptions and the queue can pay per day, like `100000XMS`.
+    pub per_day: String,
+    /// Max XMS that an exit pays per USDM to cover a shortfall.
+    pub per_usdm: Decimal,
+}
+
 /// A deployment file: a [`Deployment`], and the settings that it has no field for.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
@@ -253,6 +264,8 @@ pub struct DeploymentFile {
     pub lp_recipient: Option<String>,
     /// Given to the loss reserve of `fixed-income` by the deployer, like `100000USDM`.
     pub loss_reserve: Option<String>,
+    /// Without them, the treasury keeps whatever limits it has.
+    pub reserve_limits: Option<ReserveLimitsSpec>,
 }
 
 impl From<Deployment> for DeploymentFile {
@@ -264,6 +277,7 @@ impl From<Deployment> for DeploymentFile {
             bond: None,
             lp_recipient: None,
             loss_reserve: None,
+            reserve_limits: None,
         }
     }
 }

@@ -30,6 +30,7 @@ impl DeploymentFile {
         let surplus = take_amount(&mut fields, "surplus", "500000USDC").map_err(wrong)?;
         let fee_reserve = take_amount(&mut fields, "fee_reserve", "10000XMS").map_err(wrong)?;
         let bond = take(&mut fields, "bond").map_err(wrong)?;
+        let reserve_limits = take(&mut fields, "reserve_limits").map_err(wrong)?;
         let edits = Edits::take(&mut fields).map_err(wrong)?;
         let lp_recipient =
             take::<String>(&mut fields, "lp_recipient").map_err(wrong)?.map(|name| edits.account(&name));
@@ -53,7 +54,7 @@ impl DeploymentFile {
         if let Some(twice) = deployment.contracts.iter().find(|contract| !names.insert(&contract.name)) {
             return Err(text::file_error(WHAT, path, &format!("contract {:?} appears twice", twice.name)));
         }
-        Ok(Self { deployment, surplus, fee_reserve, bond, lp_recipient, loss_reserve })
+        Ok(Self { deployment, surplus, fee_reserve, bond, lp_recipient, loss_reserve, reserve_limits })
     }
 }
 
@@ -68,11 +69,12 @@ impl Deployment {
                 bond: None,
                 lp_recipient: None,
                 loss_reserve: None,
+                reserve_limits: None,
             } => Ok(deployment),
             _ => Err(text::file_error(
                 WHAT,
                 path,
-                &"surplus, fee_reserve, bond, lp_recipient and loss_reserve need DeploymentFile::load",
+                &"surplus, fee_reserve, bond, lp_recipient, loss_reserve and reserve_limits need DeploymentFile::load",
             )),
         }
     }

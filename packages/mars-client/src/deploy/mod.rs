@@ -46,7 +46,7 @@ use crate::{Error, Kind, Result, wasm};
 
 pub use file::{
     AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, DeploymentFile, FarmSpec, PoolSpec,
-    PositionSpec, RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
+    PositionSpec, ReserveLimitsSpec, RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
 };
 pub use plan::{ApplyOptions, Event, Plan, Step, Transaction, Upload};
 pub use safety::{MIN_FEEDERS, allows_test_keys, is_for_tests};

@@ -343,7 +343,8 @@ impl<'a> Planner<'a> {
 }
 
 /// Orders the changes, of which the first ten become a proposal. A new guardian gets that proposal to itself if it
-/// can fill it, because the old one could veto any other message. The contracts that migrate together never part.
+/// can fill it, because the old one could veto any other message. The contracts that migrate together never part,
+/// and the reserve's limits follow them, so that no proposal widens a redemption budget before the limits apply.
 fn sort_by_urgency(proposed: &mut [SetupStep]) {
     let guardian_rank = |SetupStep { step, call }: &SetupStep| match call {
         Call::Execute(msg) if msg.get("set_guardian").is_some() => {
@@ -353,8 +354,11 @@ fn sort_by_urgency(proposed: &mut [SetupStep]) {
     };
     let fills_proposal = proposed.iter().filter_map(guardian_rank).count() >= MAX_MESSAGES;
     proposed.sort_by_key(|setup| {
-        let is_joint = matches!(setup.call, Call::Migrate(_))
-            && MIGRATED_TOGETHER.contains(&setup.step.subject.as_str());
+        let is_joint = match &setup.call {
+            Call::Migrate(_) => MIGRATED_TOGETHER.contains(&setup.step.subject.as_str()),
+            Call::Execute(msg) => msg.get("set_reserve_limits").is_some(),
+            _ => false,
+        };
         (guardian_rank(setup).filter(|_| fills_proposal).unwrap_or(usize::MAX), !is_joint)
     });
 }

@@ -41,6 +41,7 @@ pub(super) fn review(file: &DeploymentFile, new: &[&ContractSpec], network: &Net
             weak_prices(&file.deployment, &network.assets),
             kept_rights(&file.deployment),
             unsafe_pools(file),
+            unlimited_reserve(file),
         ]
         .concat());
     }
@@ -129,6 +130,13 @@ fn unsafe_pools(file: &DeploymentFile) -> Vec<String> {
     found
 }
 
+fn unlimited_reserve(file: &DeploymentFile) -> Vec<String> {
+    let is_unlimited = file.deployment.has_contract("treasury") && file.reserve_limits.is_none();
+    Vec::from_iter(
+        is_unlimited.then(|| "without reserve_limits, a false price can drain the XMS reserve".into()),
+    )
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -173,6 +181,7 @@ mod tests {
             "admin of treasury",
             "USDM/USDC has a treasury position",
             "the seed of XMS/USDC",
+            "without reserve_limits",
         ] {
             assert!(warnings.contains(part), "{warnings}");
         }

@@ -6,6 +6,7 @@ mod income;
 mod launch;
 mod pools;
 mod prices;
+mod reserve;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -63,11 +64,20 @@ impl SetupPlanner<'_> {
         coins: &[TokenCoin],
         resolve: &Resolve<'_>,
     ) -> Result<(Changes, Vec<Amount>)> {
-        let DeploymentFile { deployment: file, surplus, bond, lp_recipient, loss_reserve, .. } = file;
+        let DeploymentFile {
+            deployment: file,
+            surplus,
+            bond,
+            lp_recipient,
+            loss_reserve,
+            reserve_limits,
+            ..
+        } = file;
         let postponed = self.first_sources(&file.sources, resolve).await?;
         self.treasury_assets(&file.assets).await?;
         self.non_circulating(&file.non_circulating).await?;
         self.reserve(file.reserve.as_deref(), file.dao()).await?;
+        self.reserve_limits(reserve_limits.as_ref()).await?;
         self.surplus(surplus.as_deref()).await?;
         let mints = self.mint(file.mint.as_deref()).await?;
         // In one transaction, so that nobody can turn XMS into stake before the DAO has. After the mint, which may
@@ -156,45 +166,6 @@ impl SetupPlanner<'_> {
         let detail = format!("do not count undistributed XMS of {} as circulating", names.join(", "));
         let message = treasury::ExecuteMsg::UpdateNonCirculating { add, remove: vec![] };
         self.decide("treasury", "set up", detail, &message)
-    }
-
-    /// Tops the reserve up to `amount`, but does not replace XMS that it has paid out.
-    async fn reserve(&mut self, amount: Option<&str>, dao: &str) -> Result<()> {
-        let Some(amount) = amount else {
-            return Ok(());
-        };
-        let funded = match self.solvency().await? {
-            None => Uint128::zero(),
-            Some(solvency) if self.may_have_paid(&solvency, dao).await? => return Ok(()),
-            Some(solvency) => solvency.reserve,
-        };
-        self.top_up(
-            "treasury",
-            amount,
-            funded,
-            "fund the redemption reserve with",
-            &Cw20HookMsg::FundReserve {},
-        )
-    }
-
-    /// Whether XMS may have left the reserve: in a redemption or an exit, for a position, or by a proposal.
-    async fn may_have_paid(&self, solvency: &treasury::SolvencyResponse, dao: &str) -> Result<bool> {
-        if !solvency.redeemed.is_zero() {
-            return Ok(true);
-        }
-        // An empty reserve counts as never funded.
-        if solvency.reserve.is_zero() {
-            return Ok(false);
-        }
-        let positions: Option<treasury::PositionsResponse> =
-            self.query("treasury", &treasury::QueryMsg::Positions {}).await?;
-        let dao: Option<governance::ConfigResponse> = match self.addresses.contains_key(dao) {
-            true => self.query(dao, &governance::QueryMsg::Config {}).await?,
-            false => None,
-        };
-        Ok(!solvency.claimed.is_zero()
-            || positions.iter().flat_map(|all| &all.positions).any(|entry| !entry.position.lp.is_zero())
-            || dao.is_some_and(|dao| dao.proposals > 0))
     }
 
     /// Tops the treasury's surplus up to `amount`, provided that no USDM has ever been minted.
@@ -341,6 +312,15 @@ impl SetupPlanner<'_> {
         let msg = serde_json::to_value(msg).map_err(|e| Error::Internal(e.to_string()))?;
         self.changes.decide(&self.owners.owner_of(name), action, name, detail, Some(Call::Execute(msg)));
         Ok(())
+    }
+
+    /// Whether a message from the owner of the contract `name` would come after its migration.
+    fn owner_migrates(&self, name: &str) -> bool {
+        let steps = match self.owners.owner_of(name) {
+            Authority::Deployer => &self.changes.setup,
+            _ => &self.changes.proposed,
+        };
+        steps.iter().any(|each| each.step.subject == name && matches!(each.call, Call::Migrate(_)))
     }
 
     fn asset(&self, name: &str) -> Result<AssetUnchecked> {

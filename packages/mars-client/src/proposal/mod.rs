@@ -231,6 +231,7 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "bond-propose",
     "gateway-sweep",
     "stage-2",
+    "reserve-limits",
 ];
 
 #[cfg(test)]

@@ -81,6 +81,8 @@ pub struct Quote {
     pub stale: Vec<Asset>,
     /// An exit's assets whose price the speed limit holds back.
     pub held: Vec<Asset>,
+    /// An exit's assets whose price the oracle assumes instead of measuring it. A pause makes them `stale` too.
+    pub fixed: Vec<Asset>,
     /// The basis points lost against the oracle's prices, with fees. Negative for a gain.
     pub distance: Option<i64>,
     /// The further basis points lost if the `stale` assets other than the wanted one are worth nothing.
@@ -109,6 +111,7 @@ impl Quote {
         let unpriced = offer.gets.iter().filter(|each| prices.value(each).is_none());
         let basket = offer.gets.iter().filter(|_| offer.way == Way::Exit);
         let stale = basket.clone().filter(|each| prices.status(&each.asset).is_outdated());
+        let fixed = basket.clone().filter(|each| prices.is_fixed(&each.asset));
         let held = basket.filter(|each| prices.status(&each.asset) == Status::Held);
         let unwanted: Vec<AssetAmount> =
             stale.clone().filter(|each| each.asset != *wanted).cloned().collect();
@@ -123,6 +126,7 @@ impl Quote {
             at_risk: total(&unwanted).and_then(points).unwrap_or(0),
             stale: stale.map(|each| each.asset.clone()).collect(),
             held: held.map(|each| each.asset.clone()).collect(),
+            fixed: fixed.map(|each| each.asset.clone()).collect(),
             other_assets: amount.is_zero() || offer.gets.iter().any(|each| prices.value(each) > Some(own)),
             lead: None,
             warnings: vec![],

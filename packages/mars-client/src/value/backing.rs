@@ -25,6 +25,8 @@ pub struct Holding {
     pub status: Status,
     /// Of the price, in seconds.
     pub age: u64,
+    /// Whether the oracle assumes the price instead of measuring it.
+    pub fixed: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -67,6 +69,7 @@ impl Reserves {
             value: prices.get(asset).and_then(|price| price.value(amount)),
             status: prices.status(asset),
             age: prices.get(asset).map_or(0, |price| price.age),
+            fixed: prices.is_fixed(asset),
         };
         let holdings: Vec<_> = held(assets, positions).map(holding).collect();
         let unpriced: Vec<_> =

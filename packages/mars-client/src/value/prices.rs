@@ -50,6 +50,9 @@ pub struct LastPrice {
     /// In seconds.
     pub age: u64,
     pub status: Status,
+    /// Whether the oracle assumes this price instead of measuring it. `age` then means nothing.
+    #[serde(default)]
+    pub fixed: bool,
 }
 
 impl LastPrice {
@@ -84,7 +87,8 @@ impl LastPrice {
             None if lags => (reported, Status::Held),
             None => (reported, Status::Current),
         };
-        Some(Self { usd, low: usd.min(price.band.low), decimals, age: price.age, status })
+        let fixed = matches!(inspection.path.as_slice(), [leg] if leg.source == "fixed");
+        Some(Self { usd, low: usd.min(price.band.low), decimals, age: price.age, status, fixed })
     }
 
     /// In µUSD, rounded down.
@@ -124,12 +128,19 @@ impl Prices {
 
     /// Sets the current price of a whole token.
     pub fn insert(&mut self, asset: Asset, decimals: u8, usd: Decimal) {
-        self.0.insert(asset, LastPrice { usd, low: usd, decimals, age: 0, status: Status::Current });
+        self.0.insert(
+            asset,
+            LastPrice { usd, low: usd, decimals, age: 0, status: Status::Current, fixed: false },
+        );
     }
 
     /// None if the price is unknown.
     pub fn get(&self, asset: &Asset) -> Option<LastPrice> {
         self.0.get(asset).copied()
+    }
+
+    pub fn is_fixed(&self, asset: &Asset) -> bool {
+        self.get(asset).is_some_and(|price| price.fixed)
     }
 
     pub fn status(&self, asset: &Asset) -> Status {
@@ -167,7 +178,7 @@ mod tests {
             let prices = listed.into_iter().map(|(denom, (decimals, usd))| {
                 let status = field::<Option<_>>(&case["status"], &denom).unwrap_or(Status::Current);
                 let age = case["age"][&denom].as_u64().unwrap_or(0);
-                (Asset::Native(denom), LastPrice { usd, low: usd, decimals, age, status })
+                (Asset::Native(denom), LastPrice { usd, low: usd, decimals, age, status, fixed: false })
             });
             Self(prices.collect())
         }
@@ -181,12 +192,14 @@ mod tests {
                 json!({"action": action, "refusal": {"code": code, "message": "", "value": "", "limit": ""}})
             });
             let inspection = serde_json::from_value(json!({
-                "asset": {"native": "btc"}, "path": [], "verdicts": Value::from_iter(verdicts),
+                "asset": {"native": "btc"}, "path": case.get("path").unwrap_or(&json!([])),
+                "verdicts": Value::from_iter(verdicts),
                 "price": case["price"], "held": case["held"], "anchor": case["anchor"],
             }))
             .unwrap();
             let last_median = field::<Option<_>>(&case, "last_median").filter(|_| hides_reports(&inspection));
             let found = LastPrice::of(&inspection, 8, last_median);
+            assert_eq!(found.is_some_and(|it| it.fixed), case["fixed"] == true, "{case}");
             assert_eq!(
                 json!(found.map(|it| (it.usd, it.low, it.age, it.status))),
                 case["expected"],

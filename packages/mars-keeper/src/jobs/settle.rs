@@ -1,6 +1,6 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_types::treasury::{ExecuteMsg, MAX_SETTLE, QueryMsg, SettleReceipt};
+use mars_types::treasury::{EpochResponse, ExecuteMsg, MAX_SETTLE, QueryMsg, SettleReceipt};
 
 use super::{Call, View};
 
@@ -8,8 +8,13 @@ use super::{Call, View};
 const MIN_PAID: u128 = 100_000_000;
 
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let receipt = view.simulate("treasury", &QueryMsg::SimulateSettle { limit: MAX_SETTLE }).await?;
-    match receipt.as_ref().and_then(is_due) {
+    let receipt: Option<SettleReceipt> =
+        view.simulate("treasury", &QueryMsg::SimulateSettle { limit: MAX_SETTLE }).await?;
+    let Some(receipt) = receipt.filter(|receipt| !receipt.claims.is_empty()) else {
+        return Ok(vec![]);
+    };
+    let EpochResponse { day_budget, .. } = view.ask("treasury", &QueryMsg::Epoch {}).await?;
+    match is_due(&receipt, day_budget.capacity) {
         Some(paid) => {
             let why = format!("{paid} uusdm in the queue can be paid");
             Ok(vec![Call::new("treasury", &ExecuteMsg::Settle { limit: MAX_SETTLE }, why)?])
@@ -18,11 +23,12 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     }
 }
 
-/// The amount that would be paid, if it is enough.
-fn is_due(receipt: &SettleReceipt) -> Option<Uint128> {
+/// The amount that would be paid, if it is enough. After a fall of XMS, the reserve's limit can keep a whole day's
+/// budget below [`MIN_PAID`], so half of that budget is enough too.
+fn is_due(receipt: &SettleReceipt, day_budget: Uint128) -> Option<Uint128> {
     let paid = receipt.claims.iter().fold(Uint128::zero(), |sum, claim| sum.saturating_add(claim.burned));
     let ends_queue = receipt.waiting.is_zero() && !receipt.claims.is_empty();
-    (paid.u128() >= MIN_PAID || ends_queue).then_some(paid)
+    (paid.u128() >= MIN_PAID.min(day_budget.u128() / 2) || ends_queue).then_some(paid)
 }
 
 #[cfg(test)]
@@ -33,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_hundred_usdm_or_the_end_of_the_queue() {
+    fn a_hundred_usdm_half_a_small_budget_or_the_end_of_the_queue() {
         let receipt = |burned: &[u128], waiting: u128| SettleReceipt {
             price: Decimal::one(),
             claims: burned
@@ -52,6 +58,10 @@ mod tests {
             day_budget: Uint128::zero(),
             reserve: Uint128::zero(),
         };
+        let small = Uint128::new(50_000_000);
+        assert_eq!(is_due(&receipt(&[25_000_000], 5), small), Some(Uint128::new(25_000_000)));
+        assert_eq!(is_due(&receipt(&[24_999_999], 5), small), None);
+        let is_due = |receipt: &SettleReceipt| is_due(receipt, Uint128::new(25_000_000_000));
         assert_eq!(is_due(&receipt(&[60_000_000, 40_000_000], 5)), Some(Uint128::new(MIN_PAID)));
         assert_eq!(is_due(&receipt(&[99_999_999], 5)), None);
         assert_eq!(is_due(&receipt(&[10_000_000], 0)), Some(Uint128::new(10_000_000)));

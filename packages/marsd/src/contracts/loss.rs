@@ -22,10 +22,18 @@ pub fn warn(context: &Context, quote: &Quote) {
                     symbols(&[paid.as_slice(), &quote.unpriced].concat())
                 ));
             }
-            Warning::Stale => context.warn(format!(
-                "the price of {} is not current, so the exit may be worth less than shown",
-                symbols(&quote.stale)
-            )),
+            Warning::Stale => {
+                let (fixed, reported): (Vec<_>, Vec<_>) =
+                    quote.stale.iter().cloned().partition(|asset| quote.fixed.contains(asset));
+                for (assets, state) in [(reported, "not current"), (fixed, "only assumed, and has been paused")] {
+                    if !assets.is_empty() {
+                        context.warn(format!(
+                            "the price of {} is {state}, so the exit may be worth less than shown",
+                            symbols(&assets)
+                        ));
+                    }
+                }
+            }
             Warning::Held => context.warn(format!(
                 "the treasury's price of {} trails the reports; an exit may pay more once it has caught up",
                 symbols(&quote.held)

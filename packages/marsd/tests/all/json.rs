@@ -35,8 +35,9 @@ fn display_of_a_token_balance() {
 #[test]
 fn prices_that_doctor_found() {
     let price = json!({"band": {"low": "60000", "high": "60001"}, "median": "60000.5", "age": 3});
-    let (home, chain) =
-        responding(&json!({"assets": [], "prices": [{"asset": {"native": "sats"}, "price": price}]}));
+    let (home, chain) = responding(
+        &json!({"assets": [], "sources": [], "prices": [{"asset": {"native": "sats"}, "price": price}]}),
+    );
     let assert = home.exits(10, &["doctor", "--output", "json"]);
     let found: Value = serde_json::from_slice(&assert.get_output().stdout).unwrap();
     let expected = json!({"check": "price of BTC", "ok": true, "found": "60000.5 USD, 3 seconds old"});

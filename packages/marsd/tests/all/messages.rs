@@ -69,6 +69,7 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("treasury", "declare_recovery", Command("tx treasury declare-recovery")),
     ("treasury", "end_recovery", Command("tx treasury end-recovery")),
     ("treasury", "update_params", Command("tx treasury update-params PARAMS")),
+    ("treasury", "set_reserve_limits", Proposal("reserve-limits")),
     ("treasury", "lower_limits", Command("tx treasury lower-limits --mint-rate 5")),
     ("treasury", "pause", Command("tx treasury pause mint")),
     ("treasury", "confirm_pause", Command("tx treasury confirm-pause mint")),

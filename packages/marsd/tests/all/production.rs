@@ -1,6 +1,7 @@
 //! The command line on `deploy/mainnet.toml`, where USDC has an `erc20:` denom.
 
 mod bad_days;
+mod reserve;
 
 use std::fs;
 
@@ -113,6 +114,7 @@ fn enter_stage_two(mars: &Protocol) {
     assert!(proposed.contains("timelock: 7 days") && !proposed.contains("warning"), "{proposed}");
     approve(mars, 2);
     mars.run("tx treasury pause redeem --from guardian");
+    mars.run("tx treasury pause settle --from guardian");
     mars.run("tx gov execute 2 --from minter");
     assert_eq!(mars.run("query treasury epoch")["mint_limit"]["level"], "1000000000000");
     assert!(refusal(2, "tx gov template stage-2 BTC").contains("not in stage 1"));
@@ -135,6 +137,7 @@ fn enter_stage_two(mars: &Protocol) {
 
     report("1", "1s");
     mars.run("tx treasury unpause redeem --from guardian");
+    mars.run("tx treasury unpause settle --from guardian");
     report("1", "1h");
     report("1", "3m");
     mars.run("tx treasury redeem 100USDM --from minter");

@@ -77,6 +77,13 @@ impl Protocol {
         text(&assert.get_output().stderr) + &text(&assert.get_output().stdout)
     }
 
+    /// One of `doctor`'s checks, whatever the others find.
+    pub fn doctor_check(&self, name: &str) -> Value {
+        let output = self.home.run(&["doctor", "--output", "json"]).output().unwrap();
+        let found: Value = serde_json::from_slice(&output.stdout).unwrap();
+        found["checks"].as_array().unwrap().iter().find(|it| it["check"] == name).unwrap().clone()
+    }
+
     pub fn feed(&self, prices: &str) {
         self.run(&format!("tx oracle feed {prices} --from feeder1 --from feeder2 --from feeder3"));
     }

@@ -1,6 +1,6 @@
 //! The actions of users to measure.
 
-use cosmwasm_std::{CosmosMsg, Uint128, WasmMsg, to_json_binary};
+use cosmwasm_std::{CosmosMsg, Decimal, Uint128, WasmMsg, to_json_binary};
 use cw_ownable::Action as Ownership;
 use cw20::Cw20ExecuteMsg;
 use mars_node::proto::Any;
@@ -118,6 +118,10 @@ impl Economy {
                 .concat()
         };
         let recovery = || Step::Send("owner", self.call("owner", "treasury", &Msg::DeclareRecovery {}));
+        // Wide enough not to change what is paid.
+        let limits =
+            Msg::SetReserveLimits { per_day: Uint128::new(900 * THOUSAND), per_usdm: Decimal::percent(60) };
+        let limited = || Step::Send("owner", self.call("owner", "treasury", &limits));
         let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: LATER, recipient: None };
         let basket = treasury::Cw20HookMsg::ClaimBasket { basket };
         let exit = || self.call("minter", "usdm", &self.to("treasury", THOUSAND, &basket));
@@ -146,10 +150,14 @@ impl Economy {
             Action::of("treasury: mint, first of an epoch", "minter", vec![self.mint("minter", THOUSAND)])
                 .after(self.later(900)),
             Action::of("treasury: redeem", "minter", redeem(THOUSAND, false)),
+            Action::of("treasury: redeem, with reserve limits", "minter", redeem(THOUSAND, false))
+                .after([limited()]),
             Action::of("treasury: redeem, partly queued", "minter", redeem(500 * THOUSAND, true)),
             Action::of("treasury: redeem, fully queued", "minter", redeem(100 * ONE, true)).after([long()]),
             Action::of("treasury: settle one", "keeper", settle(1))
                 .after([vec![some()], next_epoch()].concat()),
+            Action::of("treasury: settle one, with reserve limits", "keeper", settle(1))
+                .after([vec![limited(), some()], next_epoch()].concat()),
             Action::of("treasury: settle ten", "keeper", settle(10))
                 .after([vec![some()], vec![short(); 9], next_epoch()].concat()),
             Action::of(

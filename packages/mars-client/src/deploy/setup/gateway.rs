@@ -5,9 +5,7 @@ use serde_json::Value;
 
 use super::{Resolve, SetupPlanner};
 use crate::Result;
-use crate::deploy::changes::Authority;
 use crate::deploy::file::Deployment;
-use crate::deploy::plan::Call;
 use crate::deploy::substitute;
 
 const GATEWAY: &str = "gateway";
@@ -32,7 +30,7 @@ impl SetupPlanner<'_> {
             match self.chain.smart_if_known(&self.address(GATEWAY)?, &QueryMsg::Payments {}).await? {
                 Some(PaymentsResponse { contract: Some(set) }) if set.as_str() == contract => return Ok(()),
                 Some(_) => true,
-                None => self.owner_migrates_gateway(),
+                None => self.owner_migrates(GATEWAY),
             }
         };
         if !is_ready {
@@ -40,14 +38,5 @@ impl SetupPlanner<'_> {
             return Ok(());
         }
         self.decide(GATEWAY, "set up", DETAIL.into(), &ExecuteMsg::SetPayments { contract })
-    }
-
-    /// Whether a message from the gateway's owner would come after its migration.
-    fn owner_migrates_gateway(&self) -> bool {
-        let steps = match self.owners.owner_of(GATEWAY) {
-            Authority::Deployer => &self.changes.setup,
-            _ => &self.changes.proposed,
-        };
-        steps.iter().any(|each| each.step.subject == GATEWAY && matches!(each.call, Call::Migrate(_)))
     }
 }

@@ -119,6 +119,8 @@ pub enum Kind {
     /// Let a second asset back USDM
     #[value(name = "stage-2")]
     Stage2,
+    /// Limit the XMS that redemptions and exits take from the reserve
+    ReserveLimits,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]

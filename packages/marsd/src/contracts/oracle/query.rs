@@ -59,7 +59,7 @@ impl Oracle {
                 let query = QueryMsg::Price { asset: context.asset_id(&asset)? };
                 let response: PriceResponse = ask(context, chain, ORACLE, &query).await?;
                 let json = json_of(&response)?;
-                Ok(Output::new(json, price_table(context, chain, &[response]).await))
+                Ok(Output::new(json, price_table(context, chain, &[response]).await?))
             }
             Self::Inspect { asset } => {
                 let query = QueryMsg::Inspect { asset: context.asset_id(&asset)? };
@@ -105,7 +105,7 @@ impl Oracle {
                 };
                 let query = QueryMsg::Prices { assets, market: None };
                 let response: PricesResponse = ask(context, chain, ORACLE, &query).await?;
-                Ok(Output::new(json_of(&response)?, price_table(context, chain, &response.prices).await))
+                Ok(Output::new(json_of(&response)?, price_table(context, chain, &response.prices).await?))
             }
             Self::Market { asset } => {
                 let query = QueryMsg::Market { asset: context.asset_id(&asset)? };

@@ -2,8 +2,10 @@
 
 use cosmwasm_std::Decimal;
 use mars_client::chain::Chain;
-use mars_types::oracle::{FeedEntry, FeederRules, FeedsResponse, MAX_ASSETS, QueryMsg, SourcesResponse};
-use mars_types::{Asset, AssetUnchecked, Refusal, RefusalCode};
+use mars_types::oracle::{
+    FeedEntry, FeederRules, FeedsResponse, MAX_ASSETS, QueryMsg, Source, SourcesResponse,
+};
+use mars_types::{Asset, AssetUnchecked, Price, Refusal, RefusalCode};
 
 use super::pools::why_unusable;
 use crate::context::names::ORACLE;
@@ -32,6 +34,14 @@ pub enum Ignored {
 pub async fn sources(context: &Context, chain: &Chain) -> Result<SourcesResponse, Failure> {
     let limit = u32::try_from(MAX_ASSETS).ok();
     ask(context, chain, ORACLE, &QueryMsg::Sources { start_after: None, limit }).await
+}
+
+/// How old a price is. A fixed price is an assumption, so it has no age.
+pub fn price_age(sources: &SourcesResponse, asset: &Asset, price: &Price) -> String {
+    match sources.sources.iter().find(|entry| entry.asset == *asset).map(|entry| &entry.source) {
+        Some(Source::Fixed { .. }) => "fixed, not measured".into(),
+        _ => format!("{} old", span(price.age)),
+    }
 }
 
 pub async fn reports(context: &Context, chain: &Chain, asset: &AssetUnchecked) -> Result<Reports, Failure> {

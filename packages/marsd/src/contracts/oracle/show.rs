@@ -1,12 +1,18 @@
 use mars_client::chain::Chain;
 use mars_types::oracle::PriceResponse;
 
-use super::reports::why_no_price;
+use super::reports::{price_age, sources, why_no_price};
 use crate::context::Context;
-use crate::output::figures::{grouped, span};
+use crate::failure::Failure;
+use crate::output::figures::grouped;
 use crate::output::table::{Table, list};
 
-pub async fn price_table(context: &Context, chain: &Chain, prices: &[PriceResponse]) -> Table {
+pub async fn price_table(
+    context: &Context,
+    chain: &Chain,
+    prices: &[PriceResponse],
+) -> Result<Table, Failure> {
+    let sources = sources(context, chain).await?;
     let mut rows = Vec::new();
     for entry in prices {
         let symbol = context.symbol(&entry.asset);
@@ -14,7 +20,7 @@ pub async fn price_table(context: &Context, chain: &Chain, prices: &[PriceRespon
             (Some(price), _) => {
                 let [median, low, high] =
                     [price.median, price.band.low, price.band.high].map(|price| grouped(&price.to_string()));
-                [symbol, median, low, high, format!("{} old", span(price.age))]
+                [symbol, median, low, high, price_age(&sources, &entry.asset, price)]
             }
             (None, refusal) => {
                 let why = match refusal {
@@ -25,5 +31,5 @@ pub async fn price_table(context: &Context, chain: &Chain, prices: &[PriceRespon
             }
         });
     }
-    list(&["asset", ">median USD", ">low", ">high", "state"], rows)
+    Ok(list(&["asset", ">median USD", ">low", ">high", "state"], rows))
 }

@@ -2,6 +2,7 @@
 
 pub mod args;
 pub mod liquidity;
+mod pause;
 pub mod pools;
 pub mod query;
 pub mod show;

@@ -6,6 +6,7 @@ use mars_types::{Bps, Refusal, Simulation};
 
 use super::args::{Swap, SwitchArgs};
 use super::liquidity::{collect_fees, provide, withdraw};
+use super::pause::warn_of_open_deposits;
 use super::trade::{buy, sell};
 use crate::context::Context;
 use crate::context::names::SWAP;
@@ -84,6 +85,7 @@ impl Swap {
             Self::Unpause(SwitchArgs { switch, tx }) => (ExecuteMsg::Unpause { switch }, tx),
             Self::Roles(roles) => return roles.run(context, SWAP).await,
         };
+        warn_of_open_deposits(context, &msg).await;
         submit_to_contract(context, &tx, SWAP, &msg).await
     }
 }

@@ -1,12 +1,13 @@
 //! The expected result of burning USDM through the exit window.
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
 use mars_client::trade::{self, Offer, Quote, Warning};
 use mars_types::treasury::{BasketReceipt, ExitWindowResponse, QueryMsg};
 use mars_types::{Asset, AssetAmount, Bps, events};
 use serde::Serialize;
 
+use super::reserve_limits;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::contracts::loss;
@@ -28,6 +29,10 @@ pub struct ExpectedExit {
     pub left: Uint128,
     /// Assets that are paid although they have no current price.
     pub unpriced: Vec<Asset>,
+    /// Assets that are paid, and whose price the oracle assumes instead of measuring it.
+    pub fixed: Vec<Asset>,
+    /// The reserve's limit on the XMS that covers a shortfall. None without a shortfall or a limit.
+    pub max_xms_per_usdm: Option<Decimal>,
     /// The basis points by which `worth` is below $1 per USDM.
     pub loss: Option<i64>,
     pub warnings: Vec<Warning>,
@@ -51,9 +56,13 @@ impl ExpectedExit {
         let chain = context.chain()?;
         let window: ExitWindowResponse = ask(context, &chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
         let worth = quote.gets_value.filter(|_| quote.unpriced.is_empty());
+        let is_short = receipt.external_high < receipt.user_owned;
+        let limits = if is_short { reserve_limits::query(context, &chain).await? } else { None };
         Ok(Self {
             loss: worth.map(|_| quote.loss()),
             unpriced: [quote.stale, quote.unpriced].concat(),
+            fixed: quote.fixed,
+            max_xms_per_usdm: limits.map(|limits| limits.per_usdm),
             warnings: quote.warnings,
             fee: receipt.usdm.mul_ceil((Uint128::from(window.fee.0), Uint128::from(Bps::ONE.0))),
             worth,
@@ -75,12 +84,19 @@ pub fn basket_receipt(context: &Context, receipt: &BasketReceipt) -> Result<Tabl
 }
 
 pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Failure> {
-    let ExpectedExit { receipt, fee, worth, unpriced, .. } = exit;
+    let ExpectedExit { receipt, fee, worth, unpriced, fixed, max_xms_per_usdm, .. } = exit;
     let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
     for paid in &receipt.paid {
-        let note = if unpriced.contains(&paid.asset) { " (no current price)" } else { "" };
+        let note = if fixed.contains(&paid.asset) {
+            " (its price is assumed)"
+        } else if unpriced.contains(&paid.asset) {
+            " (no current price)"
+        } else {
+            ""
+        };
         rows.push(("gets", format!("{}{note}", context.show_amount(&paid.asset, paid.amount))));
     }
+    rows.extend(max_xms_per_usdm.map(|max| ("max for the shortfall", format!("{max} XMS per USDM"))));
     let per_usdm = worth.and_then(|worth| worth.checked_multiply_ratio(1_000_000u128, receipt.usdm).ok());
     rows.push(("worth", worth.map_or("unknown: a price is missing".into(), usd)));
     rows.push(("worth per USDM", per_usdm.map_or("-".into(), usd)));

@@ -7,6 +7,7 @@ pub mod exit_quote;
 pub mod positions;
 pub mod query;
 pub mod queue;
+pub mod reserve_limits;
 pub mod show;
 mod solvency;
 pub mod trade;

@@ -4,14 +4,15 @@ use mars_client::list::PAGE;
 use mars_types::treasury::{
     AssetsResponse, ClaimEntry, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt,
     MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt,
+    ReserveLimitsResponse,
 };
 use mars_types::{AssetUnchecked, Simulation};
 
 use super::exit_quote::exit_window;
 use super::positions::positions;
-use super::queue;
 use super::show::{epoch, mint_receipt, redeem_receipt};
 use super::solvency::Solvency;
+use super::{queue, reserve_limits};
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
@@ -67,6 +68,8 @@ pub enum Treasury {
     Positions,
     /// Show how much USDM can exit now, and the exit fee
     ExitWindow,
+    /// Show the limits on the XMS that redemptions and exits take from the reserve
+    ReserveLimits,
     /// Show whether recovery is active, and the conditions that start or end it
     Recovery,
     #[command(flatten)]
@@ -145,6 +148,11 @@ impl Treasury {
                 let answer: ExitWindowResponse =
                     ask(context, chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
                 Ok(Output::new(json_of(&answer)?, exit_window(context, &answer)?))
+            }
+            Self::ReserveLimits => {
+                let limits = reserve_limits::query(context, chain).await?;
+                let table = reserve_limits::table(context, limits.as_ref())?;
+                Ok(Output::new(json_of(&ReserveLimitsResponse { limits })?, table))
             }
             Self::Recovery => {
                 let answer: RecoveryResponse = ask(context, chain, TREASURY, &QueryMsg::Recovery {}).await?;

@@ -3,9 +3,10 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::value::{Holding, Reserves, Status};
-use mars_types::treasury::{Level, QueryMsg, SolvencyResponse};
+use mars_types::treasury::{Level, QueryMsg, ReserveLimits, SolvencyResponse};
 use serde::Serialize;
 
+use super::reserve_limits;
 use super::show::binding;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
@@ -22,13 +23,15 @@ pub struct Solvency {
     #[serde(flatten)]
     response: SolvencyResponse,
     pub backing: Reserves,
+    reserve_limits: Option<ReserveLimits>,
 }
 
 impl Solvency {
     pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
         let (network, chain) = (context.network()?, &chain.pinned().await?);
         let response: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
-        Ok(Self { backing: Reserves::query(chain, network, response.usdm_supply).await?, response })
+        let backing = Reserves::query(chain, network, response.usdm_supply).await?;
+        Ok(Self { response, backing, reserve_limits: reserve_limits::query(context, chain).await? })
     }
 
     /// The coverage and what it is computed from, followed by the details in groups.
@@ -52,16 +55,20 @@ impl Solvency {
     }
 
     fn summary(&self, context: &Context) -> Result<Rows, Failure> {
-        let Self { response, backing } = self;
+        let Self { response, backing, .. } = self;
         let coverage = if backing.unpriced.is_empty() { percent(backing.coverage) } else { "unknown".into() };
         let mut rows = vec![("coverage", coverage)];
         if self.is_complete() && response.coverage != backing.coverage {
             rows.push(("  at the lowest prices", percent(response.coverage)));
         }
         rows.push(("external assets", total(backing.holdings.iter())));
-        for Holding { asset, status, age, .. } in &backing.holdings {
+        for Holding { asset, status, age, fixed, .. } in &backing.holdings {
             let symbol = context.symbol(asset);
             match status {
+                Status::Paused if *fixed => {
+                    rows.push(("  at a fixed price", format!("{symbol}: assumed, and paused")))
+                }
+                _ if *fixed => rows.push(("  at a fixed price", format!("{symbol}: assumed, not measured"))),
                 Status::Current => {}
                 Status::Unknown => rows.push(("  without a price", symbol)),
                 _ => rows.push((
@@ -102,11 +109,15 @@ impl Solvency {
     }
 
     fn redemptions(&self, context: &Context) -> Result<Rows, Failure> {
-        Ok(vec![
-            ("  redemption reserve", token(context, "xms", self.response.reserve)?),
+        let mut rows = vec![("  redemption reserve", token(context, "xms", self.response.reserve)?)];
+        if let Some(limits) = &self.reserve_limits {
+            rows.push(("  reserve limits", reserve_limits::summary(context, limits)?));
+        }
+        rows.extend([
             ("  waiting in the queue", token(context, "usdm", self.response.queue)?),
             ("  redeemed in total", token(context, "usdm", self.response.redeemed)?),
-        ])
+        ]);
+        Ok(rows)
     }
 
     fn income(&self) -> Rows {

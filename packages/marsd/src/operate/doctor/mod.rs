@@ -8,6 +8,7 @@ mod feeders;
 mod genesis;
 mod positions;
 pub mod probe;
+mod reserve_limits;
 
 use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -26,7 +27,7 @@ use serde_json::json;
 use self::probe::{connect, cors, http, is_tls, not_probed};
 use super::pauses::switches::{self, Switch};
 use crate::context::{Context, ask};
-use crate::contracts::oracle::reports::why_no_price;
+use crate::contracts::oracle::reports::{price_age, sources, why_no_price};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::figures::{count, length, span};
@@ -103,6 +104,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.feeders(context, &chain, network, sole_coin.as_ref()).await;
             checkup.genesis(context, &chain, network).await;
             checkup.positions(context, &chain, network).await;
+            checkup.reserve_limits(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;
@@ -250,13 +252,15 @@ impl Checkup {
 
     /// Checks that XMS and every asset accepted by the treasury has a price.
     async fn prices(&mut self, context: &Context, chain: &Chain) {
-        match prices(context, chain).await {
+        match tokio::try_join!(prices(context, chain), sources(context, chain)) {
             Err(failure) => self.record("prices", Err(failure.text())),
-            Ok(answer) => {
+            Ok((answer, sources)) => {
                 for entry in answer.prices {
                     let found = match (entry.price, entry.refusal) {
                         // JSON has the same text, so the price has no thousands separators.
-                        (Some(price), _) => Ok(format!("{} USD, {} old", price.median, span(price.age))),
+                        (Some(price), _) => {
+                            Ok(format!("{} USD, {}", price.median, price_age(&sources, &entry.asset, &price)))
+                        }
                         (None, Some(refusal)) => {
                             Err(why_no_price(context, chain, &entry.asset, &refusal).await)
                         }

@@ -4,7 +4,7 @@ use std::{fs, panic};
 
 use serde_json::{Value, json};
 
-use super::approve;
+use super::{approve, reserve};
 use crate::bench::Home;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
@@ -54,8 +54,13 @@ fn stage_one_survives_bad_days() {
         a_second_asset_needs_other_settings,
         the_guardian_is_replaced,
         a_depeg_and_a_short_lie_raise_alerts,
+        a_fixed_price_is_an_assumption,
+        half_a_pause_of_a_pool_gets_a_warning,
+        reserve::clients_show_the_daily_limit,
+        reserve::other_limits_are_proposed,
+        reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 10]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 15]);
     chain.stop();
 }
 
@@ -68,13 +73,13 @@ fn passes(mars: &Protocol, scenario: fn(&Protocol)) -> bool {
 }
 
 /// Time passes, and the keeper reports the new prices.
-fn pass(mars: &Protocol, time: &str, btc: u32) {
+pub fn pass(mars: &Protocol, time: &str, btc: u32) {
     fs::write(mars.path("prices"), format!("USDC=1\nBTC={btc}")).unwrap();
     mars.run(&format!("dev mine 2 --step {time}"));
     mars.run("keeper once feed");
 }
 
-fn as_dao(mars: &Protocol, contract: &str, msg: &Value) {
+pub fn as_dao(mars: &Protocol, contract: &str, msg: &Value) {
     mars.run(&format!("tx wasm execute {contract} {msg} --from governance --impersonate"));
 }
 
@@ -83,16 +88,14 @@ fn btc_cap() -> Value {
 }
 
 #[track_caller]
-fn assert_says(mars: &Protocol, line: &str, expected: &str) {
+pub fn assert_says(mars: &Protocol, line: &str, expected: &str) {
     let said = mars.text(line);
     assert!(said.contains(expected), "{line}: {said}");
 }
 
 /// What `doctor` finds wrong in one check; empty if it passes.
 fn problem(mars: &Protocol, check: &str) -> String {
-    let output = mars.home.run(&["doctor", "--output", "json"]).output().unwrap();
-    let found: Value = serde_json::from_slice(&output.stdout).unwrap();
-    let found = found["checks"].as_array().unwrap().iter().find(|it| it["check"] == check).unwrap();
+    let found = mars.doctor_check(check);
     if found["ok"] == true { String::new() } else { found["found"].to_string() }
 }
 
@@ -241,6 +244,25 @@ fn a_second_asset_needs_other_settings(mars: &Protocol) {
     assert_says(mars, "query oracle inspect BTC", "median 599");
 }
 
+fn a_fixed_price_is_an_assumption(mars: &Protocol) {
+    let exit = "tx treasury exit 1000USDM --from minter --dry-run";
+    assert_says(mars, exit, "999.5 USDC (its price is assumed)");
+    assert_says(mars, "query treasury solvency", "USDC: assumed, not measured");
+    assert_says(mars, "query oracle price USDC", "fixed, not measured");
+    mars.run("tx oracle pause USDC --from guardian");
+    assert_says(mars, exit, "warning: the price of USDC is only assumed");
+    for said in [exit, "query treasury solvency"].map(|line| mars.text(line)) {
+        assert!(said.contains("paused") && !said.contains("current") && !said.contains(" old"), "{said}");
+    }
+}
+
+fn half_a_pause_of_a_pool_gets_a_warning(mars: &Protocol) {
+    for (command, warns) in [("pause swap:1", true), ("pause provide:2", false), ("pause swap:2", false)] {
+        let said = mars.text(&format!("tx swap {command} --from guardian"));
+        assert_eq!(said.contains("warning: while deposits are open"), warns, "{command}: {said}");
+    }
+}
+
 fn the_guardian_is_replaced(mars: &Protocol) {
     let [old, new] =
         ["guardian", "voter"].map(|key| mars.run(&format!("keys show {key}"))["address"].to_string());
@@ -277,10 +299,8 @@ fn a_depeg_and_a_short_lie_raise_alerts(mars: &Protocol) {
         mars.home.exits(10, &["keeper", "check", "--config", mars.path("blind.toml").to_str().unwrap()]);
     assert!(crate::bench::text(&checked.get_output().stdout).contains("a depeg would go unnoticed"));
 
-    for _ in 0..3 {
-        pass(mars, "3m", 60_000);
-        mars.run("tx treasury redeem 45000USDM --from minter");
-    }
+    pass(mars, "3m", 60_000);
+    mars.run("tx treasury redeem 13000USDM --from minter");
     fs::write(mars.path("prices"), "USDC=0.8\nBTC=60000").unwrap();
     let keeper = Service::start(&mars.home, &["keeper", "run", "guard"]);
     keeper.until("the guard's first round", || keeper.metrics().contains("job_failing").then_some(()));

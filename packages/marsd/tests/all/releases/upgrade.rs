@@ -23,17 +23,17 @@ fn release_0_16_upgrades_through_the_dao() {
 
 #[test]
 fn production_of_release_0_17_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.17.0", "USDC=1 XMS=0.25");
+    upgrade_production("0.17.0", "USDC=1 XMS=0.25", false);
 }
 
 #[test]
 fn production_of_release_0_18_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.18.0", "XMS=0.25");
+    upgrade_production("0.18.0", "XMS=0.25", true);
 }
 
 /// The stored chain has two loans against BTC, which has no price. The late one has been in auction for two hours.
-/// The feeders report the other `prices`.
-fn upgrade_production(release: &str, prices: &str) {
+/// The feeders report the other `prices`. If the file `sets_limits` for the reserve, the first proposal has them.
+fn upgrade_production(release: &str, prices: &str, sets_limits: bool) {
     let folder = stored(release).join("mainnet");
     let (home, chain) = open_in(release, &folder);
     let mars = Protocol::new(home);
@@ -50,7 +50,11 @@ fn upgrade_production(release: &str, prices: &str) {
     let before = books();
 
     use_deployment_of(&mars, release);
-    fs::copy(folder.join("launch.toml"), mars.path("deploy/launch.toml")).unwrap();
+    let file = fs::read_to_string(folder.join("launch.toml")).unwrap();
+    let limits = "reserve_limits = { per_day = '100000XMS', per_usdm = '0.6' }\n";
+    let key = if sets_limits { limits } else { "" };
+    fs::write(mars.path("deploy/launch.toml"), format!("{key}{file}")).unwrap();
+    assert_limits_check(&mars, true, "upgrade the treasury");
     for id in [1, 2] {
         mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
         mars.run("tx gov propose upgrade.toml --from deployer");
@@ -62,6 +66,8 @@ fn upgrade_production(release: &str, prices: &str) {
             mars.run("tx treasury poke --from keeper");
             mars.run(&format!("tx gov {} --from deployer", step.replace("ID", &id.to_string())));
         }
+        let found = if sets_limits { "100,000 XMS a day" } else { "template reserve-limits" };
+        assert_limits_check(&mars, sets_limits, found);
     }
     assert_nothing_is_left(&mars, "launch");
     assert_eq!(books(), before);
@@ -79,6 +85,12 @@ fn upgrade_production(release: &str, prices: &str) {
         assert_eq!(mars.run(&format!("query {contract} invariants"))["hold"], true, "{contract}");
     }
     chain.stop();
+}
+
+#[track_caller]
+fn assert_limits_check(mars: &Protocol, is_ok: bool, found: &str) {
+    let check = mars.doctor_check("reserve limits");
+    assert!(check["ok"] == is_ok && check["found"].to_string().contains(found), "{check}");
 }
 
 fn upgrade(release: &str) {
@@ -135,6 +147,10 @@ fn upgrade(release: &str) {
     mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
     let claimed = mars.text(&format!("tx notes claim {LATE} --from minter"));
     assert!(claimed.contains(" BTC"), "the late loan is foreclosed: {claimed}");
+
+    mars.template("reserve-limits");
+    mars.enact("reserve-limits.toml");
+    assert_limits_check(&mars, true, "100,000 XMS a day");
     chain.stop();
 }
 

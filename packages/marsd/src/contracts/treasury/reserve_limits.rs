@@ -1,0 +1,35 @@
+//! The limits on the XMS that leaves the reserve.
+
+use mars_client::chain::Chain;
+use mars_types::treasury::{QueryMsg, ReserveLimits, ReserveLimitsResponse};
+
+use crate::context::Context;
+use crate::context::names::TREASURY;
+use crate::failure::Failure;
+use crate::output::table::{Table, fields};
+use crate::output::units::token;
+
+/// A treasury from before 0.19.0 has none.
+pub async fn query(context: &Context, chain: &Chain) -> Result<Option<ReserveLimits>, Failure> {
+    let treasury = &context.network()?.contract(TREASURY)?.address;
+    let response: Option<ReserveLimitsResponse> =
+        chain.smart_if_known(treasury, &QueryMsg::ReserveLimits {}).await?;
+    Ok(response.and_then(|response| response.limits))
+}
+
+pub fn table(context: &Context, limits: Option<&ReserveLimits>) -> Result<Table, Failure> {
+    let Some(ReserveLimits { per_day, per_usdm }) = limits else {
+        return Ok(fields([("limits", "none: the price of XMS decides how much of it leaves".to_string())]));
+    };
+    Ok(fields([
+        ("redemptions, per day", token(context, "xms", per_day.capacity)?),
+        ("  available now", token(context, "xms", per_day.level)?),
+        ("exits, per USDM", format!("{per_usdm} XMS")),
+    ]))
+}
+
+/// Both limits in one line.
+pub fn summary(context: &Context, limits: &ReserveLimits) -> Result<String, Failure> {
+    let per_day = token(context, "xms", limits.per_day.capacity)?;
+    Ok(format!("{per_day} a day in redemptions, {} XMS per USDM in exits", limits.per_usdm))
+}

@@ -1,0 +1,43 @@
+//! Checks that no price can drain the reserve (G11).
+
+use mars_client::chain::Chain;
+use mars_client::network::Network;
+
+use super::Checkup;
+use crate::context::Context;
+use crate::context::names::TREASURY;
+use crate::contracts::treasury::reserve_limits;
+use crate::failure::Failure;
+
+const CHECK: &str = "reserve limits";
+const NONE: &str = "none, so a false price can drain the XMS reserve";
+
+impl Checkup {
+    pub(super) async fn reserve_limits(&mut self, context: &Context, chain: &Chain, network: &Network) {
+        if let Err(failure) = self.check_reserve_limits(context, chain, network).await {
+            self.record(CHECK, Err(failure.text()));
+        }
+    }
+
+    async fn check_reserve_limits(
+        &mut self,
+        context: &Context,
+        chain: &Chain,
+        network: &Network,
+    ) -> Result<(), Failure> {
+        let found = match reserve_limits::query(context, chain).await? {
+            Some(limits) => Ok(reserve_limits::summary(context, &limits)?),
+            // Not a problem, which would change the exit code weeks before the DAO can do anything about it.
+            None if chain.predates(&network.contract(TREASURY)?.address, [0, 19, 0]).await? => {
+                let advice = format!("{NONE}; upgrade the treasury to set them");
+                if !self.has_test_pace {
+                    context.warn(format!("{CHECK}: {advice}"));
+                }
+                Ok(advice)
+            }
+            None => Err(format!("{NONE}; see marsd tx gov template reserve-limits")),
+        };
+        self.record_unless_for_practice(network, CHECK, found);
+        Ok(())
+    }
+}
