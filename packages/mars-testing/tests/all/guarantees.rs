@@ -1,6 +1,7 @@
-//! Searches for violations of the guarantees G1 to G10 and of the table of losses, in both stages of
+//! Searches for violations of the guarantees G1 to G11 and of the table of losses, in both stages of
 //! `deploy/mainnet.toml`, with dishonest parties and accidents. See docs/contribute/testing.md.
 
+mod cartel;
 mod dao;
 mod deployment;
 mod exits;
@@ -35,7 +36,7 @@ const STEPS: u64 = 3_500;
 
 type Act = fn(&mut World, &mut Dice) -> Outcome;
 
-/// Everything that can happen, with its weight. Each scenario starts with the launch.
+/// What can happen in the main search, with its weight. Each scenario starts with the launch.
 const ACTIONS: &[(&str, usize, Act)] = &[
     ("launch", 0, launch::launch),
     ("time/block", 30, feeders::next_block),
@@ -75,6 +76,10 @@ const ACTIONS: &[(&str, usize, Act)] = &[
     ("theft", 2, thefts::attempt),
 ];
 
+fn all_actions() -> impl Iterator<Item = &'static (&'static str, usize, Act)> {
+    ACTIONS.iter().chain(cartel::MOVES)
+}
+
 fn search(seed: u64, steps: u64) -> Tallies {
     // Shrinking only removes actions, since their dice select from short lists.
     let launch = Action::any([("launch", 1)]).no_shrink();
@@ -105,7 +110,7 @@ fn guarantees_always_hold_and_every_law_is_reached() {
 /// Replays the regressions of one guarantee, which together must reach all of its laws.
 fn replay(guarantee: &str) {
     let (mut world, heading) = (World::create(None), format!("# {guarantee}:"));
-    let names: Vec<&str> = ACTIONS.iter().map(|(name, ..)| *name).collect();
+    let names: Vec<&str> = all_actions().map(|(name, ..)| *name).collect();
     for text in include_str!("guarantees/regressions.txt").split("\n\n") {
         assert!(text.starts_with("# G"), "a regression must name its guarantee: {text}");
         if text.starts_with(&heading) {
@@ -166,4 +171,9 @@ fn g9_stakers_can_refuse() {
 #[test]
 fn g10_an_exit_pays_one_usdc_in_stage_1() {
     replay("G10");
+}
+
+#[test]
+fn g11_the_reserve_drains_slowly() {
+    replay("G11");
 }

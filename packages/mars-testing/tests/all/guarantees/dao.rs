@@ -51,7 +51,7 @@ fn any_message(mars: &Mars, dice: &mut Dice) -> (Effect, CosmosMsg) {
     let call = |contract: &Addr, msg: Value| mars.call(contract, &msg);
     let (treasury, thief, btc) = (&mars.treasury, Attacker.addr(), mars.asset(Btc));
     let (harmful, takes_chain) = (Effect::Harmful(Law::SEVEN_DAYS), Effect::Harmful(Law::BOND_WAITS));
-    let (kind, switch) = (dice.below(24), dice.choose(&Switch::ALL));
+    let (kind, switch) = (dice.below(25), dice.choose(&Switch::ALL));
     match kind {
         0 => (Effect::Pause { is_heavy: false }, switch.message(mars, "pause")),
         1 => (Effect::Light, guardian::lowest_limits(mars)),
@@ -129,6 +129,10 @@ fn any_message(mars: &Mars, dice: &mut Dice) -> (Effect, CosmosMsg) {
             call(&mars.swap, json!({"set_share_limits": {"pool": USDM_USDC, "limits": [9_000, 9_000]}})),
         ),
         22 => (Effect::Light, Switch::Swap(XMS_USDC).message(mars, "unpause")),
+        23 => {
+            let limits = json!({"per_day": "1000000000000000", "per_usdm": "0"});
+            (harmful, call(treasury, json!({"set_reserve_limits": limits})))
+        }
         _ => (Effect::Light, call(treasury, json!({"poke": {}}))),
     }
 }
@@ -180,6 +184,17 @@ pub fn vote(world: &mut World, dice: &mut Dice) -> Outcome {
         world.scene.passed.push(Passed { id, at: proposal.ends, effect });
     }
     outcome
+}
+
+/// Passes a proposal with the votes of one staker, and queues it.
+pub fn pass(world: &mut World, staker: Actor, messages: Vec<CosmosMsg>) -> Result<u64, Outcome> {
+    let id = world.mars.propose(staker, Bill::of(messages)).map_err(Outcome::Refused)?;
+    let proposal = world.mars.proposal(id);
+    feeders::elapse(world, proposal.starts - world.mars.now());
+    world.mars.vote(staker, id, For).unwrap();
+    feeders::elapse(world, proposal.ends - world.mars.now());
+    world.mars.queue(id).map_err(Outcome::Refused)?;
+    Ok(id)
 }
 
 /// Tries a queued proposal at once, or as soon as the DAO's contract says that it is ready.

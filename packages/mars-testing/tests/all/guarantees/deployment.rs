@@ -22,8 +22,7 @@ use crate::ONE;
 
 pub const VALIDATOR: &str = "first";
 
-pub fn deploy() -> Mars {
-    let file = load();
+pub fn deploy(file: &DeploymentFile) -> Mars {
     let deployment = &file.deployment;
     // The default deployment supplies funded accounts. The file's contracts replace its own.
     let mut mars = Mars::deploy();
@@ -42,13 +41,17 @@ pub fn deploy() -> Mars {
         }
     }
     fund_treasury(&mut mars, deployment);
+    if let Some(limits) = &file.reserve_limits {
+        let (per_day, per_usdm) = (units(&limits.per_day).into(), limits.per_usdm);
+        mars.tell_treasury(Owner, &treasury::ExecuteMsg::SetReserveLimits { per_day, per_usdm }).unwrap();
+    }
     if let Some(surplus) = &file.surplus {
         mars.fund_surplus(Owner, token(symbol(surplus)), units(surplus)).unwrap();
     }
     stake_bond(&mut mars, units(&file.bond.as_ref().unwrap().amount));
-    open_pools(&mut mars, &file, &addresses);
+    open_pools(&mut mars, file, &addresses);
     set_lasting_sources(&mut mars, deployment);
-    open_loans(&mut mars, &file);
+    open_loans(&mut mars, file);
     for spec in deployment.contracts.iter().filter(|spec| spec.init.get("owner").is_some()) {
         let (contract, dao) = (&addresses[&spec.name], &mars.governance);
         let offer = json!({"update_ownership": {"transfer_ownership": {"new_owner": dao}}});
@@ -59,7 +62,7 @@ pub fn deploy() -> Mars {
 }
 
 /// The file, with its blanks filled in.
-fn load() -> DeploymentFile {
+pub fn load() -> DeploymentFile {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy");
     let mut accounts = [Owner, Guardian].into_iter().chain((0..FEEDERS).map(Feeder));
     let fill = |line: &str| match line.split_once(" = ") {

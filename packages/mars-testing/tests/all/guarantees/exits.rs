@@ -1,4 +1,4 @@
-//! G1 and G10: exits, and a run on the treasury.
+//! G1, G10 and a part of G11: exits, and a run on the treasury.
 
 use cosmwasm_std::{Addr, CosmosMsg, Decimal, Order};
 use cw20_base::state::BALANCES;
@@ -96,6 +96,8 @@ fn check_exit(world: &mut World, who: &Addr, usdm: u128, exit: CosmosMsg) -> Out
         let facts =
             format_args!("{usdm} uusdm got assets worth {paid_at_least}, and {xms} uxms worth {worth}");
         world.check(Law::XMS_FOR_SHORTFALL, holds, facts);
+        let holds = world.scene.stage == Stage::Two && xms <= usdm * 6 / 10;
+        world.check(Law::XMS_PER_USDM, holds, format_args!("{usdm} uusdm got {xms} uxms"));
     }
     if world.scene.stage == Stage::One {
         let holds = (net..=usdm).contains(&paid[0]) && paid[1] == 0 && xms == 0;
@@ -110,13 +112,8 @@ pub fn check_backing(world: &mut World) {
     let holds = before.iter().zip(after).all(|(before, after)| after >= *before);
     world.check(Law::BACKING_STAYS, holds, format_args!("the treasury went from {before:?} to {after:?}"));
     world.scene.backing = after;
-    let (before, after) = (world.scene.reserve, world.mars.xms_of(&world.mars.treasury));
-    world.check(
-        Law::RESERVE_STAYS,
-        after >= before,
-        format_args!("the reserve fell from {before} to {after}"),
-    );
-    world.scene.reserve = after;
+    let lost = reserve::follow(world);
+    world.check(Law::RESERVE_STAYS, lost == 0, format_args!("the reserve lost {lost} uxms"));
 }
 
 fn balances(world: &World, who: &Addr) -> [u128; 2] {

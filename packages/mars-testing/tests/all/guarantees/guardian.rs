@@ -27,12 +27,13 @@ pub enum Switch {
     Asset(Token),
     Price(Token),
     Swap(u32),
+    Provide(u32),
     Trade,
     Borrow,
 }
 
 impl Switch {
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Mint,
         Self::Redeem,
         Self::Settle,
@@ -45,13 +46,14 @@ impl Switch {
         Self::Swap(USDM_USDC),
         Self::Trade,
         Self::Borrow,
+        Self::Provide(XMS_USDC),
     ];
 
     fn contract(self, mars: &Mars) -> &Addr {
         match self {
             Self::Mint | Self::Redeem | Self::Settle | Self::Asset(_) => &mars.treasury,
             Self::Price(_) => &mars.oracle,
-            Self::Swap(_) => &mars.swap,
+            Self::Swap(_) | Self::Provide(_) => &mars.swap,
             Self::Trade | Self::Borrow => &mars.fixed_income,
         }
     }
@@ -61,6 +63,7 @@ impl Switch {
             Self::Asset(token) => mars.asset(token).to_string(),
             Self::Price(token) => mars.asset(token).key(),
             Self::Swap(pool) => format!("swap:{pool}"),
+            Self::Provide(pool) => format!("provide:{pool}"),
             plain => format!("{plain:?}").to_lowercase(),
         }
     }
@@ -71,6 +74,7 @@ impl Switch {
             Self::Asset(token) => json!({"switch": {"asset": mars.asset(token)}}),
             Self::Price(token) => json!({"asset": mars.asset(token)}),
             Self::Swap(pool) => json!({"switch": {"swap": pool}}),
+            Self::Provide(pool) => json!({"switch": {"provide": pool}}),
             plain => json!({"switch": plain.key(mars)}),
         };
         mars.call(self.contract(mars), &json!({verb: fields}))
@@ -147,7 +151,7 @@ pub fn lift_switch(world: &mut World, switch: Switch) -> Outcome {
     }
     let now = world.mars.now();
     world.scene.held.retain(|(held, _)| *held != switch);
-    world.scene.guard.revoked_until = now + HOUR;
+    world.scene.guard.revoked_until = world.scene.guard.revoked_until.max(now + HOUR);
     let outcome = world.tell(Guardian, switch.message(&world.mars, "unpause"));
     let end = switch.running_pause(&world.mars).and_then(|pause| pause.until);
     let holds = end.is_some_and(|end| end <= now + HOUR);

@@ -64,6 +64,8 @@ laws! {
     NO_HEAD_START "G8/doubtful-notes-do-not-trade" [MostFeeders, Dao]
     STAKERS_REFUSE "G9/stakers-can-refuse" []
     EXIT_AT_PAR "G10/an-exit-pays-one-usdc" [Dao]
+    DAILY_XMS "G11/redemptions-pay-one-limit-a-day" [Dao]
+    XMS_PER_USDM "G11/an-exit-pays-limited-xms" [Dao]
     BOUNDED_LOSS "losses/no-gain-exceeds-the-table" [Dao]
 }
 

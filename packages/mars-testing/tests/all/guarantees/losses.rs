@@ -11,8 +11,11 @@ use super::law::Law;
 use super::stage::Stage;
 use super::world::{BACKING, World, times, value};
 use crate::ONE;
+use crate::simulation::DAY;
 
 const PAGE: &str = "../../docs/protocol/guarantees.md";
+/// The one row for every way to take XMS from the reserve.
+pub const DRAIN: &str = "Anybody takes XMS at a false price";
 
 impl World {
     /// What the attacker owns, in µUSD. USDM counts as what it promises: one USDC in stage 1, and then a dollar.
@@ -38,12 +41,31 @@ impl World {
         cells.nth(if self.scene.stage == Stage::One { 3 } else { 4 }).unwrap().into()
     }
 
-    /// The first figure of that cell, in µUSD, or 0 if it has none.
-    pub fn published(&self, event: &str) -> u128 {
-        self.cell(event).split_once('$').map_or(0, |(_, figure)| {
+    /// The figures of that cell, in µUSD.
+    fn figures(&self, event: &str) -> Vec<u128> {
+        let parse = |figure: &str| {
             let digits = figure.chars().filter(|sign| *sign != ',').take_while(char::is_ascii_digit);
             digits.collect::<String>().parse::<u128>().unwrap() * ONE
-        })
+        };
+        self.cell(event).split('$').skip(1).map(parse).collect()
+    }
+
+    /// The first of them, or 0 if there is none.
+    pub fn published(&self, event: &str) -> u128 {
+        self.figures(event).first().copied().unwrap_or(0)
+    }
+
+    /// Values all XMS that `theft` takes from the reserve, whatever the thief pays for it. Checks and returns what
+    /// exceeds the table's daily figure, counted from the first redemption.
+    #[track_caller]
+    pub fn check_drain(&mut self, theft: impl FnOnce(&mut Self)) -> u128 {
+        let (reserve, earlier) = (self.mars.xms_of(&self.mars.treasury), self.scene.payouts.len());
+        theft(self);
+        let lost =
+            value(Xms, reserve - self.mars.xms_of(&self.mars.treasury), self.scene.feeders.market[&Xms]);
+        let seconds = self.scene.payouts.get(earlier).map_or(0, |(first, _)| self.mars.now() - first);
+        let daily = self.figures(DRAIN).last().unwrap() * u128::from(seconds) / u128::from(DAY);
+        self.check_loss(DRAIN, lost.saturating_sub(daily), 0)
     }
 
     /// Checks a loss in µUSD. If the table allows the surplus too, returns and records only the rest.

@@ -9,8 +9,8 @@ use super::exits;
 use super::law::Law;
 use super::stage::Stage;
 use super::world::{World, times};
+use crate::simulation::Outcome;
 use crate::simulation::action::Dice;
-use crate::simulation::{DAY, Outcome};
 use crate::{MILLION, THOUSAND};
 
 /// The mints of this stage, after the launch.
@@ -78,23 +78,12 @@ pub fn follow_limit(world: &mut World) {
     mints.limit = mints.limit.max(of_cap).max(floor);
 }
 
-/// In every period that ends now, at most one limit was minted, plus one per day.
 fn check_limit(world: &mut World, usdm: u128) {
     follow_limit(world);
     let (now, mints) = (world.mars.now(), &mut world.scene.mints);
     mints.history.push((now, usdm));
-    let (limit, mut minted) = (mints.limit, 0);
-    let excess = mints.history.iter().rev().find_map(|(time, usdm)| {
-        minted += usdm;
-        (minted > limit + limit * u128::from(now - time) / u128::from(DAY)).then_some(now - time)
-    });
-    if minted > limit / 2 {
-        world.check(
-            Law::MINT_LIMIT,
-            excess.is_none(),
-            format_args!("{minted} in {excess:?} s, limit {limit}"),
-        );
-    }
+    let (history, limit) = (mints.history.clone(), mints.limit);
+    world.check_daily_limit(Law::MINT_LIMIT, &history, limit);
 }
 
 /// USDC is credited at no less than the honest reports, unless the speed limit holds its price below them.

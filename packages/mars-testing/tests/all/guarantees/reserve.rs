@@ -1,7 +1,7 @@
-//! Redemptions, and the price at which XMS leaves the reserve (G4).
+//! Redemptions: the price at which XMS leaves the reserve (G4), and how much of it does (G11).
 
 use cosmwasm_std::{CosmosMsg, Decimal};
-use mars_testing::Actor::{self, Keeper, Minter};
+use mars_testing::Actor::{self, Attacker, Keeper, Minter};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{Redeem, USDM_USDC, XMS_USDC};
 use mars_types::treasury::ExecuteMsg;
@@ -22,15 +22,37 @@ pub fn xms_average(world: &World, seconds: u64) -> Decimal {
 pub fn pay(world: &mut World, who: Actor, call: CosmosMsg) -> Outcome {
     exits::check_backing(world);
     minting::follow_limit(world);
-    let (reserve, supply) = (world.scene.reserve, world.mars.usdm_supply());
+    let supply = world.mars.usdm_supply();
     let outcome = world.tell(who, call);
-    world.scene.reserve = world.mars.xms_of(&world.mars.treasury);
-    if let xms @ 1.. = reserve.saturating_sub(world.scene.reserve) {
+    if let xms @ 1.. = follow(world) {
         let (burned, price) = (supply - world.mars.usdm_supply(), xms_average(world, DAY));
         let facts = format_args!("{burned} uusdm got {xms} uxms, whose daily average is {price}");
         world.check(Law::XMS_AT_AVERAGE, value(Xms, xms, price) <= burned, facts);
     }
     outcome
+}
+
+/// Returns the XMS that the reserve has lost since it was last seen. Whatever took it, G11 counts it.
+pub fn follow(world: &mut World) -> u128 {
+    let before = std::mem::replace(&mut world.scene.reserve, world.mars.xms_of(&world.mars.treasury));
+    let lost = before.saturating_sub(world.scene.reserve);
+    if lost > 0 {
+        world.scene.payouts.push((world.mars.now(), lost));
+    }
+    world.check_daily_limit(Law::DAILY_XMS, &world.scene.payouts.clone(), 100 * THOUSAND);
+    lost
+}
+
+/// The attacker redeems what the budgets allow, and queues the rest.
+pub fn queue(world: &mut World, usdm: u128) -> Outcome {
+    match usdm.min(world.mars.usdm_of(Attacker)) {
+        0 => Outcome::Idle,
+        usdm => pay(world, Attacker, world.mars.redeem_message(&Redeem::of(usdm).or_queue())),
+    }
+}
+
+pub fn settle(world: &mut World) -> Outcome {
+    pay(world, Attacker, world.mars.call(&world.mars.treasury, &ExecuteMsg::Settle { limit: 10 }))
 }
 
 pub fn redeem(world: &mut World, dice: &mut Dice) -> Outcome {

@@ -5,12 +5,11 @@ use std::path::Path;
 use cosmwasm_std::{CosmosMsg, Decimal};
 use mars_client::proposal::Proposal;
 use mars_testing::Actor::{Feeder, Minter, Owner};
+use mars_testing::Mars;
 use mars_testing::Token::{Btc, Usdc};
-use mars_testing::{Bill, Mars};
-use mars_types::governance::Choice;
 use serde_json::json;
 
-use super::dao::MAJORITY;
+use super::dao::{self, MAJORITY};
 use super::guardian::{self, Switch};
 use super::world::{World, value};
 use super::{exits, feeders, minting};
@@ -19,6 +18,8 @@ use crate::simulation::Outcome;
 use crate::simulation::action::Dice;
 
 const TEMPLATE: &str = "../mars-client/src/proposal/templates/stage-2.toml";
+/// What the guardian keeps paused until feeders report USDC.
+const PAUSED: [Switch; 2] = [Switch::Redeem, Switch::Settle];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Stage {
@@ -37,7 +38,9 @@ pub fn enter_second(world: &mut World, dice: &mut Dice) -> Outcome {
     };
     let outcome = execute(world, id);
     if world.seen(Usdc).refusal.is_none() && world.seen(Usdc).last().median >= Decimal::permille(997) {
-        guardian::lift_switch(world, Switch::Redeem);
+        for switch in PAUSED {
+            guardian::lift_switch(world, switch);
+        }
         feeders::wait(world, 3_600);
     }
     minting::deposit(world, Minter, Btc, world.mars.entry(Btc).cap.u128() / 2);
@@ -51,13 +54,10 @@ pub fn prepare(world: &mut World, income: u128) -> Result<u64, Outcome> {
     }
     world.mars.fund_surplus(Owner, Usdc, income).map_err(Outcome::Refused)?;
     let cap = Btc.units(1) * world.surplus() / value(Btc, Btc.units(1), world.scene.feeders.market[&Btc]);
-    let id = world.mars.propose(MAJORITY, Bill::of(messages(&world.mars, cap))).map_err(Outcome::Refused)?;
-    let proposal = world.mars.proposal(id);
-    feeders::elapse(world, proposal.starts - world.mars.now());
-    world.mars.vote(MAJORITY, id, Choice::For).unwrap();
-    feeders::elapse(world, proposal.ends - world.mars.now());
-    world.mars.queue(id).map_err(Outcome::Refused)?;
-    guardian::pause_switch(world, Switch::Redeem, true);
+    let id = dao::pass(world, MAJORITY, messages(&world.mars, cap))?;
+    for switch in PAUSED {
+        guardian::pause_switch(world, switch, true);
+    }
     feeders::wait_until(world, world.mars.proposal(id).eta.unwrap());
     Ok(id)
 }

@@ -13,7 +13,7 @@ use super::guardian::{self, Switch};
 use super::law::{Law, Party};
 use super::loans::BORROWER;
 use super::world::{World, value};
-use super::{exits, feeders, guard, loans, minting, pools, reserve, stage};
+use super::{cartel, exits, feeders, guard, loans, minting, pools, reserve, stage};
 use crate::THOUSAND;
 use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
@@ -131,14 +131,28 @@ pub fn spend_failed_btc(world: &mut World) -> u128 {
 /// USDC is worthless, and holders take XMS from the reserve. Feeders and the guard learn of it at once.
 pub fn spend_failed_usdc(world: &mut World) -> u128 {
     gather_usdm(world);
-    let before = world.mars.xms_of(Attacker);
     world.scene.feeders.market.insert(Usdc, Decimal::permille(1));
-    for _ in 0..8 {
-        redeem_most(world);
-        feeders::wait(world, ROUND);
-    }
-    exit_all(world);
-    world.check_loss("Holders take XMS after USDC fails", xms_gained(world, before), 0)
+    world.check_drain(|world| {
+        for _ in 0..8 {
+            redeem_most(world);
+            feeders::wait(world, ROUND);
+        }
+        exit_all(world);
+    })
+}
+
+/// The cartel pauses the XMS pool at a quarter of its price, while its feeders report USDC at $0.40 if they can.
+pub fn drain_as_cartel(world: &mut World) -> u128 {
+    gather_usdm(world);
+    minting::mint_most(world);
+    world.check_drain(|world| {
+        cartel::form(world, &mut Dice::of(&[]));
+        cartel::freeze(world, &mut Dice::of(&[]));
+        cartel::drag(world, &mut Dice::of(&[1]));
+        cartel::reopen(world, &mut Dice::of(&[]));
+        cartel::redeem(world, &mut Dice::of(&[]));
+        exit_all(world);
+    })
 }
 
 /// The guardian pauses BTC's price, and trades once BTC is worth `percent` of it.
@@ -154,40 +168,31 @@ pub fn trade_on_paused_price(world: &mut World, percent: u64) -> u128 {
 }
 
 /// Mints at par while USDC is at $0.90, executes the proposal for stage 2, and exits once the price has fallen.
+/// A claim has been waiting in the queue.
 pub fn time_second_stage(world: &mut World) -> u128 {
+    reserve::queue(world, 100 * THOUSAND);
     let Ok(id) = stage::prepare(world, THOUSAND) else { return 0 };
     let before = world.mars.xms_of(Attacker);
     world.scene.feeders.market.insert(Usdc, Decimal::percent(90));
     minting::mint_most(world);
     stage::execute(world, id);
     feeders::wait(world, 120);
+    reserve::settle(world);
     exit_all(world);
     world.check_loss("Somebody starts stage 2 during a depeg", xms_gained(world, before), 0)
 }
 
 pub fn hold_xms_down(world: &mut World, percent: u64, seconds: u64) -> u128 {
     gather_usdm(world);
-    let before = world.wealth();
-    redeem_below_average(world, percent, seconds);
-    let event = if seconds <= DAY {
-        "A trader holds XMS down for a day"
-    } else {
-        "The trader goes on for three days"
-    };
-    world.check_loss(event, world.wealth().saturating_sub(before), 0)
+    world.check_drain(|world| redeem_below_average(world, percent, seconds))
 }
 
-/// The trader's own liquidity makes the pool so deep that only the supply limits the budgets.
+/// The trader's own liquidity makes the pool so deep that its depth no longer limits the budgets.
 pub fn hold_xms_down_in_deep_pool(world: &mut World, seconds: u64) -> u128 {
-    gather_usdm(world);
     world.mars.give(Owner, Attacker, Xms, world.mars.xms_of(Owner));
-    let before = world.wealth();
     let amounts: Vec<u128> = world.mars.reserves(XMS_USDC).iter().map(|reserve| reserve * 4).collect();
-    let lp = world.mars.provide(Attacker, XMS_USDC, &amounts).unwrap().lp.u128();
-    redeem_below_average(world, 81, seconds);
-    world.mars.withdraw(Attacker, XMS_USDC, lp).unwrap();
-    let event = if seconds <= DAY { "The trader also deepens the pool" } else { "With that pool" };
-    world.check_loss(event, world.wealth().saturating_sub(before), 0)
+    world.mars.provide(Attacker, XMS_USDC, &amounts).unwrap();
+    hold_xms_down(world, 81, seconds)
 }
 
 /// Keeps the pool at `percent` of its daily average, redeems whenever the budgets allow, and buys the XMS back.
@@ -272,7 +277,7 @@ fn keep_if_profitable(world: &mut World, trade: impl Fn(&mut World)) {
     }
 }
 
-fn gather_usdm(world: &mut World) {
+pub fn gather_usdm(world: &mut World) {
     for holder in [Minter, Trader] {
         if let usdm @ 1.. = world.mars.usdm_of(holder) {
             world.mars.give_usdm(holder, Attacker, usdm);

@@ -4,6 +4,7 @@ use std::fmt::{Arguments, Debug};
 
 use cosmwasm_std::{Addr, CosmosMsg, Decimal, Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
+use mars_client::deploy::DeploymentFile;
 use mars_testing::{Mars, Snapshot, Token, Who};
 use mars_types::{Asset, fixed_income, treasury};
 use serde::Serialize;
@@ -16,11 +17,11 @@ use super::law::{Law, Party};
 use super::loans::LoanKey;
 use super::minting::Mints;
 use super::stage::Stage;
-use super::{ACTIONS, deployment, exits, launch};
+use super::{all_actions, deployment, exits, launch};
 use crate::ONE;
-use crate::simulation::Outcome;
 use crate::simulation::action::Action;
 use crate::simulation::search::{Log, Simulator, Tallies, Tally};
+use crate::simulation::{DAY, Outcome};
 
 /// The treasury's external assets. In stage 1, BTC only secures loans.
 pub const BACKING: [Token; 2] = [Token::Usdc, Token::Btc];
@@ -42,6 +43,8 @@ pub struct Scene {
     pub backing: [u128; 2],
     /// Its XMS after the last step or payout.
     pub reserve: u128,
+    /// Time and amount of all XMS that has left the reserve other than in an exit.
+    pub payouts: Vec<(u64, u128)>,
 }
 
 pub struct World {
@@ -60,28 +63,14 @@ pub struct World {
 
 impl Simulator for World {
     fn create(log: Log) -> Self {
-        let mut mars = deployment::deploy();
-        launch::distribute_xms(&mut mars);
-        let config = mars.config();
-        let loans: fixed_income::ConfigResponse = mars.ask_fixed_income(&fixed_income::QueryMsg::Config {});
-        Self {
-            beginning: mars.snapshot(),
-            mars,
-            scene: Scene::default(),
-            params: config.params,
-            loan_terms: loans.params,
-            sunset: config.guardian.unwrap().sunset,
-            laws: Law::selected().collect(),
-            tallies: Tallies::new(),
-            log,
-        }
+        Self::new(&deployment::load(), Law::selected().collect(), log)
     }
 
     fn play(&mut self, scenario: &[Action]) {
         self.mars.restore(&self.beginning);
         self.scene = Scene::default();
         for action in scenario {
-            let (name, _, act) = ACTIONS.iter().find(|(name, ..)| *name == action.name).unwrap();
+            let (name, _, act) = all_actions().find(|(name, ..)| *name == action.name).unwrap();
             self.note(format_args!("{name}"));
             let outcome = act(self, &mut action.dice());
             self.note(format_args!("  {outcome:?}"));
@@ -101,6 +90,25 @@ impl Simulator for World {
 }
 
 impl World {
+    /// Deploys the file. Only these laws are checked.
+    pub fn new(file: &DeploymentFile, laws: Vec<Law>, log: Log) -> Self {
+        let mut mars = deployment::deploy(file);
+        launch::distribute_xms(&mut mars);
+        let config = mars.config();
+        let loans: fixed_income::ConfigResponse = mars.ask_fixed_income(&fixed_income::QueryMsg::Config {});
+        Self {
+            beginning: mars.snapshot(),
+            mars,
+            scene: Scene::default(),
+            params: config.params,
+            loan_terms: loans.params,
+            sunset: config.guardian.unwrap().sunset,
+            laws,
+            tallies: Tallies::new(),
+            log,
+        }
+    }
+
     pub fn is_honest(&self, party: Party) -> bool {
         !self.scene.dishonest.contains(&party)
     }
@@ -115,6 +123,19 @@ impl World {
         if self.applies(law) {
             assert!(holds, "{}: {facts}", law.name);
             self.tally(law.name).done += 1;
+        }
+    }
+
+    /// In every period that ends now, the amounts in `history` total at most one limit, plus one per day.
+    #[track_caller]
+    pub fn check_daily_limit(&mut self, law: Law, history: &[(u64, u128)], limit: u128) {
+        let (now, mut total) = (self.mars.now(), 0);
+        let excess = history.iter().rev().find_map(|(time, amount)| {
+            total += amount;
+            (total > limit + limit * u128::from(now - time) / u128::from(DAY)).then_some(now - time)
+        });
+        if total > limit / 2 {
+            self.check(law, excess.is_none(), format_args!("{total} in {excess:?} s, limit {limit}"));
         }
     }
 

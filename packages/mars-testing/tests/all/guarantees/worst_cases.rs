@@ -3,11 +3,10 @@
 
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::Attacker;
-use mars_testing::Redeem;
 use mars_testing::Token::{Btc, Usdc, Xms};
-use mars_types::treasury::ExecuteMsg;
 
 use super::loans::{self, BORROWER};
+use super::losses::DRAIN;
 use super::scenarios::launched;
 use super::thefts::{self, Timing};
 use super::world::World;
@@ -23,14 +22,20 @@ fn grown() -> World {
     let debt = loan.load(&world.mars).debt;
     world.mars.give_usdm(Attacker, BORROWER, debt);
     assert!(world.tell(BORROWER, loan.repay(&world, debt, debt)).is_done());
-    for _ in 0..4 {
-        thefts::calm(&mut world);
-        minting::mint_most(&mut world);
-    }
+    fill_supply_cap(&mut world);
     let excess = world.mars.usdm_supply() - 19 * MILLION;
     assert!(exits::exit_with(&mut world, &Attacker.addr(), excess).is_done());
     thefts::calm(&mut world);
     world
+}
+
+/// Takes days, because the cap has to grow. Returns the USDC that the attacker has deposited.
+fn fill_supply_cap(world: &mut World) -> u128 {
+    let mint = |_| {
+        thefts::calm(world);
+        minting::mint_most(world)
+    };
+    (0..4).map(mint).sum()
 }
 
 #[track_caller]
@@ -56,28 +61,23 @@ fn assert_thefts_of_both_stages(world: &mut World) {
     });
     assert_reaches(world, "The BTC voucher fails", thefts::spend_failed_btc);
     assert_reaches(world, "The guardian pauses", |world| thefts::trade_on_paused_price(world, 120));
+    assert_reaches(world, DRAIN, thefts::drain_as_cartel);
 }
 
-/// Uses up the daily limit by minting and exiting, and checks the cost.
-fn assert_cost_of_closing_minting(world: &mut World) {
-    exits::exit_with(world, &Attacker.addr(), 5 * MILLION);
+fn assert_cost_of_closing_minting(world: &mut World, close: impl FnOnce(&mut World)) {
     let before = world.wealth();
-    while let usdm @ THOUSAND.. = minting::mint_most(world) {
-        exits::exit_with(world, &Attacker.addr(), usdm);
-    }
+    close(world);
     let (cost, figure) = (before - world.wealth(), world.published("Somebody closes minting"));
     assert!(cost.abs_diff(figure) < figure / 20, "closing minting cost {cost}");
 }
 
 /// A claim that was queued before USDC failed gets nothing once the guard has acted.
 fn assert_guard_stops_queue(world: &mut World) {
-    let queue = world.mars.redeem_message(&Redeem::of(250 * THOUSAND).or_queue());
-    assert!(reserve::pay(world, Attacker, queue).is_done());
+    assert!(reserve::queue(world, 250 * THOUSAND).is_done());
     let is_paid = |world: &mut World| {
         (0..20).for_each(|_| feeders::wait(world, 10));
         let before = world.mars.xms_of(Attacker);
-        let settle = world.mars.call(&world.mars.treasury, &ExecuteMsg::Settle { limit: 10 });
-        reserve::pay(world, Attacker, settle);
+        reserve::settle(world);
         world.mars.xms_of(Attacker) > before
     };
     assert!(is_paid(world));
@@ -89,10 +89,19 @@ fn assert_guard_stops_queue(world: &mut World) {
 fn stage_1_loses_what_the_table_says() {
     let world = &mut grown();
     assert_thefts_of_both_stages(world);
-    assert_reaches(world, "Holders take XMS after USDC fails", thefts::spend_failed_usdc);
+    assert_reaches(world, DRAIN, thefts::spend_failed_usdc);
     assert_reaches(world, "Somebody starts stage 2", thefts::time_second_stage);
     world.fork(assert_guard_stops_queue);
-    assert_cost_of_closing_minting(world);
+}
+
+#[test]
+fn in_stage_1_one_exit_fee_closes_minting_for_a_month() {
+    assert_cost_of_closing_minting(&mut launched(), |world| {
+        let usdm = fill_supply_cap(world);
+        feeders::wait(world, 30 * DAY);
+        assert!(minting::mint_most(world) < ONE);
+        exits::exit_with(world, &Attacker.addr(), usdm);
+    });
 }
 
 #[test]
@@ -101,23 +110,32 @@ fn stage_2_loses_what_the_table_says() {
     assert!(stage::enter_second(world, &mut Dice::of(&[1])).is_done());
     thefts::calm(world);
     assert_thefts_of_both_stages(world);
-    assert_cost_of_closing_minting(world);
+    exits::exit_with(world, &Attacker.addr(), 5 * MILLION);
+    assert_cost_of_closing_minting(world, |world| {
+        while let usdm @ THOUSAND.. = minting::mint_most(world) {
+            exits::exit_with(world, &Attacker.addr(), usdm);
+        }
+    });
 }
 
 #[test]
-fn holding_xms_down_pays_only_if_it_is_slow() {
+fn holding_xms_down_takes_only_the_daily_limit() {
     let world = &mut launched();
     thefts::calm(world);
-    assert_eq!(world.fork(|world| thefts::hold_xms_down(world, 50, 5_400)), 0);
-    assert_reaches(world, "A trader holds XMS down", |world| thefts::hold_xms_down(world, 81, DAY));
-    assert_reaches(world, "The trader goes on", |world| thefts::hold_xms_down(world, 81, 3 * DAY));
+    world.fork(|world| {
+        thefts::gather_usdm(world);
+        let before = world.wealth();
+        thefts::hold_xms_down(world, 50, 5_400);
+        assert!(world.wealth() <= before, "a quick fall must not pay");
+    });
+    assert_reaches(world, DRAIN, |world| thefts::hold_xms_down(world, 81, DAY));
+    assert_reaches(world, DRAIN, |world| thefts::hold_xms_down(world, 81, 3 * DAY));
 }
 
 #[test]
-fn a_trader_who_adds_liquidity_enlarges_the_budget() {
+fn a_trader_who_adds_liquidity_takes_no_more() {
     let world = &mut grown();
-    assert_reaches(world, "The trader also deepens", |world| thefts::hold_xms_down_in_deep_pool(world, DAY));
-    assert_reaches(world, "With that pool", |world| thefts::hold_xms_down_in_deep_pool(world, 3 * DAY));
+    assert_reaches(world, DRAIN, |world| thefts::hold_xms_down_in_deep_pool(world, 3 * DAY));
 }
 
 #[test]
