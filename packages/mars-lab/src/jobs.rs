@@ -52,7 +52,7 @@ impl Job<'_> {
                 let params = params
                     .clone()
                     .map_or_else(|| parameters(&[&scenario.stage.params(), &scenario.params]), Ok)?;
-                let mut protocol = Protocol::new(scenario.stage, &scenario.start, &params)?;
+                let mut protocol = Protocol::new(scenario, &params)?;
                 self.each_seed(|seed| {
                     protocol.reset();
                     let run = simulate(scenario, &mut protocol, seed);

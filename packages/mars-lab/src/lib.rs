@@ -24,6 +24,7 @@ mod plot;
 pub mod protocol;
 mod random;
 mod report;
+mod reserve_limits;
 mod results;
 pub mod rivals;
 pub mod scenario;

@@ -4,7 +4,6 @@ use crate::catalog::NamedScenario;
 use crate::jobs::{Record, USDM, USDM_WITH_KEEPER};
 use crate::results::{self, Figures, Results};
 use crate::scenario::Scenario;
-use crate::stage::Stage;
 
 /// Price differences and hours below which two runs count as equal.
 const SAME_PRICE: f64 = 0.002;
@@ -75,16 +74,17 @@ pub(crate) fn tables_of(prices: &[Results], backing: &[Results], rivals: &[Resul
 }
 
 /// The first two cells of a row.
-fn label(title: &str, stage: Stage) -> Vec<String> {
-    vec![title.into(), u8::from(stage).to_string()]
+fn label(Results { title, stage, unlimited, .. }: &Results) -> Vec<String> {
+    vec![title.clone(), format!("{}{}", u8::from(*stage), if *unlimited { ", unlimited" } else { "" })]
 }
 
 /// The range of USDM's price in each scenario, and what `trade` got, for the README.
 pub(crate) fn price_ranges(all: &[Results]) -> String {
-    let row = |Results { title, stage, usual, keeper, .. }: &Results| {
+    let row = |results: &Results| {
+        let Results { usual, keeper, .. } = results;
         let highest = usual.highest.max(keeper.highest);
         let prices = [Some(usual.lowest), Some(keeper.lowest), Some(highest), usual.trade_got];
-        label(title, *stage).into_iter().chain(prices.map(price_or_none)).collect()
+        label(results).into_iter().chain(prices.map(price_or_none)).collect()
     };
     markdown(
         &["Scenario", "Stage", "Lowest", "Lowest with a keeper", "Highest", "`trade` got"],
@@ -97,7 +97,7 @@ fn of_usdm(all: &[Results], columns: &[Column]) -> String {
     let mut head = vec!["scenario", "stage", "runs"];
     head.extend(columns.iter().flat_map(|(name, _)| [*name, "+ keeper"]));
     let row = |results: &Results| {
-        let mut cells = label(&results.title, results.stage);
+        let mut cells = label(results);
         cells.push(results.runs.to_string());
         cells.extend(columns.iter().flat_map(|(_, show)| [show(&results.usual), show(&results.keeper)]));
         cells
@@ -110,7 +110,7 @@ fn of_rivals(all: &[Results]) -> String {
     head.extend(results::rivals());
     let cell = |lowest: f64, hours: f64| format!("{lowest:.4} / {hours:.0}");
     let row = |results: &Results| {
-        let mut cells = label(&results.title, results.stage);
+        let mut cells = label(results);
         cells.extend([results.keeper, results.usual].map(|own| cell(own.lowest, own.hours_below_99)));
         cells.extend(results.rivals.iter().map(|rival| cell(rival.lowest, rival.hours_below_99)));
         cells

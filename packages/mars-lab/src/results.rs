@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalog::NamedScenario;
 use crate::jobs::{DAI_WITH_KEEPER, Record, USDM, USDM_WITH_KEEPER};
+use crate::reserve_limits::Setting;
 use crate::rivals::Kind;
 use crate::simulation::Outcome;
 use crate::stage::Stage;
@@ -13,6 +14,8 @@ pub struct Results {
     pub name: String,
     pub title: String,
     pub stage: Stage,
+    /// Whether the treasury has no reserve limits.
+    pub unlimited: bool,
     /// Number of runs of each coin.
     pub runs: usize,
     /// USDM with the usual arbitrageurs alone, and with a keeper's `peg` job beside them.
@@ -63,6 +66,7 @@ impl Results {
             name: name.clone(),
             title: scenario.title.clone(),
             stage: scenario.stage,
+            unlimited: scenario.reserve_limits() == Setting::UNLIMITED,
             runs: runs(USDM).len(),
             usual: Figures::worst(&runs(USDM)),
             keeper: Figures::worst(&runs(USDM_WITH_KEEPER)),

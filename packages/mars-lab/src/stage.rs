@@ -18,12 +18,16 @@ pub enum Stage {
 impl Stage {
     /// The treasury's parameters that differ from the defaults.
     pub fn params(self) -> Map<String, Value> {
-        let file: Value = toml::from_str(PRODUCTION).unwrap_or_default();
-        match (self, file.pointer("/init/treasury/params")) {
-            (Self::One, Some(Value::Object(params))) => params.clone(),
+        match (self, production_setting("/init/treasury/params")) {
+            (Self::One, Some(Value::Object(params))) => params,
             _ => Map::new(),
         }
     }
+}
+
+/// The value at a JSON pointer in `deploy/mainnet.toml`.
+pub(crate) fn production_setting(pointer: &str) -> Option<Value> {
+    toml::from_str::<Value>(PRODUCTION).ok()?.pointer(pointer).cloned()
 }
 
 impl TryFrom<u8> for Stage {

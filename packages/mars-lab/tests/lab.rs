@@ -114,6 +114,19 @@ fn in_stage_1_usdm_follows_usdc_and_the_reserve_pays_nothing() {
     assert!((0.89..0.901).contains(&outcome.end_price) && outcome.reserve > 99.9e6, "{outcome:?}");
 }
 
+#[test]
+fn reserve_limits_bound_what_a_deep_depeg_takes() {
+    let paid = |limits: &str| {
+        let text = format!(
+            "days = 0.25\nusdc = [{{ at = 0, hours = 2, by = -0.6 }}]\nsell = [{{ at = 3, by = 0.1 }}]\n{limits}"
+        );
+        100e6 - usdm(&scenario(&text, 0.0), &[1]).remove(0).outcome.reserve
+    };
+    let [own, production, none] =
+        ["reserve_limits = { per_day = 1000, per_usdm = '0' }", "reserve_limits = true", ""].map(paid);
+    assert!(own <= 1_250.0 && own < production && production < none, "{own}, {production}, {none}");
+}
+
 /// Each of the real coins kept its peg in ordinary markets.
 #[test]
 fn no_rival_collapses_in_a_calm_month() {
