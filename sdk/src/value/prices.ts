@@ -74,8 +74,8 @@ function priceOf(inspection: InspectResponse, decimals: number, lastMedian?: str
   const status = code === "paused" ? code : code ? "stale" : lags ? "held" : "current";
   const low = lower(usd, parseUnits(price.band.low, 18));
   const frozen = code === "paused" && { frozen: parseUnits(price.median, 18) };
-  // Later legs price other assets, such as the one that a pool is quoted in.
-  const fixed = path[0]?.source === "fixed" && { fixed: true };
+  // With several legs, a pool or feeders measure the price too.
+  const fixed = path.length === 1 && path[0]?.source === "fixed" && { fixed: true };
   return { usd, low, decimals, age: price.age, status, stale: code !== undefined, ...frozen, ...fixed };
 }
 
