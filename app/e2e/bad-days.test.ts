@@ -214,7 +214,7 @@ function testDay(number: 1 | 2, day: Day): void {
     const page = await open("/swap?pay=USDM&get=USDC");
     await type(page, "You pay", String(SALE));
     await sees(page, "Fee and shortfall");
-    await sees(page, "at most 0.6 XMS per USDM");
+    await sees(page, number === 1 ? "does not make up the difference" : "at most 0.6 XMS per USDM");
     await photograph(page, "trade");
     await press(page, "Exit 1,000,000 USDM");
     const review = page.getByRole("dialog");

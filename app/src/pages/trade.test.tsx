@@ -38,7 +38,7 @@ test("promises come with their conditions", () => {
 test("at a fixed price, an exit promises USDC instead of cents", () => {
   const text = words([{ native: "uusdc" }], false, fixedPrice("paused"));
   expect(text).toContain("If USDC loses its peg, the reserve does not make up the difference");
-  expect(text).not.toMatch(/cents|no current price for/);
+  expect(text).not.toMatch(/cents|no current price for|XMS/);
 });
 
 test("a redeemer's wait counts the claims ahead", () => {

@@ -255,7 +255,7 @@ impl View<'_> {
     }
 
     /// Like [`View::ask`], but returns none if the contract is too old to have the query.
-    async fn ask_if_known<T: DeserializeOwned>(
+    pub(crate) async fn ask_if_known<T: DeserializeOwned>(
         &self,
         contract: &str,
         query: &impl Serialize,

@@ -33,6 +33,8 @@ export function ExitWords({ fee }: { fee: number }) {
   const { value: backing, error } = useBacking();
   if (!backing && error === undefined) return null;
   const symbol = backing && soleCoin(backing)?.asset.symbol;
+  // At a fixed price, there is a shortfall only if the DAO has spent backing.
+  const mayPayXms = !symbol || (backing.value ?? 0n) < backing.owed;
   const missing = listOf(
     unpriced
       .map((asset) => network.assetOf(asset))
@@ -54,9 +56,14 @@ export function ExitWords({ fee }: { fee: number }) {
       </p>
       <p>
         {t(
-          "Exits need no current price, and the contracts cannot pause them. No exit lowers the share of those who stay. A full dollar is not guaranteed: the reserve pays a shortfall in XMS, but a pause or a missing price stops that, so later exits can get less.",
+          "Exits need no current price, and the contracts cannot pause them. No exit lowers the share of those who stay.",
         )}{" "}
-        {limits &&
+        {mayPayXms &&
+          t(
+            "A full dollar is not guaranteed: the reserve pays a shortfall in XMS, but a pause or a missing price stops that, so later exits can get less.",
+          )}{" "}
+        {mayPayXms &&
+          limits &&
           t("The reserve pays at most {limit}, which may not cover a large shortfall.", {
             limit: xmsPerUsdm(limits),
           })}
@@ -69,7 +76,7 @@ export function ExitWords({ fee }: { fee: number }) {
           )}
         </p>
       )}
-      {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
+      {mayPayXms && pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
         <p className="note">{t("While redemption is paused, exits pay no XMS for a shortfall.")}</p>
       )}
     </div>

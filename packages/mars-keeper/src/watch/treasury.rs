@@ -5,7 +5,8 @@ use mars_client::Result;
 use mars_client::amount::decimal_text;
 use mars_client::moment::utc;
 use mars_types::treasury::{
-    CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
+    CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, ReserveLimitsResponse,
+    SolvencyResponse,
 };
 
 use crate::alerts::Alert;
@@ -68,10 +69,16 @@ pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 /// A trader who lowers XMS slowly never trips the guard, but has to redeem a lot to gain from it.
 pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
     let EpochResponse { day_budget, .. } = view.ask("treasury", &QueryMsg::Epoch {}).await?;
-    let used = day_budget.capacity.saturating_sub(day_budget.level);
-    let alert = (used > day_budget.level).then(|| {
-        let [used, size] = [used, day_budget.capacity].map(|usdm| decimal_text(usdm, 6));
-        Alert::new("redemptions", "daily budget", format!("{used} of {size} USDM are used"))
+    let reserve: Option<ReserveLimitsResponse> =
+        view.ask_if_known("treasury", &QueryMsg::ReserveLimits {}).await?;
+    // The daily budget leaves this limit out while XMS has no price, as when a thief has paused its pool.
+    let per_day = reserve.and_then(|response| response.limits).map(|limits| (limits.per_day, "XMS"));
+    let alert = [(day_budget, "USDM")].into_iter().chain(per_day).find_map(|(bucket, symbol)| {
+        let used = bucket.capacity.saturating_sub(bucket.level);
+        (used > bucket.level).then(|| {
+            let [used, size] = [used, bucket.capacity].map(|amount| decimal_text(amount, 6));
+            Alert::new("redemptions", "daily budget", format!("{used} of {size} {symbol} are used"))
+        })
     });
     Ok(alert.into_iter().collect())
 }

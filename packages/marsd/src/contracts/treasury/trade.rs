@@ -91,7 +91,10 @@ async fn draft_redemption(
         return Err(Failure::WouldRefuse { refusal: Box::new(refusal.clone()), advice });
     }
     let expected = match &simulation.receipt {
-        Some(receipt) => Some(Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?)),
+        Some(receipt) => {
+            warn::of_claim(context, receipt).await;
+            Some(Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?))
+        }
         None => None,
     };
     Ok(Draft { messages: vec![redeem], expected, receipt: Box::new(redeemed) })

@@ -4,7 +4,7 @@ use mars_client::chain::Chain;
 use mars_client::trade::{Offer, Quote, Way, appraise, token};
 use mars_client::warnings::{is_undercovered, redemption_lags};
 use mars_types::oracle::{self, MarketResponse};
-use mars_types::treasury::MintReceipt;
+use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, Queue, RedeemReceipt};
 use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::solvency::Solvency;
@@ -12,7 +12,7 @@ use crate::context::names::{ORACLE, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::loss::warn_of_distance;
 use crate::failure::Failure;
-use crate::output::figures::{decimal, percent};
+use crate::output::figures::{count, decimal, percent};
 
 pub async fn of_mint(context: &Context, chain: &Chain) {
     say(context, shortfall(context, chain).await);
@@ -34,6 +34,28 @@ async fn deposit(context: &Context, chain: &Chain, receipt: &MintReceipt) -> Res
 
 pub async fn of_redemption(context: &Context, chain: &Chain) {
     say(context, fall(context, chain).await);
+}
+
+/// Warns if the queued part of a redemption would wait for days.
+pub async fn of_claim(context: &Context, receipt: &RedeemReceipt) {
+    if receipt.claim.is_some()
+        && let Ok(days @ 1..) = days_to_pay(context, receipt).await
+    {
+        context.warn(format!(
+            "at today's limits, the claim waits at least {} to be paid in full; to get the treasury's assets at \
+             once, use marsd tx treasury exit",
+            count(days, "day")
+        ));
+    }
+}
+
+async fn days_to_pay(context: &Context, receipt: &RedeemReceipt) -> Result<u64, Failure> {
+    let chain = context.chain()?;
+    let Queue { waiting, .. } = ask(context, &chain, TREASURY, &QueryMsg::Queue {}).await?;
+    let EpochResponse { day_budget, .. } = ask(context, &chain, TREASURY, &QueryMsg::Epoch {}).await?;
+    let total = waiting.saturating_add(receipt.usdm).saturating_add(receipt.queued);
+    let days = total.saturating_sub(day_budget.level).checked_div(day_budget.capacity).unwrap_or_default();
+    Ok(days.u128().try_into().unwrap_or(u64::MAX))
 }
 
 fn say(context: &Context, found: Result<Option<String>, Failure>) {
@@ -69,7 +91,7 @@ async fn fall(context: &Context, chain: &Chain) -> Result<Option<String>, Failur
     let [now, price] = [market.mint, if is_old { market.redeem } else { market.payout_price() }]
         .map(|price| decimal(price.atomics().multiply_ratio(1u128, 10u128.pow(12)), 6));
     Ok(Some(format!(
-        "XMS has fallen to {now} USD, but redemptions still value it at {price} USD, and the queue can wait \
-         up to a day; to get the treasury's assets at once, use marsd tx treasury exit"
+        "XMS has fallen to {now} USD, but redemptions still value it at {price} USD, and the queue can take \
+         a day or longer; to get the treasury's assets at once, use marsd tx treasury exit"
     )))
 }

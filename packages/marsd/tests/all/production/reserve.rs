@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::approve;
 use super::bad_days::{as_dao, assert_says, pass};
+use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
 
 pub fn clients_show_the_daily_limit(mars: &Protocol) {
@@ -17,7 +18,11 @@ pub fn clients_show_the_daily_limit(mars: &Protocol) {
     );
     let refusal = mars.home.error(6, &["tx", "treasury", "redeem", "60000USDM", "--from", "minter"]);
     assert!(refusal["hint"].as_str().unwrap().starts_with("at most 25,075.2"), "{refusal}");
-    mars.run("tx treasury redeem 60000USDM --queue --from minter");
+    assert_says(
+        mars,
+        "tx treasury redeem 60000USDM --queue --from minter",
+        "warning: at today's limits, the claim waits at least 1 day",
+    );
     let available =
         || units(&mars.run("query treasury reserve-limits")["limits"]["per_day"]["level"]) / 1_000_000;
     assert!(available() < 5);
@@ -25,6 +30,10 @@ pub fn clients_show_the_daily_limit(mars: &Protocol) {
     assert!(available() > 600);
     mars.run("keeper once settle");
     assert!(available() < 5);
+
+    mars.run("tx swap pause swap:1 --from guardian");
+    let keeper = Service::start(&mars.home, &["keeper", "run", "guard"]);
+    assert!(keeper.logs("alert: redemptions daily budget").contains("of 100000 XMS are used"));
 }
 
 pub fn other_limits_are_proposed(mars: &Protocol) {
