@@ -18,7 +18,7 @@ use crate::{MILLION, THOUSAND};
 pub struct Mints {
     /// Time and USDM of each.
     history: Vec<(u64, u128)>,
-    /// The highest daily limit so far. It grows with the supply cap.
+    /// The highest daily limit so far. In stage 1, it grows with the supply cap.
     limit: u128,
 }
 
@@ -72,7 +72,7 @@ pub fn deposit(world: &mut World, who: Actor, token: Token, amount: u128) -> Out
 
 /// Needed whenever a call may close an epoch, which sets the supply cap.
 pub fn follow_limit(world: &mut World) {
-    let (percent, floor) = if world.scene.stage == Stage::One { (100, 10 * MILLION) } else { (5, MILLION) };
+    let (percent, floor) = if world.scene.stage == Stage::One { (100, 10 * MILLION) } else { (0, MILLION) };
     let mints = &mut world.scene.mints;
     let of_cap = world.mars.epoch().cap_user.u128() * percent / 100;
     mints.limit = mints.limit.max(of_cap).max(floor);

@@ -187,12 +187,11 @@ pub fn hold_xms_down(world: &mut World, percent: u64, seconds: u64) -> u128 {
     world.check_drain(|world| redeem_below_average(world, percent, seconds))
 }
 
-/// The trader's own liquidity makes the pool so deep that its depth no longer limits the budgets.
-pub fn hold_xms_down_in_deep_pool(world: &mut World, seconds: u64) -> u128 {
+/// The trader's own liquidity makes the pool so deep that its depth no longer limits the budgets or the supply cap.
+pub fn deepen_pool(world: &mut World) {
     world.mars.give(Owner, Attacker, Xms, world.mars.xms_of(Owner));
     let amounts: Vec<u128> = world.mars.reserves(XMS_USDC).iter().map(|reserve| reserve * 4).collect();
     world.mars.provide(Attacker, XMS_USDC, &amounts).unwrap();
-    hold_xms_down(world, 81, seconds)
 }
 
 /// Keeps the pool at `percent` of its daily average, redeems whenever the budgets allow, and buys the XMS back.

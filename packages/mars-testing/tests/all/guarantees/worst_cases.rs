@@ -135,7 +135,20 @@ fn holding_xms_down_takes_only_the_daily_limit() {
 #[test]
 fn a_trader_who_adds_liquidity_takes_no_more() {
     let world = &mut grown();
-    assert_reaches(world, DRAIN, |world| thefts::hold_xms_down_in_deep_pool(world, 3 * DAY));
+    thefts::deepen_pool(world);
+    assert_reaches(world, DRAIN, |world| thefts::hold_xms_down(world, 81, 3 * DAY));
+}
+
+/// Each USDM minted can take XMS in an exit, so the table's daily figure rests on this limit.
+#[test]
+fn in_stage_2_liquidity_raises_the_supply_cap_but_not_the_mint_limit() {
+    let world = &mut grown();
+    assert!(stage::enter_second(world, &mut Dice::of(&[1])).is_done());
+    thefts::deepen_pool(world);
+    (0..3).for_each(|_| thefts::calm(world));
+    let epoch = world.mars.epoch();
+    assert!(epoch.cap_user.u128() > 21 * MILLION, "{epoch:?}");
+    assert_eq!(epoch.mint_limit.capacity.u128(), MILLION);
 }
 
 #[test]
