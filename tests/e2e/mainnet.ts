@@ -83,7 +83,7 @@ export async function enterStageTwo(): Promise<void> {
   await marsd("dev set-balance governance 100MARS");
   await asDao("oracle set-source USDC --feeders feeder1,feeder2,feeder3,faucet,staker");
   for (const message of [
-    { update_params: { params: { ...params, mint_limit: { rate: 500, floor: "1000000000000" } } } },
+    { update_params: { params: { ...params, mint_limit: { rate: 0, floor: "1000000000000" } } } },
     { update_asset: { asset: { native: "sats" }, cap: "2000000000" } },
   ])
     await asDao(`wasm execute ${mars.network.address("treasury")} ${JSON.stringify(message)}`);

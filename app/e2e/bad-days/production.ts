@@ -99,7 +99,7 @@ export class Production {
       "governance",
     );
     await this.decree({
-      update_params: { params: { ...params, mint_limit: { rate: 500, floor: "1000000000000" } } },
+      update_params: { params: { ...params, mint_limit: { rate: 0, floor: "1000000000000" } } },
     });
     // Far more than the manual advises, so that a crash reaches holders.
     await this.decree({ update_asset: { asset: { native: "sats" }, cap: "1300000000" } });

@@ -38,9 +38,12 @@ pub async fn of_redemption(context: &Context, chain: &Chain) {
 
 /// Warns if the queued part of a redemption would wait for days.
 pub async fn of_claim(context: &Context, receipt: &RedeemReceipt) {
-    if receipt.claim.is_some()
-        && let Ok(days @ 1..) = days_to_pay(context, receipt).await
-    {
+    if receipt.claim.is_none() {
+        return;
+    }
+    if receipt.price.is_none() {
+        context.warn("XMS has no usable price, so the claim's wait is unknown, and may be weeks");
+    } else if let Ok(days @ 1..) = days_to_pay(context, receipt).await {
         context.warn(format!(
             "at today's limits, the claim waits at least {} to be paid in full; to get the treasury's assets at \
              once, use marsd tx treasury exit",

@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::approve;
 use super::bad_days::{as_dao, assert_says, pass};
+use crate::bench::text;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
 
@@ -32,6 +33,7 @@ pub fn clients_show_the_daily_limit(mars: &Protocol) {
     assert!(available() < 5);
 
     mars.run("tx swap pause swap:1 --from guardian");
+    assert_says(mars, "tx treasury redeem 1000USDM --queue --from minter --dry-run", "wait is unknown");
     let keeper = Service::start(&mars.home, &["keeper", "run", "guard"]);
     assert!(keeper.logs("alert: redemptions daily budget").contains("of 100000 XMS are used"));
 }
@@ -63,7 +65,13 @@ pub fn other_limits_are_proposed(mars: &Protocol) {
 
 pub fn exits_in_stage_two_get_limited_xms(mars: &Protocol) {
     let template: serde_json::Value = toml::from_str(&mars.text("tx gov template stage-2 BTC")).unwrap();
+    let doctor_warns =
+        || text(&mars.home.run(&["doctor"]).output().unwrap().stderr).contains("mint_limit.rate");
+    assert!(!doctor_warns());
     as_dao(mars, "oracle", &template["messages"][1]["execute"]["msg"]);
+    assert!(doctor_warns());
+    mars.run("tx treasury lower-limits --mint-rate 0 --from guardian");
+    assert!(!doctor_warns());
     // The XMS pool is quoted in USDC.
     for _ in 0..15 {
         mars.run("dev time increase 115s");
