@@ -272,10 +272,14 @@ async function everyCallAcrossAnEpoch(): Promise<void> {
 
 test("pokes, mints and redemptions have the gas to close an epoch", everyCallAcrossAnEpoch);
 
-test("a settlement has the gas for all claims that the refilled budget pays", () =>
+test("a settlement has the gas for all claims that a minute's budget pays", () =>
   undone(async () => {
+    // Production's limit pays only 17 USDM a minute. The highest one lets the most claims become payable.
+    const set_reserve_limits = { per_day: "1000000000000000", per_usdm: "0.6" };
+    await asDao(`wasm execute ${network.address("treasury")} ${JSON.stringify({ set_reserve_limits })}`);
+    await skip(epoch);
     await feed();
-    const { day_budget } = receiptOf(
+    const { epoch_budget } = receiptOf(
       await mars.query(network.query("treasury", { simulate_redeem: { usdm: "1000000" } })),
     );
     const redeem = (amount: bigint) =>
@@ -284,21 +288,16 @@ test("a settlement has the gas for all claims that the refilled budget pays", ()
         { asset: network.asset("USDM"), amount },
         { redeem: { min_out: "0", deadline: 2 ** 32, queue: true } },
       );
-    // The first claim holds up the others for a minute.
-    const queue = [BigInt(day_budget) + 20_000_000n, ...Array<bigint>(29).fill(10_000_000n)].map(redeem);
+    // The first claim holds up the others for several seconds.
+    const queue = [BigInt(epoch_budget) + 3_000_000_000n, ...Array<bigint>(29).fill(10_000_000n)].map(redeem);
     await send(queue);
     const settled = ({ events }: { events: object[] }) =>
       JSON.stringify(events).match(/wasm-mars_claim_settled/g)?.length;
-    // The reserve's limit pays about 17 USDM a minute.
-    const refill = async () => {
-      await skip(1_200);
-      await feed();
-    };
     const settle = [network.call("treasury", { settle: { limit: 30 } })];
     assert.equal(await undone(() => send(settle).then(settled)), 1);
-    assert.equal(await undone(() => send(settle, { onPlanned: refill }).then(settled)), 30);
+    assert.equal(await undone(() => send(settle, { onPlanned: () => skip(60) }).then(settled)), 30);
     const { gas_limit } = await result<{ gas_limit: string }>("tx treasury settle --from minter --dry-run");
-    await refill();
+    await skip(60);
     assert.equal(settled(await result(`tx treasury settle --from minter --gas ${gas_limit}`)), 30);
   }));
 
