@@ -32,10 +32,11 @@ export const execute = (sender: string, contract: string, msg: object, funds: Co
   value: MsgExecuteContract.fromPartial({ sender, contract, msg: toUtf8(JSON.stringify(msg)), funds }),
 });
 
-export type Action = (from: string) => EncodeObject;
-export const payment: Action = (fromAddress) => ({
+/** Only a payment has a receiver. Mints and swaps pay out to their sender. */
+export type Action = (from: string, to?: string) => EncodeObject;
+export const payment: Action = (fromAddress, toAddress = chain.address("trader")) => ({
   typeUrl: MsgSend.typeUrl,
-  value: { fromAddress, toAddress: chain.address("trader"), amount: coins(1_000, "uusdm") },
+  value: { fromAddress, toAddress, amount: coins(1_000, "uusdm") },
 });
 export const mint: Action = (from) =>
   execute(from, protocol.treasury, { mint: terms }, coins(1_000_000, "uusdc"));
@@ -46,6 +47,17 @@ export const swap: Action = (from) =>
     { swap: { route: [{ pool: 1, ask: { cw20: protocol.xms } }], ...terms } },
     coins(10_000, "uusdc"),
   );
+
+/** Messages that use much gas in little processor time: an account pays itself, in all three coins. */
+export const ballast = (address: string): EncodeObject[] =>
+  Array.from({ length: 5 }, () => ({
+    typeUrl: MsgSend.typeUrl,
+    value: {
+      fromAddress: address,
+      toAddress: address,
+      amount: ["uusdc", "uusdm", "uxms"].map((denom) => coin(1, denom)),
+    },
+  }));
 
 /** An account that counts its own sequence, and sends to one validator. */
 export class Sender {
@@ -72,6 +84,12 @@ export class Sender {
   /** Reads the account, which must exist before it can sign. */
   async load(): Promise<this> {
     this.#account = await chain.reader.getSequence(this.address);
+    return this;
+  }
+
+  /** Replaces `load` for an account that has never signed. */
+  unused(accountNumber: number): this {
+    this.#account = { accountNumber, sequence: 0 };
     return this;
   }
 

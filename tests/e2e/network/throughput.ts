@@ -1,113 +1,140 @@
-// Measures how many transactions one validator can admit, execute and index in a second, and prints a line of JSON for each
-// kind. Used by scripts/bench chain. All transactions are signed before the clock starts.
+// Measures how fast stock wasmd and marschaind admit, execute and index the same transactions, in alternating rounds.
+// Prints the rows of a table. Used by scripts/bench chain.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+
+import { DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
 
 import * as chain from "../chain.ts";
-import { output } from "../marsd.ts";
 import * as protocol from "../protocol.ts";
-import { height, home, network } from "./control.ts";
-import { type Action, crowd, mint, payment, type Sender, swap } from "./crowd.ts";
-import { type BlockResults, batch, type Checked, rpc } from "./rpc.ts";
+import { Contender } from "./contender.ts";
+import { type Action, mint, payment, Sender, swap } from "./crowd.ts";
+import { account, accountNumber, draw, PREFIX, privateKey } from "./population.ts";
 
-const count = Number(process.env["LOAD_COUNT"] ?? assert.fail("LOAD_COUNT is not set"));
-const ROUNDS = 3;
+const setting = (name: string) => process.env[name] ?? assert.fail(`${name} is not set`);
+const size = Number(setting("LOAD_ACCOUNTS"));
+const count = Number(setting("LOAD_COUNT"));
+const rounds = Number(setting("LOAD_ROUNDS"));
+const actions: Record<string, Action> = { payment, mint, swap };
+const kinds = setting("LOAD_KINDS")
+  .split(" ")
+  .map((kind) => ({ kind, action: actions[kind] ?? assert.fail(`unknown kind ${kind}`) }));
 /** Each has its own accounts, whose transactions must arrive in order. */
 const CONNECTIONS = 8;
-/** The most calls that a node takes in one request. */
-const BATCH = 10;
 /** Enough for a mint that closes an epoch. */
 const GAS = 600_000;
 
-/** Milliseconds of processor time that the node and this client have used, and of the clock. */
-function times(): Record<"node" | "client" | "clock", number> {
-  const [id] = readFileSync(join(home, "run/mars-0"), "utf8").split(" ");
-  const [user, system] = readFileSync(`/proc/${id}/stat`, "utf8").split(" ").slice(13, 15);
-  const own = process.cpuUsage();
-  return {
-    node: 10 * (Number(user) + Number(system)),
-    client: (own.user + own.system) / 1000,
-    clock: performance.now(),
-  };
-}
+const [wasmd, marschaind] = [new Contender("wasmd", 1), new Contender("marschaind", 0)];
+const pairs = draw(size);
+const senders = new Map<number, { sender: Sender; connection: number }>();
 
-/** Returns batches, each with one transaction of every sender. */
-async function sign(senders: Sender[], action: Action): Promise<string[][]> {
-  const batches = [];
-  while (batches.length * BATCH * CONNECTIONS < count) {
-    batches.push(await Promise.all(senders.map((sender) => sender.sign([action(sender.address)], GAS))));
-    // Lets idle connections close.
-    await sleep(0);
+/** Returns a round's transactions for each connection. The actions take turns. */
+async function sign(...mix: Action[]): Promise<string[][]> {
+  const lists = Array.from({ length: CONNECTIONS }, (): string[] => []);
+  for (let index = 0; index < count; index++) {
+    const { from, to } = pairs.next().value;
+    const { sender, connection } = senders.get(from) ?? {
+      sender: (await Sender.of(await DirectSecp256k1Wallet.fromKey(privateKey(from), PREFIX))).unused(
+        accountNumber(from),
+      ),
+      connection: senders.size % CONNECTIONS,
+    };
+    senders.set(from, { sender, connection });
+    const action = mix[index % mix.length] ?? assert.fail("no action");
+    lists[connection]?.push(await sender.sign([action(sender.address, account(to, size).address)], GAS));
   }
-  return batches;
+  return lists.filter((txs) => txs.length > 0);
 }
 
-/** Sends the batches, and waits until the node has indexed the last transaction. */
-async function send(batches: string[][]): Promise<void> {
-  let hash = "";
-  for (let txs of batches) {
-    while (txs.length > 0) {
-      const answers = await batch<Checked & { hash: string }>(
-        0,
-        "broadcast_tx_sync",
-        txs.map((tx) => ({ tx })),
+/** Checks that every transaction has succeeded. Returns the gas of each, by block. */
+async function verify(node: Contender, sent: number): Promise<number[][]> {
+  const blocks = (await node.results())
+    .map(({ txs_results }) => (txs_results ?? []).filter(({ gas_wanted }) => Number(gas_wanted) === GAS))
+    .filter((txs) => txs.length > 0);
+  for (const { code, log } of blocks.flat()) assert.equal(code, 0, `${node.name}: ${log}`);
+  assert.equal(blocks.flat().length, sent, `${node.name} has lost transactions`);
+  return blocks.map((txs) => txs.map(({ gas_used }) => Number(gas_used)));
+}
+
+function median(values: number[]): number {
+  const sorted = values.toSorted((one, other) => one - other);
+  return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
+}
+
+/** The median, and the range if there are several values. */
+function spread(values: number[], digits: number, unit = ""): string {
+  const range = ` (${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)})`;
+  return median(values).toFixed(digits) + unit + (values.length > 1 ? range : "");
+}
+
+function ratios(above: number[], below: number[]): string {
+  const paired = above.map((value, round) => value / (below[round] ?? NaN));
+  return spread(paired, 2, "×");
+}
+
+async function measure(kind: string, action: Action): Promise<void> {
+  const begin = (node: Contender) => ({
+    node,
+    start: node.processor(),
+    rates: [] as number[],
+    costs: [] as number[],
+  });
+  const both = [begin(wasmd), begin(marschaind)] as const;
+  for (let round = 1; round <= rounds; round++) {
+    const lists = await sign(action);
+    for (const { node, rates, costs } of round % 2 === 1 ? both : both.toReversed()) {
+      const before = node.processor();
+      if (action === mint) await node.feed();
+      const rate = (1000 * count) / (await node.run(lists));
+      const cost = (node.processor() - before) / count;
+      rates.push(rate);
+      costs.push(cost);
+      console.error(
+        `${kind} ${round}, ${node.name}: ${rate.toFixed(0)} a second, ${cost.toFixed(2)} ms each`,
       );
-      for (const { code, log } of answers)
-        assert.ok(code === 0 || log.includes("the mempool is crowded"), log);
-      hash = Buffer.from(answers.at(-1)?.hash ?? "", "hex").toString("base64");
-      txs = txs.filter((_, index) => answers[index]?.code !== 0);
-      if (txs.length > 0) await sleep(50);
     }
   }
-  for (
-    const end = Date.now() + 300_000;
-    !(await rpc(0, "tx", { hash }).catch(() => false));
-    await sleep(50)
-  ) {
-    assert.ok(Date.now() < end, "the last transaction is in no block");
+
+  const sent = rounds * count;
+  const end = async ({ node, start, rates, costs }: (typeof both)[number]) => {
+    const mean = [((await node.settle()) - start) / sent];
+    const blocks = await verify(node, sent);
+    const load = `${median(blocks.flat()).toFixed(0)}; ${(sent / blocks.length).toFixed(0)}`;
+    return { rates, costs, mean, load };
+  };
+  const [stock, ours] = [await end(both[0]), await end(both[1])];
+  for (const row of [
+    [
+      size,
+      kind,
+      "per second",
+      spread(stock.rates, 0),
+      spread(ours.rates, 0),
+      ratios(ours.rates, stock.rates),
+    ],
+    ["", "", "processor ms", spread(stock.costs, 2), spread(ours.costs, 2), ratios(stock.costs, ours.costs)],
+    [
+      "",
+      "",
+      "mean ms, until idle",
+      spread(stock.mean, 2),
+      spread(ours.mean, 2),
+      ratios(stock.mean, ours.mean),
+    ],
+    ["", "", "gas; number per block", stock.load, ours.load, ""],
+  ]) {
+    console.log(`| ${row.join(" | ")} |`);
   }
 }
 
-async function measure(
-  groups: Sender[][],
-  action: Action,
-): Promise<Record<"gas" | "rate" | "node" | "client", number>> {
-  const signed = await Promise.all(groups.map((senders) => sign(senders, action)));
-  await output("keeper", "once", "feed", "--config", join(home, "client/keeper.toml"));
-  const [sent, first, before] = [signed.flat(2).length, await height(), times()];
-  await Promise.all(signed.map(send));
-  const [after, last] = [times(), await height()];
-
-  const gas = [];
-  for (let block = first + 1; block <= last; block++) {
-    const read = () =>
-      rpc<BlockResults>(0, "block_results", { height: String(block) }).catch(() => undefined);
-    for (const { code, log, gas_wanted, gas_used } of (await chain.eventually("a block's results", 60, read))
-      .txs_results ?? []) {
-      if (Number(gas_wanted) !== GAS) continue;
-      assert.equal(code, 0, log);
-      gas.push(Number(gas_used));
-    }
-  }
-  assert.equal(gas.length, sent);
-  const each = (of: keyof typeof after) => (after[of] - before[of]) / sent;
-  return { gas: gas.at(-1) ?? 0, rate: 1000 / each("clock"), node: each("node"), client: each("client") };
+const warmUp = await sign(...kinds.map(({ action }) => action));
+for (const node of [wasmd, marschaind]) {
+  await node.feed();
+  await node.run(warmUp);
+  await node.settle();
+  await verify(node, count);
 }
-
-// Encoding every block for its watcher would take a tenth of the node's time.
-await network("kill", "keeper");
-const senders = await crowd(CONNECTIONS * BATCH, 1);
-const groups = Array.from({ length: CONNECTIONS }, (_, index) =>
-  senders.slice(index * BATCH, (index + 1) * BATCH),
-);
-for (const [kind, action] of Object.entries({ payment, mint, swap })) {
-  const rounds = [];
-  while (rounds.length < ROUNDS) rounds.push(await measure(groups, action));
-  const median = rounds.sort((one, other) => one.rate - other.rate)[Math.floor(ROUNDS / 2)];
-  console.log(JSON.stringify({ kind, ...median }));
-}
-assert.deepEqual(await protocol.brokenInvariants(), []);
+for (const { kind, action } of kinds) await measure(kind, action);
+// A token's invariant reads every balance, which a query's gas allows only in a small state.
+if (size <= 1_000) assert.deepEqual(await marschaind.awake(protocol.brokenInvariants), []);
 chain.disconnect();
