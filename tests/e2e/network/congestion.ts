@@ -1,4 +1,5 @@
-// Prices, pauses and exits get through while a crowd keeps the blocks of four validators full of mints and swaps.
+// Prices, pauses and exits get through while a crowd keeps the blocks of four validators full. Most of its transactions
+// use nearly all the gas that they ask for, so it does not matter which of the two a proposer counts.
 // ci/network --congestion runs this. CONGESTION_SECONDS shortens it.
 
 import assert from "node:assert/strict";
@@ -11,11 +12,11 @@ import type { EncodeObject } from "@cosmjs/proto-signing";
 import type { Coin } from "@cosmjs/stargate";
 
 import * as chain from "../chain.ts";
-import { output, result } from "../marsd.ts";
+import { result } from "../marsd.ts";
 import * as protocol from "../protocol.ts";
-import { Blocks } from "./blocks.ts";
+import { Blocks, type Included } from "./blocks.ts";
 import { get, height, home, marsRest, until } from "./control.ts";
-import { crowd, execute, mint, Sender, swap } from "./crowd.ts";
+import { ballast, crowd, execute, mint, Sender, swap } from "./crowd.ts";
 
 const SECONDS = Number(process.env["CONGESTION_SECONDS"] ?? 300);
 const NODES = [0, 1, 2, 3];
@@ -24,8 +25,12 @@ const BLOCK_GAS = 50_000_000;
 const CROWD = 800;
 /** The crowd's gas price, as a multiple of the minimum. The feeders may not pay that much. */
 const BID = 3;
+/** Accounts start this far apart, because a node takes only so many connections at once. */
+const STAGGER_MS = 2;
 
 const sum = (numbers: number[]) => numbers.reduce((total, one) => total + one, 0);
+const asked = (txs: Included[]) => sum(txs.map(({ gasWanted }) => gasWanted));
+const used = (txs: Included[]) => sum(txs.map(({ gasUsed }) => gasUsed));
 
 /** The contract calls of a `marsd tx` command. */
 async function calls(role: chain.Role, ...command: string[]): Promise<EncodeObject[]> {
@@ -42,10 +47,47 @@ function rehearsals(): number[] {
     .sort((one, other) => one - other);
 }
 
+/** Mints with `marsd`, and returns the gas that it asked for. */
+async function mintAs(role: chain.Role): Promise<number> {
+  const { gas_wanted } = await result<{ gas_wanted: string }>(
+    "tx",
+    "treasury",
+    "mint",
+    "1000USDC",
+    "--from",
+    role,
+  );
+  return Number(gas_wanted);
+}
+
+/** Lets every account mint three times, with the messages of `marsd`. Returns the mints of the fullest block. */
+async function rush(senders: Sender[], blocks: Blocks, gas: number): Promise<Included[]> {
+  await Promise.all(
+    senders.map(async (sender, index) => {
+      const messages = [mint(sender.address), execute(sender.address, protocol.usdm, { to_coins: {} })];
+      await sleep(STAGGER_MS * index);
+      for (let turn = 0; turn < 3; turn++) {
+        const included = await sender.send(blocks, messages, gas);
+        if (included) assert.equal(included.code, 0, included.log);
+      }
+    }),
+  );
+  return blocks.seen
+    .map((txs) => txs.filter(({ gasWanted }) => gasWanted === gas))
+    .reduce((most, txs) => (txs.length > most.length ? txs : most));
+}
+
+/** The gas limit of ballast: 3% more than one transaction has used. */
+async function weighBallast([sender]: Sender[], blocks: Blocks): Promise<number> {
+  const included = await sender?.send(blocks, ballast(sender.address), 1_000_000);
+  assert.ok(included?.code === 0, included?.log);
+  return Math.ceil(1.03 * included.gasUsed);
+}
+
 after(chain.disconnect);
 
 test("prices, pauses and exits get through full blocks", async (t) => {
-  for (const role of ["trader", "staker"]) await output("tx", "treasury", "mint", "1000USDC", "--from", role);
+  const mintGas = Math.max(await mintAs("trader"), await mintAs("staker"));
   const senders = await crowd(CROWD, NODES.length);
   const assets = [{ cw20: protocol.xms }, ...(await protocol.assets()).map(({ asset }) => asset)];
   const blocks = new Blocks(await height());
@@ -55,11 +97,20 @@ test("prices, pauses and exits get through full blocks", async (t) => {
     return blocks.stop();
   });
 
+  const mints = await rush(senders, blocks, mintGas);
+  t.diagnostic(
+    `the fullest block held ${mints.length} mints, which asked for ${mintGas} gas each and used ${used(mints)} in all`,
+  );
+
+  const ballastGas = await weighBallast(senders, blocks);
+  function order(address: string, index: number): [EncodeObject[], number] {
+    if (index % 15 === 0) return [[mint(address)], mintGas];
+    if (index % 15 === 1) return [[swap(address)], 200_000];
+    return [ballast(address), ballastGas];
+  }
   const crowding = senders.map(async (sender, index) => {
-    const [action, gas] = index % 2 === 0 ? [mint, 400_000] : [swap, 300_000];
-    // A node takes only so many connections at once.
-    await sleep(2 * index);
-    while (isCrowded) await sender.send(blocks, [action(sender.address)], gas, BID);
+    await sleep(STAGGER_MS * index);
+    while (isCrowded) await sender.send(blocks, ...order(sender.address, index), BID);
   });
   await until(
     "the crowd's gas price",
@@ -116,10 +167,11 @@ test("prices, pauses and exits get through full blocks", async (t) => {
 
   const all = crowded.flat();
   const failed = all.filter(({ code }) => code !== 0);
-  const full = crowded.filter((txs) => sum(txs.map(({ gasWanted }) => gasWanted)) > 0.99 * BLOCK_GAS);
+  const full = crowded.filter((txs) => asked(txs) + ballastGas > BLOCK_GAS);
+  const usage = used(all) / (crowded.length * BLOCK_GAS);
   t.diagnostic(`${full.length} of ${crowded.length} blocks in ${seconds.toFixed(0)} s were full`);
   t.diagnostic(
-    `${all.length} transactions used ${sum(all.map(({ gasUsed }) => gasUsed))} gas, and ${failed.length} failed`,
+    `${all.length} transactions used ${(100 * usage).toFixed(0)}% of their blocks' gas, and ${failed.length} failed`,
   );
   t.diagnostic(
     `blocks for a pause: ${pauses}; for an exit that outbids: ${outbidding}; for marsd's exit: ${defaults}`,
@@ -128,8 +180,8 @@ test("prices, pauses and exits get through full blocks", async (t) => {
     `a rehearsal took ${times[0]} to ${times.at(-1)} ms, with a median of ${times[times.length >> 1]} ms`,
   );
   assert.equal(full.length, crowded.length, "the crowd fills every block");
-  // A mint that has to close an epoch needs more gas than these have.
-  assert.ok(failed.length < 0.05 * all.length, failed[0]?.log);
+  assert.ok(usage > 0.8, "the blocks use most of their gas");
+  assert.equal(failed.length, 0, failed[0]?.log);
   assert.ok(Math.max(...pauses) <= 3, "a pause takes at most 3 blocks");
   assert.ok(Math.max(...outbidding) <= 3, "an exit that outbids the crowd takes at most 3 blocks");
   assert.ok(Math.max(...defaults) <= 20, "an exit with marsd's defaults takes at most 20 blocks");
