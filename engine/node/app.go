@@ -6,16 +6,19 @@ import (
 	"io"
 
 	"cosmossdk.io/log"
+	"cosmossdk.io/store/rootmulti"
 	wasmd "github.com/CosmWasm/wasmd/app"
 	wasmkeeper "github.com/CosmWasm/wasmd/x/wasm/keeper"
 	abci "github.com/cometbft/cometbft/abci/types"
 	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
 	dbm "github.com/cosmos/cosmos-db"
 	"github.com/cosmos/cosmos-sdk/baseapp"
+	"github.com/cosmos/cosmos-sdk/client"
 	"github.com/cosmos/cosmos-sdk/server"
 	"github.com/cosmos/cosmos-sdk/server/api"
 	serverconfig "github.com/cosmos/cosmos-sdk/server/config"
 	servertypes "github.com/cosmos/cosmos-sdk/server/types"
+	sdk "github.com/cosmos/cosmos-sdk/types"
 	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
 	"github.com/cosmos/cosmos-sdk/types/mempool"
 	"github.com/prometheus/client_golang/prometheus"
@@ -46,17 +49,22 @@ func open(
 	}
 	// With any other, the setting mempool.max-txs would change which blocks this node accepts.
 	options = append(options, baseapp.SetMempool(mempool.NoOpMempool{}))
-	var wasmOptions []wasmkeeper.Option
+	wasmOptions := []wasmkeeper.Option{wasmkeeper.WithMessageHandlerDecorator(weighMessages)}
 	if cast.ToBool(settings.Get("telemetry.enabled")) {
 		wasmOptions = append(wasmOptions, wasmkeeper.WithVMCacheMetrics(prometheus.DefaultRegisterer))
 	}
 	// Loading seals the app, so it has to wait until our parts are in place.
 	app := wasmd.NewWasmApp(logger, db, trace, false, settings, wasmOptions, options...)
 	app.SetName(appName)
-	rules := withFeeRule(app.BankKeeper, withPlainJSON(verifyingOnce(app.AccountKeeper, queueSettings.places, app.AnteHandler())))
+	rules := verifyingOnce(app.AccountKeeper, queueSettings.places, app.AnteHandler())
+	rules = withFeeRule(app.BankKeeper, withLimits(withPlainJSON(rules)))
 	n := &node{app, newQueue(queueSettings, app, rules), &quote{minPrices: queueSettings.minPrices}}
-	app.SetAnteHandler(n.quote.watch(n.queue.admit))
+	app.SetTxDecoder(weighingFirst{app.TxConfig()}.TxDecoder())
+	app.SetAnteHandler(n.afterRestart(n.quote.watch(n.queue.admit)))
+	app.SetPostHandler(estimateWeight)
 	app.SetPrepareProposal(n.queue.propose)
+	app.SetProcessProposal(weighProposal)
+	expireGradually(app)
 	refundStranded(app)
 	registerUpgrades(app)
 
@@ -68,6 +76,21 @@ func open(
 	}
 	// The virtual machine forgets its pins when the process ends.
 	return n, app.WasmKeeper.InitializePinnedCodes(app.NewUncachedContext(true, cmtproto.Header{}))
+}
+
+// afterRestart gives admission and simulations the height and time of the last block. Until a restarted node commits
+// one, the SDK assumes the genesis, where all account numbers are 0, so no pause could wait for that first block.
+func (n *node) afterRestart(next sdk.AnteHandler) sdk.AnteHandler {
+	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
+		if ctx.IsCheckTx() && ctx.BlockHeight() == 0 && n.LastBlockHeight() > 0 {
+			last, err := n.CommitMultiStore().(*rootmulti.Store).GetCommitInfo(n.LastBlockHeight())
+			if err != nil {
+				return ctx, err
+			}
+			ctx = ctx.WithBlockHeight(last.Version).WithBlockTime(last.Timestamp)
+		}
+		return next(ctx, tx, simulate)
+	}
 }
 
 func (n *node) CheckTx(request *abci.RequestCheckTx) (*abci.ResponseCheckTx, error) {
@@ -108,6 +131,11 @@ func (n *node) Query(ctx context.Context, request *abci.RequestQuery) (*abci.Res
 func (n *node) RegisterAPIRoutes(server *api.Server, settings serverconfig.APIConfig) {
 	n.quote.serve(server.Router)
 	n.WasmApp.RegisterAPIRoutes(server, settings)
+}
+
+// RegisterTxService protects the query that decodes a stranger's transaction.
+func (n *node) RegisterTxService(context client.Context) {
+	n.WasmApp.RegisterTxService(context.WithTxConfig(weighingFirst{context.TxConfig}))
 }
 
 // openLatest opens the app for the SDK's commands, whose interface has no room for an error.

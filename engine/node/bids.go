@@ -13,16 +13,26 @@ import (
 // urgent is the rank of a transaction that goes first, whatever it offers.
 const urgent = math.MaxFloat64
 
-// bid is a transaction that waits for a block.
+// bid is a transaction that waits for a block. It is not kept decoded, which can take 80 times the memory.
 type bid struct {
-	tx    signing.Tx
-	bytes cmttypes.Tx
-	key   cmttypes.TxKey
-	turns []turn  // one for each signer
-	payer string  // the bytes of the fee payer's address
-	price float64 // as a multiple of the minimum gas price of the fee's coin
-	rank  float64 // set by a ranking
-	age   int     // in blocks
+	bytes   cmttypes.Tx
+	key     cmttypes.TxKey
+	purpose purpose
+	turns   []turn  // one for each signer
+	gas     uint64  // its limit
+	price   float64 // as a multiple of the minimum gas price of the fee's coin
+	age     int     // in blocks
+
+	// Known once the chain's rules have passed it.
+	payer  string         // the bytes of the fee payer's address
+	source sdk.AccAddress // of the fee: the granter, or else the payer
+	fee    sdk.Coins
+	weight uint64
+	places int // in the mempool
+
+	// Set by a ranking.
+	rank     float64
+	reserved bool // whether it has a relayer's places
 }
 
 // turn is a sequence number of an account. The chain executes at most one transaction for each.
@@ -69,15 +79,20 @@ func gasFor(fee sdk.Coins, prices sdk.DecCoins) (gas float64) {
 
 // ranking gives bids their ranks, in the order of their arrival.
 type ranking struct {
-	urgentGas map[string]uint64  // what is left of each urgent payer's share
-	lastRanks map[string]float64 // by signer
+	urgentGas     map[string]uint64  // what is left of each urgent payer's share
+	relayerPlaces map[string]int     // and of each relayer's
+	lastRanks     map[string]float64 // by signer
 }
 
-// newRanking gives the urgent payers equal shares of half a block, and ranks the bids that wait already.
-func newRanking(urgentPayers []string, blockGas uint64, waiting []*bid) *ranking {
-	r := &ranking{map[string]uint64{}, map[string]float64{}}
-	for _, payer := range urgentPayers {
-		r.urgentGas[payer] = blockGas / 2 / uint64(len(urgentPayers))
+// newRanking gives the urgent payers equal shares of half a block, and the relayers of a tenth of the mempool. Then it
+// ranks the bids that wait already.
+func newRanking(settings queueSettings, blockGas uint64, waiting []*bid) *ranking {
+	r := &ranking{map[string]uint64{}, map[string]int{}, map[string]float64{}}
+	for _, payer := range settings.urgentPayers {
+		r.urgentGas[payer] = blockGas / 2 / uint64(len(settings.urgentPayers))
+	}
+	for _, relayer := range settings.relayers {
+		r.relayerPlaces[relayer] = settings.places / 10 / len(settings.relayers)
 	}
 	for _, b := range waiting {
 		r.add(b)
@@ -88,7 +103,7 @@ func newRanking(urgentPayers []string, blockGas uint64, waiting []*bid) *ranking
 // next returns the rank that a bid would get.
 func (r *ranking) next(b *bid) float64 {
 	rank := b.price
-	if left, found := r.urgentGas[b.payer]; found && b.tx.GetGas() <= left {
+	if left, found := r.urgentGas[b.payer]; found && b.gas <= left {
 		rank = urgent
 	}
 	// No bid outranks its signers' earlier ones, so a stable sort keeps their sequences in order.
@@ -100,10 +115,17 @@ func (r *ranking) next(b *bid) float64 {
 	return rank
 }
 
+func (r *ranking) reserves(b *bid) bool {
+	return b.places <= r.relayerPlaces[b.payer]
+}
+
 func (r *ranking) add(b *bid) {
 	b.rank = r.next(b)
 	if b.rank == urgent {
-		r.urgentGas[b.payer] -= b.tx.GetGas()
+		r.urgentGas[b.payer] -= b.gas
+	}
+	if b.reserved = r.reserves(b); b.reserved {
+		r.relayerPlaces[b.payer] -= b.places
 	}
 	for _, turn := range b.turns {
 		r.lastRanks[turn.signer] = b.rank

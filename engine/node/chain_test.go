@@ -36,6 +36,7 @@ var (
 	// The holder has all coins, and operates the only validator.
 	holder    = sdk.AccAddress(key.PubKey().Address())
 	validator = sdk.ValAddress(holder)
+	vote      = abci.VoteInfo{Validator: abci.Validator{Address: consensus.Address(), Power: 7}, BlockIdFlag: cmtproto.BlockIDFlagCommit}
 )
 
 // chain is an app without consensus. Its blocks hold whatever a test proposes, as a dishonest validator's could.
@@ -117,7 +118,7 @@ func launch(t *testing.T, start program, listed ...string) *chain {
 
 // state reads and writes the state of the last block.
 func (c *chain) state() sdk.Context {
-	return c.NewUncachedContext(false, cmtproto.Header{Height: c.LastBlockHeight()})
+	return c.NewUncachedContext(false, cmtproto.Header{Height: c.LastBlockHeight(), Time: time.Unix(c.LastBlockHeight(), 0)})
 }
 
 func (c *chain) signAt(sequence uint64, fee sdk.Coins, messages ...sdk.Msg) sdk.Tx {
@@ -141,7 +142,6 @@ func (c *chain) payment(fee sdk.Coins) []byte {
 
 func (c *chain) finalize(txs ...[]byte) (*abci.ResponseFinalizeBlock, error) {
 	height := c.LastBlockHeight() + 1
-	vote := abci.VoteInfo{Validator: abci.Validator{Address: consensus.Address(), Power: 7}, BlockIdFlag: cmtproto.BlockIDFlagCommit}
 	return c.abci.FinalizeBlock(&abci.RequestFinalizeBlock{
 		Height: height, Time: time.Unix(height, 0), Txs: txs, DecidedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
 	})

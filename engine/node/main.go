@@ -1,8 +1,8 @@
 // Command marschaind is the node of the Mars chain, and the client of its validators and multisig signers.
 //
-// It runs wasmd's app, and adds three rules of consensus (fees.go, signing.go and transfers.go), the upgrade plans that
-// introduce them, and an auction of crowded blocks. engine/build sets the address prefix, the home folder and the
-// version when it links the program.
+// It runs wasmd's app, and adds rules of consensus for fees, signatures, transfers and the work of a block, the upgrade
+// plans that introduce them, and an auction of crowded blocks. engine/build sets the address prefix, the home folder
+// and the version when it links the program.
 package main
 
 import (

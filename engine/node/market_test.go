@@ -31,6 +31,7 @@ type user int
 const (
 	feeder user = iota
 	guardian
+	relayer
 	alice
 	bob
 	carol
@@ -43,6 +44,11 @@ func (u user) address() sdk.AccAddress { return sdk.AccAddress(u.key().PubKey().
 
 func (u user) pays(uxms int64) sdk.Msg {
 	return banktypes.NewMsgSend(u.address(), holder, sdk.NewCoins(sdk.NewInt64Coin("uxms", uxms)))
+}
+
+// burns returns messages that use up this much gas.
+func (u user) burns(gas int) []sdk.Msg {
+	return slices.Repeat([]sdk.Msg{u.pays(1)}, gas/10_000)
 }
 
 // market is a chain with small blocks, and a mempool of 100 places that it keeps as CometBFT does. Stock wasmd executes
@@ -59,6 +65,7 @@ func newMarket(t *testing.T) *market {
 		"consensus.timeout_propose": "1h",
 		"mempool.size":              100,
 		"mars.urgent-payers":        []string{feeder.address().String(), guardian.address().String()},
+		"mars.relayers":             relayer.address().String(),
 	}))}
 	for _, c := range []*chain{m.chain, m.peer} {
 		for u := range users {
@@ -81,6 +88,7 @@ type offer struct {
 	times    float64 // the minimum price in uxms
 	fee      string  // instead of times
 	memo     string
+	expires  time.Time
 	messages []sdk.Msg
 	mode     signing.SignMode
 }
@@ -94,6 +102,7 @@ func (m *market) signed(o offer) []byte {
 	builder.SetGasLimit(gas)
 	builder.SetFeeAmount(coins(m.t, cmp.Or(o.fee, fmt.Sprintf("%.0fuxms", math.Round(float64(gas)*0.08*cmp.Or(o.times, 1))))))
 	builder.SetMemo(o.memo)
+	builder.SetTimeoutTimestamp(o.expires)
 
 	key, mode := o.from.key(), cmp.Or(o.mode, signing.SignMode_SIGN_MODE_DIRECT)
 	blank := signing.SignatureV2{PubKey: key.PubKey(), Data: &signing.SingleSignatureData{SignMode: mode}, Sequence: o.sequence}
@@ -128,9 +137,19 @@ func (m *market) send(o offer) []byte {
 
 func (m *market) proposal() [][]byte {
 	height := m.LastBlockHeight() + 1
-	response, err := m.abci.PrepareProposal(&abci.RequestPrepareProposal{Height: height, Time: time.Unix(height, 0), MaxTxBytes: 1 << 20})
+	response, err := m.abci.PrepareProposal(&abci.RequestPrepareProposal{
+		Height: height, Time: time.Unix(height, 0), MaxTxBytes: 1 << 20,
+		LocalLastCommit: abci.ExtendedCommitInfo{Votes: []abci.ExtendedVoteInfo{{Validator: vote.Validator, BlockIdFlag: vote.BlockIdFlag}}},
+	})
 	require.NoError(m.t, err)
+	require.True(m.t, m.votesFor(response.Txs...))
 	return response.Txs
+}
+
+func (m *market) votesFor(txs ...[]byte) bool {
+	response, err := m.abci.ProcessProposal(&abci.RequestProcessProposal{Height: m.LastBlockHeight() + 1, Txs: txs})
+	require.NoError(m.t, err)
+	return response.IsAccepted()
 }
 
 // proposes checks the node's next block, and commits it.

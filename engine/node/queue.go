@@ -3,6 +3,7 @@ package main
 import (
 	"math"
 	"slices"
+	"time"
 
 	wasmd "github.com/CosmWasm/wasmd/app"
 	abci "github.com/cometbft/cometbft/abci/types"
@@ -14,6 +15,9 @@ import (
 
 // maxWait is how many blocks a transaction may wait. Until it is gone, it holds up its signers' later ones.
 const maxWait = 10
+
+// placeWeight is the weight of decoding for which a transaction takes another place, as it does for its bytes.
+const placeWeight = 40_000
 
 // queue decides which transactions stay in CometBFT's mempool, and in which order. CometBFT itself would show a
 // proposer only the oldest. None of this is consensus.
@@ -42,37 +46,49 @@ func (q *queue) admit(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, e
 		return q.ante(ctx, tx, simulate)
 	}
 	bytes := cmttypes.Tx(ctx.TxBytes())
-	b := &bid{tx: signed, bytes: bytes, key: bytes.Key(), turns: turnsOf(signed), price: priceOf(signed, q.minPrices)}
-	if old := q.outbidBy(b); old != nil {
-		return q.replace(ctx, old, b)
+	b := &bid{
+		bytes: bytes, key: bytes.Key(), purpose: purposeOf(signed), turns: turnsOf(signed), gas: signed.GetGas(),
+		price: priceOf(signed, q.minPrices),
 	}
-	ctx, err := q.ante(ctx, tx, false)
+	if old := q.outbidBy(b); old != nil {
+		return q.replace(ctx, old, b, signed)
+	}
+	ctx, err := q.check(ctx, b, signed)
 	if err != nil {
 		return ctx, err
 	}
-	b.payer = string(signed.FeePayer())
 	if q.ranking == nil {
-		q.ranking = newRanking(q.urgentPayers, blockGas(ctx), nil)
+		q.ranking = newRanking(q.queueSettings, blockGas(ctx), nil)
 	}
-	if err := q.checkRoom(b, q.ranking.next(b)); err != nil {
+	if err := q.checkRoom(b, q.ranking.next(b)); err != nil && !q.ranking.reserves(b) {
 		return ctx, err
 	}
 	q.push(b)
 	return ctx, nil
 }
 
+// check applies the chain's rules to a new bid, and completes it.
+func (q *queue) check(ctx sdk.Context, b *bid, tx signing.Tx) (sdk.Context, error) {
+	ctx, err := q.ante(ctx, tx, false)
+	if err != nil {
+		return ctx, err
+	}
+	b.payer, b.source, b.fee, b.weight = string(tx.FeePayer()), tx.FeeGranter(), tx.GetFee(), scaleOf(ctx).weight()
+	if b.source == nil {
+		b.source = tx.FeePayer()
+	}
+	b.places = 1 + max(len(b.bytes)/q.placeBytes, int(scaleOf(ctx).shape/placeWeight))
+	return ctx, nil
+}
+
 // checkRoom keeps the mempool from filling up, because CometBFT would then refuse everybody without asking the app.
-// The minimum price may fill 40% of it, and each doubling 4% more. The last 20% are for urgent payers.
+// The minimum price may fill 40% of it, and each doubling 4% more. The last 20% are for urgent payers and relayers.
 func (q *queue) checkRoom(b *bid, rank float64) error {
 	share := min(0.4+0.04*math.Log2(max(rank, 1)), 0.8)
-	if rank != urgent && float64(q.taken+q.placesOf(b)) > share*float64(q.places) {
+	if rank != urgent && float64(q.taken+b.places) > share*float64(q.places) {
 		return sdkerrors.ErrInsufficientFee.Wrap("the mempool is crowded: offer a higher gas price")
 	}
 	return nil
-}
-
-func (q *queue) placesOf(b *bid) int {
-	return 1 + len(b.bytes)/q.placeBytes
 }
 
 func (q *queue) push(b *bid) {
@@ -83,7 +99,7 @@ func (q *queue) push(b *bid) {
 
 func (q *queue) index(b *bid) {
 	q.byKey[b.key], q.byTurn[b.turns[0]] = b, b
-	q.taken += q.placesOf(b)
+	q.taken += b.places
 }
 
 // remove forgets the transactions of a block.
@@ -106,22 +122,23 @@ func (q *queue) hasBacklog() bool {
 // refresh rebuilds the queue, and the mempool's state, after a block. It does not leave that to CometBFT's recheck,
 // which has a replacement behind its signer's later transactions.
 func (q *queue) refresh(ctx sdk.Context) {
-	// The best bids keep a quarter of the mempool. A newcomer stays for one proposal in any case, so bids that will
-	// never be paid cannot push it out.
-	stays, room := map[*bid]bool{}, q.places/4
+	// The best bids keep a quarter of the mempool, so that the minimum price finds room after every block. Nobody pays
+	// for checking them again, so that has a time limit too.
+	stays, places, deadline := map[*bid]bool{}, q.places/4, time.Now().Add(q.timeLimit)
 	for _, b := range bestFirst(q.waiting) {
-		room -= q.placesOf(b)
-		stays[b] = b.age == 0 || room >= 0 && b.age < maxWait
+		if b.age >= maxWait || !b.reserved && (b.places > places || time.Now().After(deadline)) {
+			continue
+		}
+		if _, _, stays[b] = q.charge(ctx.WithIsReCheckTx(true), b); stays[b] && !b.reserved {
+			places -= b.places
+		}
 	}
 	before := q.waiting
-	q.waiting, q.taken, q.ranking = nil, 0, newRanking(q.urgentPayers, blockGas(ctx), nil)
+	q.waiting, q.taken, q.ranking = nil, 0, newRanking(q.queueSettings, blockGas(ctx), nil)
 	clear(q.byKey)
 	clear(q.byTurn)
 	for _, b := range before {
-		if !stays[b] {
-			continue
-		}
-		if _, paid := q.charge(ctx.WithIsReCheckTx(true), b); paid {
+		if stays[b] {
 			b.age++
 			q.push(b)
 		}
@@ -131,19 +148,21 @@ func (q *queue) refresh(ctx sdk.Context) {
 // recheck tells CometBFT what refresh has decided.
 func (q *queue) recheck(tx cmttypes.Tx) *abci.ResponseCheckTx {
 	if b := q.byKey[tx.Key()]; b != nil {
-		return &abci.ResponseCheckTx{GasWanted: int64(b.tx.GetGas())}
+		return &abci.ResponseCheckTx{GasWanted: int64(b.gas)}
 	}
 	err := sdkerrors.ErrInvalidRequest.Wrap("the transaction was outbid or replaced, or is no longer valid")
 	return sdkerrors.ResponseCheckTxWithEvents(err, 0, 0, nil, false)
 }
 
 // charge takes a bid's fee and sequences from a state, and returns the context for its messages.
-func (q *queue) charge(ctx sdk.Context, b *bid) (next sdk.Context, paid bool) {
+func (q *queue) charge(ctx sdk.Context, b *bid) (next sdk.Context, tx sdk.Tx, paid bool) {
 	paid = atomically(ctx.WithTxBytes(b.bytes), func(branch sdk.Context) (err error) {
-		next, err = q.ante(branch, b.tx, false)
+		if tx, err = q.app.TxConfig().TxDecoder()(b.bytes); err == nil {
+			next, err = q.ante(branch, tx, false)
+		}
 		return err
 	})
-	return next.WithMultiStore(ctx.MultiStore()), paid
+	return next.WithMultiStore(ctx.MultiStore()), tx, paid
 }
 
 // atomically keeps the writes of a step, unless it fails or panics, as it does when it runs out of gas.

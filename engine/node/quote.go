@@ -28,6 +28,7 @@ const (
 type quote struct {
 	minPrices sdk.DecCoins
 	fees      []sdk.Coins // of the current block
+	asked     uint64      // the gas that they bought, which exceeds the block gas if much of it stays unused
 	// The fees of the last blocks, in full blocks at the minimum price. One is too few, because a small transaction can
 	// displace a large one.
 	recent  [5]float64
@@ -40,6 +41,7 @@ func (q *quote) watch(next sdk.AnteHandler) sdk.AnteHandler {
 		ctx, err := next(ctx, tx, simulate)
 		if paying, ok := tx.(sdk.FeeTx); ok && err == nil && ctx.ExecMode() == sdk.ExecModeFinalize {
 			q.fees = append(q.fees, paying.GetFee())
+			q.asked += paying.GetGas()
 		}
 		return ctx, err
 	}
@@ -55,7 +57,7 @@ func (q *quote) endBlock(blockGas uint64, crowded bool) {
 		gas += gasFor(fee, q.minPrices)
 	}
 	copy(q.recent[1:], q.recent[:])
-	q.recent[0], q.fees = gas/float64(blockGas), nil
+	q.recent[0], q.fees, q.asked = gas/float64(max(blockGas, q.asked)), nil, 0
 	q.percent.Store(int64(min(100*slices.Max(q.recent[:])+0.5, 1e12)))
 }
 

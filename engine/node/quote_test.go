@@ -74,3 +74,12 @@ func TestPricesHaveTheFormatsOfFeemarket(t *testing.T) {
 		require.Contains(t, response.Body.String(), expected)
 	}
 }
+
+func TestUnusedGasDoesNotRaiseTheQuote(t *testing.T) {
+	m := newMarket(t)
+	m.send(offer{from: bob, gas: fullBlock})
+	m.commit()
+	m.flood(offer{from: alice, times: 2})
+	require.Greater(t, len(m.commit(m.proposal()...)), 20)
+	require.Equal(t, 0.04, m.usdmPrice())
+}

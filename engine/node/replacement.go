@@ -1,13 +1,14 @@
 package main
 
 import (
-	"bytes"
+	"crypto/sha256"
 	"slices"
 
-	codectypes "github.com/cosmos/cosmos-sdk/codec/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	txtypes "github.com/cosmos/cosmos-sdk/types/tx"
+	"github.com/cosmos/cosmos-sdk/x/auth/signing"
 	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
+	"google.golang.org/protobuf/encoding/protowire"
 )
 
 // minRaise is the 10% by which a replacement must raise the gas price, less what rounding can take.
@@ -23,30 +24,28 @@ func (q *queue) outbidBy(b *bid) *bid {
 		return nil
 	}
 	old := q.byTurn[b.turns[0]]
-	if old == nil || b.price <= minRaise*old.price || !slices.Equal(old.turns, b.turns) || !doTheSame(old, b) {
+	if old == nil || b.price <= minRaise*old.price || !slices.Equal(old.turns, b.turns) || old.purpose != b.purpose {
 		return nil
 	}
 	return old
 }
 
-func doTheSame(a, b *bid) bool {
-	messages := func(of *bid) []*codectypes.Any {
-		return of.tx.(interface{ GetProtoTx() *txtypes.Tx }).GetProtoTx().Body.Messages
+// purpose is the hash of a transaction's messages and memo.
+type purpose [sha256.Size]byte
+
+func purposeOf(tx signing.Tx) purpose {
+	parts := protowire.AppendString(nil, tx.GetMemo())
+	for _, message := range tx.(interface{ GetProtoTx() *txtypes.Tx }).GetProtoTx().Body.Messages {
+		parts = protowire.AppendBytes(protowire.AppendString(parts, message.TypeUrl), message.Value)
 	}
-	return a.tx.GetMemo() == b.tx.GetMemo() && slices.EqualFunc(messages(a), messages(b), func(x, y *codectypes.Any) bool {
-		return x.TypeUrl == y.TypeUrl && bytes.Equal(x.Value, y.Value)
-	})
+	return sha256.Sum256(parts)
 }
 
 // replace checks a bid as if the old one had never come, and puts it in its place. After an error, the SDK discards
 // the changes to the mempool's state.
-func (q *queue) replace(ctx sdk.Context, old, b *bid) (sdk.Context, error) {
-	source := old.tx.FeeGranter()
-	if source == nil {
-		source = old.tx.FeePayer()
-	}
-	if fee := old.tx.GetFee(); !fee.IsZero() {
-		if err := q.app.BankKeeper.SendCoinsFromModuleToAccount(ctx, authtypes.FeeCollectorName, source, fee); err != nil {
+func (q *queue) replace(ctx sdk.Context, old, b *bid, tx signing.Tx) (sdk.Context, error) {
+	if !old.fee.IsZero() {
+		if err := q.app.BankKeeper.SendCoinsFromModuleToAccount(ctx, authtypes.FeeCollectorName, old.source, old.fee); err != nil {
 			return ctx, err
 		}
 	}
@@ -54,7 +53,7 @@ func (q *queue) replace(ctx sdk.Context, old, b *bid) (sdk.Context, error) {
 	if err != nil {
 		return ctx, err
 	}
-	checked, err := q.ante(ctx, b.tx, false)
+	checked, err := q.check(ctx, b, tx)
 	if err != nil {
 		return checked, err
 	}
@@ -62,15 +61,14 @@ func (q *queue) replace(ctx sdk.Context, old, b *bid) (sdk.Context, error) {
 		return checked, err
 	}
 
-	b.payer = string(b.tx.FeePayer())
 	position := slices.Index(q.waiting, old)
-	rank := newRanking(q.urgentPayers, blockGas(ctx), q.waiting[:position]).next(b)
-	// An urgent payer's share does not limit its replacements, so they get no reserved room.
+	rank := newRanking(q.queueSettings, blockGas(ctx), q.waiting[:position]).next(b)
+	// A payer's share does not limit its replacements, so they get no reserved room.
 	if err := q.checkRoom(b, min(rank, b.price)); err != nil {
 		return checked, err
 	}
 	q.waiting[position] = b
-	q.ranking = newRanking(q.urgentPayers, blockGas(ctx), q.waiting)
+	q.ranking = newRanking(q.queueSettings, blockGas(ctx), q.waiting)
 	delete(q.byKey, old.key)
 	q.index(b)
 	return checked, nil

@@ -10,7 +10,7 @@ import (
 func TestAReplacementKeepsItsSignersLaterTransactions(t *testing.T) {
 	m := newMarket(t)
 	old, second := m.send(offer{from: alice}), m.send(offer{from: alice, sequence: 1, times: 3})
-	backlog := m.send(offer{from: bob, gas: fullBlock, times: 1.05})
+	backlog := m.send(offer{from: bob, gas: fullBlock, times: 1.05, messages: bob.burns(fullBlock)})
 	require.Equal(t, [][]byte{backlog}, m.proposal())
 
 	first := m.send(offer{from: alice, times: 1.1})

@@ -31,6 +31,9 @@ const marsTemplate = `
 # The addresses of the feeders, the guardian and the guards. In a crowded block, the transactions whose fees they pay go
 # first, each address within an equal share of half the block's gas.
 urgent-payers = []
+
+# The addresses of IBC relayers. They have equal shares of a tenth of the mempool, but bid for blocks like anybody else.
+relayers = []
 `
 
 // appSettings is the content of app.toml.
@@ -74,7 +77,7 @@ func appDefaults() appSettings {
 func cometDefaults() *cmtconfig.Config {
 	settings := cmtconfig.DefaultConfig()
 	settings.Consensus.TimeoutCommit = time.Second
-	// The queue keeps all of it decoded.
+	// Sixteen full blocks.
 	settings.Mempool.MaxTxsBytes = 64 << 20
 	return settings
 }
@@ -93,10 +96,11 @@ func writeCometDefaults(home string) error {
 type queueSettings struct {
 	minPrices    sdk.DecCoins
 	urgentPayers []string // the bytes of their addresses
-	places       int      // in CometBFT's mempool
-	placeBytes   int      // a longer transaction takes several places
+	relayers     []string
+	places       int // in CometBFT's mempool
+	placeBytes   int // a longer transaction takes several places
 
-	rehearsalTime time.Duration // half of what other validators wait for a proposal
+	timeLimit time.Duration // for a rehearsal or a recheck: half of what other validators wait for a proposal
 }
 
 func readQueueSettings(settings servertypes.AppOptions) (q queueSettings, err error) {
@@ -104,21 +108,31 @@ func readQueueSettings(settings servertypes.AppOptions) (q queueSettings, err er
 		return q, errors.New("config.toml: mempool.recheck must be true, or outbid transactions would fill the mempool")
 	}
 	defaults := cometDefaults()
-	q.rehearsalTime = cmp.Or(cast.ToDuration(settings.Get("consensus.timeout_propose")), defaults.Consensus.TimeoutPropose) / 2
+	q.timeLimit = cmp.Or(cast.ToDuration(settings.Get("consensus.timeout_propose")), defaults.Consensus.TimeoutPropose) / 2
 	q.places = cmp.Or(cast.ToInt(settings.Get("mempool.size")), defaults.Mempool.Size)
 	q.placeBytes = max(1, cmp.Or(cast.ToInt(settings.Get("mempool.max_txs_bytes")), int(defaults.Mempool.MaxTxsBytes))/q.places)
 
-	// `config set` and environment variables give a list as one text.
-	payers := strings.Join(cast.ToStringSlice(settings.Get("mars.urgent-payers")), " ")
-	for _, text := range strings.Fields(strings.ReplaceAll(payers, ",", " ")) {
-		payer, err := sdk.AccAddressFromBech32(text)
-		if err != nil {
-			return q, fmt.Errorf("app.toml: mars.urgent-payers: %q is not an address: %w", text, err)
-		}
-		if !slices.Contains(q.urgentPayers, string(payer)) {
-			q.urgentPayers = append(q.urgentPayers, string(payer))
-		}
+	if q.urgentPayers, err = readAddresses(settings, "mars.urgent-payers"); err != nil {
+		return q, err
+	}
+	if q.relayers, err = readAddresses(settings, "mars.relayers"); err != nil {
+		return q, err
 	}
 	q.minPrices, err = sdk.ParseDecCoins(cast.ToString(settings.Get(server.FlagMinGasPrices)))
 	return q, err
+}
+
+func readAddresses(settings servertypes.AppOptions, name string) (addresses []string, err error) {
+	// `config set` and environment variables give a list as one text.
+	list := strings.Join(cast.ToStringSlice(settings.Get(name)), " ")
+	for _, text := range strings.Fields(strings.ReplaceAll(list, ",", " ")) {
+		address, err := sdk.AccAddressFromBech32(text)
+		if err != nil {
+			return nil, fmt.Errorf("app.toml: %s: %q is not an address: %w", name, text, err)
+		}
+		if !slices.Contains(addresses, string(address)) {
+			addresses = append(addresses, string(address))
+		}
+	}
+	return addresses, nil
 }

@@ -10,11 +10,13 @@ import (
 // escrowOffset is what the genesis and takeOver add to the escrow counters. It dwarfs every real supply.
 var escrowOffset = math.NewIntWithDecimal(1, 36)
 
-// takeOverIfStock lets a chain on stock wasmd skip the plan fee-coins. A chain that was launched on this node has not
-// applied that plan either, but its genesis has raised the escrow counter of the staking coin.
+// takeOverIfStock lets a chain on stock wasmd skip the earlier plans. A chain that was launched on this node has not
+// applied them either, but its genesis has raised the escrow counter of the staking coin.
 func takeOverIfStock(ctx sdk.Context, app *wasmd.WasmApp) error {
-	if applied, err := app.UpgradeKeeper.GetDoneHeight(ctx, "fee-coins"); err != nil || applied != 0 {
-		return err
+	for _, plan := range []string{"fee-coins", "signing"} {
+		if applied, err := app.UpgradeKeeper.GetDoneHeight(ctx, plan); err != nil || applied != 0 {
+			return err
+		}
 	}
 	denom, err := app.StakingKeeper.BondDenom(ctx)
 	if err != nil || app.TransferKeeper.GetTotalEscrowForDenom(ctx, denom).Amount.GT(escrowOffset.QuoRaw(2)) {

@@ -16,6 +16,8 @@ var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
 	"fee-coins": takeOver,
 	// The rules of signing.go and transfers.go need no state, only that all nodes start them at the same height.
 	"signing": takeOverIfStock,
+	// Nor do those of limits.go, contracts.go and grants.go.
+	"limits": takeOverIfStock,
 }
 
 // A node halts as soon as the chain schedules a plan that it already knows, so it must not know wasmd's own.

@@ -26,7 +26,7 @@ func polluted(t *testing.T) *chain {
 }
 
 func (c *chain) takeOver(listed ...string) {
-	c.upgrade("signing", listed...)
+	c.upgrade("limits", listed...)
 }
 
 // upgrade does what the proposal does, and changes the program when stock wasmd stops.
@@ -111,17 +111,18 @@ func TestStockWasmdCannotContinueAfterTheTakeover(t *testing.T) {
 
 	c.run(stock)
 	_, err := c.finalize()
-	require.ErrorContains(t, err, "upgrade handler is missing for signing")
+	require.ErrorContains(t, err, "upgrade handler is missing for limits")
 }
 
 func TestAChainIsTakenOverOnlyOnce(t *testing.T) {
-	moved := polluted(t)
+	moved, skipped := polluted(t), polluted(t)
+	skipped.upgrade("signing", "uusdm")
 	moved.upgrade("fee-coins", "uusdm")
 	launched := launch(t, ours, "stake", "uusdm")
 	raiseEscrowCounters(launched.state(), launched.WasmApp) // as its genesis does
 
-	for _, c := range []*chain{moved, launched} {
-		plan := upgradetypes.Plan{Name: "signing", Height: c.LastBlockHeight() + 1}
+	for _, c := range []*chain{moved, skipped, launched} {
+		plan := upgradetypes.Plan{Name: "limits", Height: c.LastBlockHeight() + 1}
 		require.NoError(t, c.UpgradeKeeper.ScheduleUpgrade(c.state(), plan))
 		c.block()
 		applied, err := c.UpgradeKeeper.GetDoneHeight(c.state(), plan.Name)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"crypto/sha256"
 	"fmt"
 
 	storetypes "cosmossdk.io/store/types"
@@ -10,6 +11,9 @@ import (
 	"github.com/cosmos/cosmos-sdk/x/auth/signing"
 	"github.com/hashicorp/golang-lru/v2/expirable"
 )
+
+// maxRemembered is the most signers that a transaction can have and still be verified only once.
+const maxRemembered = 2
 
 // verifyingOnce spares a block the signatures that this node has verified on admission. The SDK charges their gas and
 // checks their sequences either way, so a node that never saw the transaction gets the same result.
@@ -22,7 +26,7 @@ func verifyingOnce(accounts ante.AccountKeeper, capacity int, next sdk.AnteHandl
 		key := cmttypes.Tx(ctx.TxBytes()).Key()
 		if !ctx.IsCheckTx() {
 			state, found := verified.Peek(key)
-			return next(ctx.WithIsSigverifyTx(!found || state != signedState(ctx, accounts, tx)), tx, false)
+			return next(ctx.WithIsSigverifyTx(!found || state == "" || state != signedState(ctx, accounts, tx)), tx, false)
 		}
 		state := signedState(ctx, accounts, tx)
 		ctx, err := next(ctx, tx, false)
@@ -33,12 +37,17 @@ func verifyingOnce(accounts ante.AccountKeeper, capacity int, next sdk.AnteHandl
 	}
 }
 
-// signedState describes everything, besides a transaction's bytes, that decides whether its signatures are valid.
+// signedState hashes everything, besides a transaction's bytes, that decides whether its signatures are valid. It
+// returns nothing if they must be verified again.
 func signedState(ctx sdk.Context, accounts ante.AccountKeeper, tx sdk.Tx) string {
 	// Before the first block, all account numbers count as 0.
 	state := fmt.Appendf(nil, "%q %t", ctx.ChainID(), ctx.BlockHeight() == 0)
 	// After an error, the SDK refuses the transaction.
 	signers, _ := tx.(signing.Tx).GetSigners()
+	// These reads use no gas.
+	if len(signers) > maxRemembered {
+		return ""
+	}
 	for _, signer := range signers {
 		account := accounts.GetAccount(ctx.WithGasMeter(storetypes.NewInfiniteGasMeter()), signer)
 		if account == nil {
@@ -49,5 +58,6 @@ func signedState(ctx sdk.Context, accounts ante.AccountKeeper, tx sdk.Tx) string
 			state = fmt.Appendf(state, " %s %x", key.Type(), key.Bytes())
 		}
 	}
-	return string(state)
+	hash := sha256.Sum256(state)
+	return string(hash[:])
 }

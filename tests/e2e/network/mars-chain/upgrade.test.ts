@@ -114,6 +114,6 @@ if (isPrevious)
   test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async () => {
     const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
     const before = await counter();
-    await upgrade("signing.json");
+    await upgrade("limits.json");
     assert.deepEqual(await counter(), before, "the plan does not take the chain for one of stock wasmd");
   });

@@ -145,7 +145,8 @@ pub async fn upgrades(chain: &Chain) -> Finding {
 fn known_plans(app: &str, version: &str) -> &'static [&'static str] {
     match app {
         NODE if version.starts_with("0.17.") => &["fee-coins"],
-        NODE => &["fee-coins", "signing"],
+        NODE if version.starts_with("0.18.") => &["fee-coins", "signing"],
+        NODE => &["fee-coins", "signing", "limits"],
         _ => &["v0.60"],
     }
 }
@@ -188,8 +189,9 @@ mod tests {
     const DAY: u64 = 86_400;
 
     #[test]
-    fn the_plan_signing_halts_only_nodes_that_have_it() {
-        assert!(known_plans(NODE, "0.18.0").contains(&"signing"));
+    fn a_plan_halts_only_nodes_that_have_it() {
+        assert!(known_plans(NODE, "0.19.0").contains(&"limits"));
+        assert_eq!(known_plans(NODE, "0.18.0"), ["fee-coins", "signing"]);
         assert_eq!(known_plans(NODE, "0.17.0"), ["fee-coins"]);
         assert_eq!(known_plans("WasmApp", "0.61.15"), ["v0.60"]);
     }
