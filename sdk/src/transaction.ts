@@ -6,6 +6,12 @@ export type Event = { type: string; attributes: readonly { key: string; value: s
 export type TxResult = { code: number; codespace?: string; log: string; events: Event[]; gas_used?: string };
 export type Transaction = { hash: string; height: string; tx_result: TxResult };
 
+/**
+ * Whether a transaction used its sequence and paid its fee. Any other failure proves nothing: a proposer can list the
+ * same bytes before or after their success, and the index keeps the last result.
+ */
+export const usedItsSequence = ({ code, events }: TxResult): boolean => !code || events?.length > 0;
+
 /** The attributes of an event by name. */
 export const attributesOf = (event: Event): Record<string, string> =>
   Object.fromEntries(event.attributes.map(({ key, value }) => [key, value]));

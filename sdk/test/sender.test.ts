@@ -21,6 +21,7 @@ import { message } from "./protobuf.js";
 
 const wallet = await DirectSecp256k1Wallet.fromKey(new Uint8Array(32).fill(1), "mars");
 const payment = [{ to: "mars1you", coins: [{ denom: "umars", amount: "1" }] }];
+const feeEvent = { type: "tx", attributes: [] };
 
 /** A chain without an index. `broadcast` gives the response, and puts the account's transactions into blocks. */
 async function chain(
@@ -120,7 +121,9 @@ test("a transaction whose sequence another one took is certainly not sent", asyn
 
 test("a failure in a block is reported as such", async () => {
   const { sender } = await chain(includes({ code: 0 }), ({ method }) =>
-    method === "block_results" ? { txs_results: [{ code: 11, log: "out of gas" }] } : undefined,
+    method === "block_results"
+      ? { txs_results: [{ code: 11, log: "out of gas", events: [feeEvent] }] }
+      : undefined,
   );
   await expect(sender.send(payment)).rejects.toThrow(TransactionFailed);
 });
@@ -350,6 +353,73 @@ test.each([
     },
   );
   await expect(sender.send(payment, { signal: AbortSignal.abort() })).rejects.toMatchObject(outcome);
+});
+
+test.each(vectors.listings)("$name", async ({ listings: rows, resent = 0, discards_results, outcome }) => {
+  const listings = (rows as [number, string, number, boolean][]).map(([height, name, code, paid]) => {
+    const log = code === 11 ? "no block gas left" : `reason ${code}`;
+    return { height, name, paid, tx_result: { code, codespace: "sdk", log, events: paid ? [feeEvent] : [] } };
+  });
+  const signed = ({ name }: { name: string }): string => {
+    const raw = TxRaw.decode(fromBase64(sent[0] ?? ""));
+    const change = { other: { memo: "food" }, alike: { timeoutHeight: 9_000n } }[name];
+    const bodyBytes = TxBody.encode({ ...TxBody.decode(raw.bodyBytes), ...change }).finish();
+    return toBase64(TxRaw.encode({ ...raw, bodyBytes }).finish());
+  };
+  const patience = new AbortController();
+  let looks = 0;
+  const { sender, sent } = await chain(
+    (_tx, _blocks, count) => ({ code: count === 1 ? 0 : resent, codespace: "sdk" }),
+    ({ method, params }): unknown => {
+      if (sent.length === 0) return undefined;
+      const height = Number(params.height) || Math.max(...listings.map((each) => each.height));
+      const block = listings.filter((each) => each.height === height);
+      if (method === "tx" && ++looks === 2) patience.abort();
+      if (method === "tx") return listings.filter(({ name }) => name === "own").at(-1);
+      if (method === "block") return { block: { data: { txs: block.map(signed) } } };
+      if (method === "block_results")
+        return discards_results
+          ? new Error("not persisting")
+          : { txs_results: block.map((each) => each.tx_result) };
+      const isUsed = listings.some((each) => each.paid && each.height <= height);
+      return params.path?.endsWith("Account") ? atSequence(isUsed ? 2 : 1, height) : undefined;
+    },
+  );
+  const found = await sender.send(payment, { signal: patience.signal }).then(
+    ({ height }) => `succeeded in ${height}`,
+    (error) => {
+      if (error instanceof OutcomeUnknown) return error.lookalike ? "lookalike" : "unknown";
+      return error instanceof TransactionFailed ? `failed: ${error.message}` : error.reason;
+    },
+  );
+  expect(found).toBe(outcome);
+});
+
+test.each(vectors.drops)("$name", async ({ listings, balances, resent, outcome }) => {
+  const patience = new AbortController();
+  const { sender, sent } = await chain(
+    (_tx, _blocks, count) => {
+      if (count > 1) patience.abort();
+      return count > 1 ? { code: resent, codespace: "sdk", log: "insufficient funds" } : { code: 0 };
+    },
+    ({ params }): unknown => {
+      if (sent.length === 0) return undefined;
+      const height = Number(params.height) || 2;
+      if (params.path?.endsWith("Account")) return atSequence(1 + listings.length, height);
+      const coins = message([1, message([1, "umars"], [2, `${balances[height - 1]}`])]);
+      return params.path?.endsWith("AllBalances") ? abci(coins, height) : undefined;
+    },
+  );
+  await expect(sender.send(payment, { signal: patience.signal })).rejects.toMatchObject(
+    outcome === "unknown" ? unknown : { reason: outcome, message: "insufficient funds" },
+  );
+});
+
+test("a node that cannot simulate is told its setting", async () => {
+  const { sender } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.endsWith("Simulate") ? abci("unknown query path: unknown request") : undefined,
+  );
+  await expect(sender.send(payment)).rejects.toThrow("grpc.enable");
 });
 
 test.each([

@@ -6,6 +6,7 @@ mod delivery;
 mod fee_market;
 mod lookup;
 mod pace;
+mod unpaid;
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
@@ -39,6 +40,8 @@ use crate::{Error, Result, http};
 /// A small query that every chain has. Like all, it names the height of its state.
 const AUTH_PARAMS: &str = "/cosmos.auth.v1beta1.Query/Params";
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
+const NO_SIMULATIONS: &str = "unknown query path: this node cannot simulate transactions; set grpc.enable or \
+                              api.enable to true in its app.toml, or use another node";
 /// A simulation can take long if the transaction stores code.
 const SIMULATION_BUDGET: Duration = Duration::from_secs(130);
 /// Blocks of a local chain take half a second.
@@ -489,7 +492,10 @@ impl Chain {
         let request = SimulateRequest { tx: None, tx_bytes };
         let answer: Result<SimulateResponse, Refused> = self.try_query(SIMULATE, &request).await?;
         // Every error is one of the simulated transaction, even if its code means "not found".
-        let response = answer.map_err(Error::Rejected)?;
+        let response = answer.map_err(|refused| match refused.log.starts_with("unknown query path") {
+            true => Error::Rejected(Refused { log: NO_SIMULATIONS.into(), ..refused }),
+            false => Error::Rejected(refused),
+        })?;
         let events = response.result.unwrap_or_default().events.into_iter().map(|event| {
             let attributes =
                 event.attributes.into_iter().map(|pair| Attribute { key: pair.key, value: pair.value });

@@ -58,9 +58,11 @@ pub struct Refused {
 impl Refused {
     /// Codes of the codespace `sdk`.
     pub const INSUFFICIENT_FEE: u32 = 13;
+    pub(crate) const INSUFFICIENT_FUNDS: u32 = 5;
     pub(crate) const IN_MEMPOOL: u32 = 19;
     pub(crate) const MEMPOOL_FULL: u32 = 20;
     pub(crate) const EXPIRED: u32 = 30;
+    pub(crate) const WRONG_SEQUENCE: u32 = 32;
 
     /// Whether this is the Cosmos SDK's error with this code.
     pub fn is_sdk(&self, code: u32) -> bool {

@@ -21,7 +21,7 @@ export class WouldFail extends NodeError {
   override name = "WouldFail";
 }
 
-/** The transaction failed in a block. It cost its fee and changed nothing else. */
+/** The transaction failed in a block. It cost at most its fee, and changed nothing else. */
 export class TransactionFailed extends Error {
   override name = "TransactionFailed";
   readonly hash: string;

@@ -5,9 +5,10 @@ import { type Coin, decodeTxRaw } from "@cosmjs/proto-signing";
 import { AuthInfo, TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
 import { latestBlock, runQuery } from "../node.js";
+import { bankBalances } from "../query.js";
 import type { Rpc } from "../rpc.js";
 import { sleep } from "../sleep.js";
-import type { Event, Transaction, TxResult } from "../transaction.js";
+import { type Event, type Transaction, type TxResult, usedItsSequence } from "../transaction.js";
 import { fromBase64, fromHex, toBase64, toHex } from "../wire.js";
 import { NotSent, OutcomeUnknown, TransactionFailed } from "./errors.js";
 import { accountOf } from "./simulate.js";
@@ -43,13 +44,14 @@ type Checked = { code?: number; codespace?: string; log?: string };
 const POLL = 1_000;
 const LATE_POLL = 15_000;
 const RESEND = 5_000;
+const NO_FUNDS = 5;
 const EXPIRED = 30;
 const WRONG_SEQUENCE = 32;
 /**
  * No funds for the fee, already in the mempool, a full mempool, expiry, a wrong sequence. A second copy can meet
  * these after the first has succeeded, if a proxy sends the transaction twice.
  */
-const INCONCLUSIVE = [5, 19, 20, EXPIRED, WRONG_SEQUENCE];
+const INCONCLUSIVE = [NO_FUNDS, 19, 20, EXPIRED, WRONG_SEQUENCE];
 
 export const hashOf = (tx: string): string => toHex(sha256(fromBase64(tx))).toUpperCase();
 
@@ -92,7 +94,8 @@ export async function submit(rpc: Rpc, pending: Pending, mayRaise: boolean): Pro
 
 /**
  * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
- * `TransactionFailed`, with `NotSent` if it expired or was replaced, or with `OutcomeUnknown` on `signal`.
+ * `TransactionFailed`, with `NotSent` if it expired, was replaced or lost the coins for its fee, or with
+ * `OutcomeUnknown` on `signal`.
  * The result can have a hash from `replaces`. Any other version ends in `OutcomeUnknown`, with its `lookalike`.
  */
 export const follow = (rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> =>
@@ -126,11 +129,37 @@ export async function track(
     const late = Date.now() > pending.until;
     if (!late && Date.now() >= resendAt) {
       await resend(pending);
+      const refusal = await droppedForItsFee(rpc, pending).catch(() => undefined);
+      if (refusal && pending === latest()) throw new NotSent("rejected", refusal);
       resendAt = Date.now() + RESEND;
     }
     await sleep(Math.min(wait, late ? LATE_POLL : POLL));
   }
 }
+
+/**
+ * The node's refusal, if the sender has lost the coins for the fee since the signing. The Mars chain drops such a
+ * transaction without listing it. The refusal alone could come from a node that lags, or has executed it.
+ */
+async function droppedForItsFee(rpc: Rpc, pending: Pending): Promise<string | undefined> {
+  const { sender, sequence, after, replaces, tx } = pending;
+  const { fee } = decodeTxRaw(fromBase64(tx)).authInfo;
+  if (replaces || !fee || fee.granter) return undefined;
+  const canPay = ({ value }: { value: Map<string, bigint> }) =>
+    fee.amount.every(({ denom, amount }) => (value.get(denom) ?? 0n) >= BigInt(amount));
+  const balances = (height?: number) => runQuery(rpc, bankBalances(sender), height);
+  const now = await balances();
+  if (canPay(now) || now.height <= after) return undefined;
+  // Nodes misreport heights, so the proof uses only states that were asked for by height.
+  if (canPay(await balances(now.height)) || !canPay(await balances(after))) return undefined;
+  if ((await runQuery(rpc, accountOf(sender), now.height)).value.sequence > sequence) return undefined;
+  const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
+  return codespace === "sdk" && code === NO_FUNDS ? log : undefined;
+}
+
+/** Whether a transaction failed only because of the place that the proposer gave it. */
+const isMisplaced = ({ code, codespace, log }: TxResult): boolean =>
+  (codespace === "sdk" && code === WRONG_SEQUENCE) || /no block gas left/.test(log);
 
 /** Max blocks to read per poll. */
 const BLOCKS = 20;
@@ -149,12 +178,13 @@ function signersOf(tx: string): string[] {
 
 /**
  * Queries the index, and scans blocks if the sequence was used but the index has no entry. Nodes misreport
- * heights, so absence proves nothing until the transaction has expired, or another has succeeded with its sequence.
+ * heights, so absence proves nothing until the transaction has expired, or another has used its sequence.
  */
 class Search {
   private readonly rpc: Rpc;
   private readonly latest: () => Pending;
   private sequenceUsed = false;
+  private recheckAt = 0;
   /** The next block to read. */
   private height: number;
 
@@ -166,13 +196,17 @@ class Search {
 
   async look(): Promise<Outcome | undefined> {
     const { hash: newest, replaces = [] } = this.latest();
+    let unpaid: Found | undefined;
     for (const hash of [newest, ...(this.sequenceUsed ? replaces : [])]) {
       const params = { hash: toBase64(fromHex(hash)), prove: false };
       // Some proxies block the method, so even without a response the blocks are worth a try.
       const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
-      if (indexed?.tx_result && this.isOutcome(hash, indexed.tx_result)) return { ...indexed, hash };
+      if (!indexed?.tx_result) continue;
+      if (usedItsSequence(indexed.tx_result)) return { ...indexed, hash };
+      unpaid = { ...indexed, hash };
     }
-    return this.sequenceUsed ? this.readBlocks() : this.readAccount();
+    if (this.sequenceUsed) return this.readBlocks();
+    return (await this.readAccount()) ?? (unpaid && (await this.isLasting(unpaid)) ? unpaid : undefined);
   }
 
   private async readAccount(): Promise<"expired" | undefined> {
@@ -186,15 +220,23 @@ class Search {
     return proof.value.sequence > sequence ? undefined : "expired";
   }
 
-  /** Blocks can hold several versions. All but one fail before they pay their fee, and so have no events. */
-  private isOutcome(version: string, { code, codespace, events }: TxResult): boolean {
-    if (!code || events?.length) return true;
-    const { hash, replaces } = this.latest();
-    return (
-      version === hash &&
-      replaces === undefined &&
-      !(codespace === "sdk" && [EXPIRED, WRONG_SEQUENCE].includes(code))
-    );
+  /**
+   * Whether a failure without a fee is as final as the rejection of a first broadcast: the node refuses the
+   * transaction again for the same reason, and its sequence is unused after that.
+   */
+  private async isLasting({ height, tx_result }: Found): Promise<boolean> {
+    const pending = this.latest();
+    if (this.sequenceUsed || pending.replaces || isMisplaced(tx_result) || Date.now() < this.recheckAt)
+      return false;
+    this.recheckAt = Date.now() + RESEND;
+    if (Date.now() <= pending.until) {
+      const again = await broadcast(this.rpc, pending);
+      if (again?.code !== tx_result.code || again.codespace !== tx_result.codespace) return false;
+    }
+    // A node that lags cannot answer for a given height.
+    const account = accountOf(pending.sender);
+    const newest = Math.max(Number(height), (await runQuery(this.rpc, account)).height);
+    return (await runQuery(this.rpc, account, newest)).value.sequence <= pending.sequence;
   }
 
   private async readBlocks(): Promise<Outcome | undefined> {
@@ -213,9 +255,8 @@ class Search {
       for (const [at, each] of contenders) {
         const [hash, tx_result] = [hashOf(each), txs_results[at]];
         if (tx_result === undefined) return undefined;
-        if (doTheSame(each, tx) && this.isOutcome(hash, tx_result))
-          return { hash, height, tx_result, tx: each };
-        if (!tx_result.code) return "replaced";
+        if (!usedItsSequence(tx_result)) continue;
+        return doTheSame(each, tx) ? { hash, height, tx_result, tx: each } : "replaced";
       }
     }
     return undefined;

@@ -48,6 +48,11 @@ export async function simulate(
     data,
     read: (bytes) => SimulateResponse.decode(bytes),
     shownAs: { message: "simulate" },
+  }).catch((error: Error) => {
+    if (error.message.startsWith("unknown query path"))
+      error.message +=
+        ". To simulate transactions, the node needs grpc.enable or api.enable in its app.toml.";
+    throw error;
   });
   return { gas: Number(value.gasInfo?.gasUsed ?? 0), events: value.result?.events ?? [] };
 }

@@ -2,8 +2,8 @@
 //!
 //! What is sent again is the same bytes, or a replacement with the same sequence, so a chain executes the messages
 //! at most once. That a node does not find a transaction proves nothing, because the node may lag. There are two
-//! proofs: its sequence is unused after its last block, or a block shows another transaction that has succeeded
-//! with that sequence.
+//! proofs: its sequence is unused after its last block, or a block shows another transaction that has used
+//! that sequence. A failure without a fee is no proof either; see [`super::unpaid`].
 
 use std::time::Duration;
 
@@ -16,6 +16,7 @@ use serde_json::json;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::lookup::parse_hash;
+use super::unpaid::claims;
 use super::{Chain, Included, POLL_INTERVAL};
 use crate::response::Broadcast;
 use crate::transport::{Call, Unanswered, Verdict, locked};
@@ -51,18 +52,6 @@ pub(crate) struct Validity {
     pub last_block: Option<u64>,
 }
 
-impl Validity {
-    /// Whether a transaction has the same key and sequence.
-    fn is_claimed_by(&self, bytes: &[u8]) -> bool {
-        let Ok(Tx { auth_info: Some(auth), .. }) = Tx::decode(bytes) else { return false };
-        self.public_key.is_some()
-            && auth
-                .signer_infos
-                .iter()
-                .any(|signer| signer.public_key == self.public_key && signer.sequence == self.sequence)
-    }
-}
-
 /// A transaction whose outcome is not known yet.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Pending {
@@ -80,6 +69,10 @@ pub(super) struct Pending {
     trouble: Option<String>,
     /// Whether the latest version was refused for lack of room at its fee.
     is_crowded_out: bool,
+    /// A listing in a block that failed without using the sequence.
+    unpaid: Option<Included>,
+    /// Why its last broadcast was refused, if no node accepted it.
+    refusal: Option<Refused>,
 }
 
 impl Pending {
@@ -87,20 +80,31 @@ impl Pending {
         self.replaced.iter().chain([&self.txhash]).any(|version| version.eq_ignore_ascii_case(txhash))
     }
 
-    /// Blocks can hold several versions, of which all but one fail without any effect.
-    fn is_settled_by(&self, found: &Included) -> bool {
-        self.has_version(&found.txhash) && (self.replaced.is_empty() || found.used_its_sequence())
+    /// The failure to report while the sequence is unused. It is as final as the rejection of a first broadcast.
+    fn lasting_refusal(&self) -> Option<Included> {
+        let unpaid =
+            self.unpaid.as_ref().filter(|unpaid| self.replaced.is_empty() && !unpaid.is_misplaced())?;
+        let is_same = |again: &Refused| again.codespace == unpaid.codespace && again.code == unpaid.code;
+        (self.bytes.is_none() || self.refusal.as_ref().is_some_and(is_same)).then(|| unpaid.clone())
     }
 
-    /// The error if `other` has succeeded with this transaction's sequence.
-    fn displaced_by(&self, other: &[u8]) -> Error {
-        let purpose = |bytes: &[u8]| Tx::decode(bytes).ok()?.body.map(|body| (body.messages, body.memo));
-        let is_alike = self.bytes.as_deref().is_some_and(|bytes| purpose(bytes) == purpose(other));
-        let (txhash, other) = (self.txhash.clone(), tx::hash(other));
-        if is_alike {
-            return Error::Lookalike { txhash, other };
+    /// The outcome, if any, that follows from a listing with this transaction's sequence.
+    fn settle(&mut self, found: Included) -> Result<Option<Included>> {
+        match (self.has_version(&found.txhash), found.used_its_sequence()) {
+            (true, true) => return Ok(Some(found)),
+            (false, true) => return Err(found.displaces(self.bytes.as_deref().unwrap_or_default())),
+            (true, false) => self.unpaid = Some(found),
+            (false, false) => {}
         }
-        Error::NotIncluded { txhash, reason: format!("another transaction, {other}, has used its sequence") }
+        Ok(None)
+    }
+
+    fn with_refusal(&self, reason: String) -> String {
+        match (&self.unpaid, &self.refusal) {
+            (Some(unpaid), _) => format!("{}; {reason}", unpaid.describe_unpaid()),
+            (None, Some(refusal)) => format!("{reason}; a node has refused a copy of it ({})", refusal.log),
+            (None, None) => reason,
+        }
     }
 
     /// Returns whether there is a new version to send.
@@ -214,8 +218,8 @@ impl Chain {
     /// is sent again meanwhile, to several nodes.
     ///
     /// # Errors
-    /// `NotIncluded` or `Lookalike` as soon as it never can be. After `limit`, an error of the kind `TimedOut`: it may be in a
-    /// block, now or later.
+    /// `NotIncluded` or `Lookalike` as soon as it never can be, and `Rejected` if its fee has been spent otherwise.
+    /// After `limit`, an error of the kind `TimedOut`: it may be in a block, now or later.
     pub async fn wait(&self, txhash: &str, limit: Duration) -> Result<Included> {
         self.follow(txhash, None, limit).await
     }
@@ -246,6 +250,9 @@ impl Chain {
                 }
                 if recheck || is_raised {
                     self.resend(&mut pending).await;
+                    if let Some(refusal) = Box::pin(self.dropped_for_its_fee(&pending)).await {
+                        return Err(Error::Rejected(refusal));
+                    }
                 }
                 if compare {
                     compared = Instant::now();
@@ -277,14 +284,40 @@ impl Chain {
         let is_accepted = verdicts.iter().any(|verdict| verdict.is_ok());
         pending.is_crowded_out =
             !is_accepted && verdicts.iter().any(|verdict| verdict.as_ref().is_err_and(is_crowded));
+        let refusal = verdicts.iter().find_map(|verdict| verdict.as_ref().err()?.refused());
+        pending.refusal = refusal.filter(|_| !is_accepted).cloned();
         is_accepted
+    }
+
+    /// The refusal, if the sender has lost the coins for the fee since the signing. The Mars chain drops such a
+    /// transaction without listing it. The refusal alone could come from a node that lags, or has executed it.
+    async fn dropped_for_its_fee(&self, pending: &Pending) -> Option<Refused> {
+        let refusal =
+            pending.refusal.as_ref().filter(|refusal| refusal.is_sdk(Refused::INSUFFICIENT_FUNDS))?;
+        let Validity { sender, sequence, signed_after, .. } = pending.validity.as_ref()?;
+        let fee = Tx::decode(pending.bytes.as_deref()?).ok()?.auth_info?.fee?;
+        let coin = fee.amount.first().filter(|_| fee.granter.is_empty() && pending.replaced.is_empty())?;
+        let can_pay = |height| async move {
+            let balance = self.clone().at(Some(height)).balance(sender, &coin.denom).await.ok()?;
+            Some(balance.amount.parse::<u128>().ok()? >= coin.amount.parse::<u128>().ok()?)
+        };
+        let height = self.executed_height().await.ok()?;
+        let is_spent = height > *signed_after && !can_pay(height).await? && can_pay(*signed_after).await?;
+        (is_spent && !self.is_used(sender, *sequence, height).await.ok()?).then(|| refusal.clone())
     }
 
     /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only errors are
     /// `NotIncluded` and `Lookalike`.
     async fn look(&self, pending: &mut Pending, thorough: bool) -> Result<Option<Included>> {
-        let found = match self.indexed_version(pending, &pending.txhash).await {
-            Ok(found) if found.is_some() || !thorough || pending.validity.is_none() => Ok(found),
+        let found = match self.indexed(&pending.txhash, Verdict::Accept).await {
+            Ok(Some(found)) if found.used_its_sequence() => Ok(Some(found)),
+            Ok(Some(unpaid)) => {
+                if pending.unpaid.replace(unpaid).is_none() {
+                    self.resend(pending).await;
+                }
+                self.trace(pending).await
+            }
+            Ok(None) if !thorough || pending.validity.is_none() => Ok(None),
             _ => self.trace(pending).await,
         };
         match found {
@@ -296,51 +329,53 @@ impl Chain {
         }
     }
 
-    async fn indexed_version(&self, pending: &Pending, txhash: &str) -> Result<Option<Included>> {
-        Ok(self.indexed(txhash, Verdict::Accept).await?.filter(|found| pending.is_settled_by(found)))
-    }
-
-    /// Finds the outcome if the index does not have the latest version.
+    /// Finds the outcome if the index does not show that the latest version has used its sequence.
     async fn trace(&self, pending: &mut Pending) -> Result<Option<Included>> {
-        let height = self.executed_height().await?;
+        let listed = pending.unpaid.as_ref().map_or(0, |unpaid| unpaid.height);
+        let height = self.executed_height().await?.max(listed);
         let Some(Validity { sender, sequence, last_block, .. }) = pending.validity.clone() else {
-            return self.search(pending, height).await;
+            let Some(unpaid) = &pending.unpaid else { return self.search(pending, height).await };
+            return Ok(Box::pin(self.paid_listing(unpaid)).await?.or_else(|| pending.lasting_refusal()));
         };
-        if self.clone().at(Some(height)).account(&sender).await?.sequence > sequence {
+        if self.is_used(&sender, sequence, height).await? {
             for txhash in &pending.replaced {
-                if let Ok(Some(found)) = self.indexed_version(pending, txhash).await {
+                if let Ok(Some(found)) = self.indexed(txhash, Verdict::Accept).await
+                    && found.used_its_sequence()
+                {
                     return Ok(Some(found));
                 }
             }
             return self.search(pending, height).await;
         }
-        match last_block {
-            Some(last) if height >= last => {
-                let reason = format!("it expired after block {last}");
+        match (pending.lasting_refusal(), last_block) {
+            (None, Some(last)) if height >= last => {
+                let reason = pending.with_refusal(format!("it expired after block {last}"));
                 Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason })
             }
-            _ => Ok(None),
+            (refusal, _) => Ok(refusal),
         }
     }
 
     /// Reads the blocks up to `latest` that have not been read yet.
     async fn search(&self, pending: &mut Pending, latest: u64) -> Result<Option<Included>> {
-        let Some(searched) = pending.searched else {
-            let found = self.in_recent_blocks(&pending.txhash, latest).await?;
-            pending.searched = Some(latest);
-            return Ok(found.ok());
-        };
         let (txhash, validity) = (pending.txhash.to_uppercase(), pending.validity.clone());
         let wanted = |bytes: &[u8]| {
             tx::hash(bytes) == txhash
-                || validity.as_ref().is_some_and(|validity| validity.is_claimed_by(bytes))
+                || validity.as_ref().is_some_and(|own| claims(bytes, own.public_key.as_ref(), own.sequence))
+        };
+        let Some(searched) = pending.searched else {
+            let found = self.in_recent_blocks(latest, &wanted).await?;
+            pending.searched = Some(latest);
+            return found.map_or(Ok(None), |found| pending.settle(found));
         };
         for height in searched.saturating_add(1)..=latest {
             match self.in_block(height, &wanted).await {
-                Ok(Some(found)) if pending.is_settled_by(&found) => return Ok(Some(found)),
-                // One that has failed may not have used the sequence.
-                Ok(Some(other)) if other.code == 0 => return Err(pending.displaced_by(&other.tx)),
-                Ok(_) => {}
+                Ok(Some(found)) => {
+                    if let Some(outcome) = pending.settle(found)? {
+                        return Ok(Some(outcome));
+                    }
+                }
+                Ok(None) => {}
                 Err(Error::NotFound(pruned)) if pruned.contains("lowest height is") => {}
                 Err(error) => return Err(error),
             }
@@ -349,18 +384,16 @@ impl Chain {
         Ok(None)
     }
 
-    fn unknown(
-        &self,
-        Pending { txhash, replaced, validity, trouble, .. }: Pending,
-        waited: Duration,
-    ) -> Error {
+    fn unknown(&self, pending: Pending, waited: Duration) -> Error {
+        let Pending { txhash, replaced, validity, trouble, unpaid, refusal, .. } = pending.clone();
         let (waited_seconds, height) = (waited.as_secs(), self.shared.transport.height());
         let last_block = validity.and_then(|validity| validity.last_block);
-        if last_block.is_none() && trouble.is_none() && replaced.is_empty() {
+        let is_quiet = trouble.is_none() && unpaid.is_none() && refusal.is_none();
+        if last_block.is_none() && is_quiet && replaced.is_empty() {
             return Error::TimedOut { txhash, waited_seconds, height };
         }
         let unseen = || format!("it was not seen within {waited_seconds} s, up to block {height}");
-        let mut reason = trouble.unwrap_or_else(unseen);
+        let mut reason = pending.with_refusal(trouble.unwrap_or_else(unseen));
         if !replaced.is_empty() {
             reason = format!("{reason} (it was also sent at lower fees, as {})", replaced.join(", "));
         }
@@ -405,22 +438,8 @@ fn is_turned_away(error: &Error) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use cosmrs::proto::cosmos::tx::v1beta1::TxBody;
-
     use super::*;
     use crate::vectors::{cases, field};
-
-    #[test]
-    fn a_replacement_from_elsewhere_is_not_a_reason_to_send_again() {
-        let signed = |memo: &str, timeout_height| {
-            let body = TxBody { memo: memo.into(), timeout_height, ..TxBody::default() };
-            Tx { body: Some(body), ..Tx::default() }.encode_to_vec()
-        };
-        let pending = Pending { bytes: Some(signed("rent", 200)), ..Pending::default() };
-        let displaced = |other: Vec<u8>| pending.displaced_by(&other);
-        assert!(matches!(displaced(signed("rent", 0)), Error::Lookalike { .. }));
-        assert!(matches!(displaced(signed("food", 200)), Error::NotIncluded { .. }));
-    }
 
     #[test]
     fn shared_vectors() {

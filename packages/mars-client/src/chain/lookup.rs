@@ -14,12 +14,33 @@ const RECENT_BLOCKS: u64 = 500;
 /// How often the height is asked for before that, because one address can stand for several nodes.
 const HEIGHT_SAMPLES: usize = 4;
 
+/// Selects transactions by their bytes.
+type Wanted<'a> = &'a (dyn Fn(&[u8]) -> bool + Sync);
+
 impl Chain {
-    /// Queries a transaction. None if it is not in a block.
+    /// Queries a transaction. If blocks list it several times, this is the listing that paid its fee. None if it is
+    /// not in a block, or only in a place where it could not run.
     ///
     /// # Errors
-    /// `Protocol` if no node has an index, and it is not in the last 500 blocks. It may be in an older one.
+    /// `Protocol` if no node has an index, and it is not in the last 500 blocks. It may be in an older one. If it is
+    /// listed without a fee, `Lookalike`, or `Unconfirmed` if the nodes cannot tell what used its sequence.
     pub async fn tx(&self, txhash: &str) -> Result<Option<Included>> {
+        let unpaid = match self.listing(txhash).await? {
+            Some(found) if !found.used_its_sequence() => found,
+            found => return Ok(found),
+        };
+        match self.paid_listing(&unpaid).await {
+            Ok(None) if unpaid.is_misplaced() => Ok(None),
+            Ok(None) | Err(Error::NotIncluded { .. }) => Ok(Some(unpaid)),
+            found @ (Ok(Some(_)) | Err(Error::Lookalike { .. })) => found,
+            Err(error) => {
+                let reason = format!("{}; {error}", unpaid.describe_unpaid());
+                Err(Error::Unconfirmed { txhash: unpaid.txhash, reason, last_block: None })
+            }
+        }
+    }
+
+    async fn listing(&self, txhash: &str) -> Result<Option<Included>> {
         let no_index = match self.indexed(txhash, Verdict::Elsewhere).await {
             Err(Error::Protocol { reason, .. }) => reason,
             found => return found,
@@ -28,7 +49,7 @@ impl Chain {
         for _ in 0..HEIGHT_SAMPLES {
             latest = latest.max(self.executed_height().await?);
         }
-        match self.in_recent_blocks(txhash, latest).await? {
+        match self.in_recent_blocks(latest, &|bytes| tx::hash(bytes).eq_ignore_ascii_case(txhash)).await? {
             Ok(found) => Ok(Some(found)),
             Err(read) if read == latest => Ok(None),
             Err(read) => Err(self.protocol(format!(
@@ -50,41 +71,43 @@ impl Chain {
         }
     }
 
-    /// Searches the blocks backwards from `latest`. Without success, returns how many it has read.
-    pub(super) async fn in_recent_blocks(&self, txhash: &str, latest: u64) -> Result<Result<Included, u64>> {
+    /// Like [`Chain::in_block`], backwards from `latest`. Without success, returns how many blocks it has read.
+    pub(super) async fn in_recent_blocks(
+        &self,
+        latest: u64,
+        wanted: Wanted<'_>,
+    ) -> Result<Result<Included, u64>> {
         let count = latest.min(RECENT_BLOCKS);
+        let mut unpaid = None;
         for read in 0..count {
-            match self.in_block(latest - read, &|bytes| tx::hash(bytes).eq_ignore_ascii_case(txhash)).await {
-                Ok(Some(found)) => return Ok(Ok(found)),
-                Ok(None) => {}
+            match self.in_block(latest - read, wanted).await {
+                Ok(Some(found)) if found.used_its_sequence() => return Ok(Ok(found)),
+                Ok(found) => unpaid = unpaid.or(found),
                 // The rest is pruned.
-                Err(Error::NotFound(_)) => return Ok(Err(read)),
+                Err(Error::NotFound(_)) => return Ok(unpaid.ok_or(read)),
                 Err(error) => return Err(error),
             }
         }
-        Ok(Err(count))
+        Ok(unpaid.ok_or(count))
     }
 
-    /// Finds the first transaction of a block that is `wanted`.
-    pub(super) async fn in_block(
-        &self,
-        height: u64,
-        wanted: &(dyn Fn(&[u8]) -> bool + Sync),
-    ) -> Result<Option<Included>> {
+    /// Finds a `wanted` transaction in a block: the one that used its sequence, or else the first.
+    pub(super) async fn in_block(&self, height: u64, wanted: Wanted<'_>) -> Result<Option<Included>> {
         let BlockTxs { block } = self.call_at("block", Some(height)).await?;
         if block.header.height != height {
             return Err(self.protocol(format!("it returned block {}, not {height}", block.header.height)));
         }
-        let mut txs = block.data.txs.into_iter().map(|tx| tx.0).enumerate();
-        let Some((index, tx)) = txs.find(|(_, tx)| wanted(tx.as_slice())) else {
-            return Ok(None);
-        };
-        let results = self.call_at::<TxResults>("block_results", Some(height)).await;
-        let tx_result = results.ok().and_then(|results| results.txs_results.into_iter().nth(index));
-        let tx_result = tx_result.ok_or_else(|| {
-            self.protocol(format!("{} is in block {height}, but its result is not available", tx::hash(&tx)))
+        let txs = block.data.txs;
+        let Some(first) = txs.iter().find(|tx| wanted(&tx.0)) else { return Ok(None) };
+        let results = self.call_at::<TxResults>("block_results", Some(height)).await.ok();
+        let results = results.filter(|results| results.txs_results.len() >= txs.len()).ok_or_else(|| {
+            let txhash = tx::hash(&first.0);
+            self.protocol(format!("{txhash} is in block {height}, but its result is not available"))
         })?;
-        Ok(Some(self.included(TxResponse { height, tx_result, tx })))
+        let listings = txs.into_iter().zip(results.txs_results).filter(|(tx, _)| wanted(&tx.0));
+        Ok(listings
+            .map(|(tx, tx_result)| self.included(TxResponse { height, tx_result, tx: tx.0 }))
+            .min_by_key(|found| !found.used_its_sequence()))
     }
 
     /// Later queries wait for the state after this transaction.

@@ -58,15 +58,15 @@ async fn find(chain: &Chain, hash: &str, versions: &[String]) -> Result<Included
     })
 }
 
-/// The version that the chain has executed. An error matters only if none is found.
+/// The version that the chain has executed. Without one, a refusal counts only if it has met every version.
 async fn included_version(chain: &Chain, versions: &[String]) -> Result<Option<Included>, Error> {
-    let mut missing = Ok(None);
+    let mut unpaid = Vec::new();
     for hash in versions.iter().rev() {
         match chain.tx(hash).await {
-            Ok(Some(tx)) if versions.len() == 1 || tx.used_its_sequence() => return Ok(Some(tx)),
-            Ok(_) => {}
-            Err(error) => missing = Err(error),
+            Ok(Some(tx)) if tx.used_its_sequence() => return Ok(Some(tx)),
+            other => unpaid.push(other),
         }
     }
-    missing
+    let unpaid: Vec<_> = unpaid.into_iter().collect::<Result<_, _>>()?;
+    Ok(unpaid.into_iter().reduce(Option::and).flatten())
 }
