@@ -13,7 +13,7 @@ test("searches merge without gaps, and nothing is downloaded twice while the pag
       );
       const txs = all.splice((Number(page) - 1) * Number(per_page), Number(per_page));
       downloaded += txs.length;
-      return { txs: txs.map((height) => ({ height, hash: height })) };
+      return { txs: txs.map((height) => ({ height, hash: height, tx_result: { code: 0 } })) };
     },
   });
   const feed = new Feed(live, ["rare", "common"]);

@@ -1,10 +1,20 @@
 // Past transactions, from the node's own index of events.
 
-import { type Network, protocolEvents, type Transaction } from "mars-sdk";
+import { type Network, protocolEvents, type Transaction, usedItsSequence } from "mars-sdk";
 
 import type { Live } from "./live";
 
 type Found = { txs: Transaction[]; total_count: string };
+
+/** Replaces the results of copies. Their heights stay, because the index sorts its pages by them. */
+const withPaidResults = (live: Live, { txs }: Found): Promise<Transaction[]> =>
+  Promise.all(
+    txs.map(async (listed) => {
+      if (usedItsSequence(listed.tx_result)) return listed;
+      const { paidListing } = await import("./listings");
+      return { ...(await paidListing(live, listed)), height: listed.height };
+    }),
+  );
 
 /** The transactions that match a query of CometBFT's index, newest first. */
 export async function searchTransactions(
@@ -15,7 +25,7 @@ export async function searchTransactions(
 ): Promise<Transaction[]> {
   const params = { query, page: String(page), per_page: String(size), order_by: "desc", prove: false };
   try {
-    return (await live.rpc.batched<Found>("tx_search", params)).txs;
+    return await withPaidResults(live, await live.rpc.batched<Found>("tx_search", params));
   } catch (error) {
     // CometBFT treats a page after the last one as an error.
     if (page > 1 && /page should be within/.test((error as Error).message)) return [];
@@ -59,7 +69,7 @@ export async function sampleEvents(
       .slice(1)
       .map((page) => searchTransactions(live, query, page, 1)),
   );
-  return [...newest.txs, ...older.flat()]
+  return [...(await withPaidResults(live, newest)), ...older.flat()]
     .reverse()
     .flatMap((transaction) => protocolEvents(transaction.tx_result.events))
     .filter((event) => event.name === name && event.attributes._contract_address === contract)

@@ -1,9 +1,10 @@
-import { findRefusal, type Transaction } from "mars-sdk";
+import { findRefusal, type Transaction, usedItsSequence } from "mars-sdk";
 import { fromHex, toBase64 } from "mars-sdk/wire";
 import { useState } from "react";
 import { useParams } from "wouter";
 import { explain } from "../actions/explain";
 import { describe } from "../chain/describe";
+import { paidListing } from "../chain/listings";
 import { blockTime } from "../chain/past";
 import { Answer } from "../features/figures/answer";
 import { Json } from "../features/figures/source";
@@ -22,7 +23,8 @@ export default function Page() {
   const { live } = useApp();
   const valid = /^[\dA-F]{64}$/.test(hash);
   const read = async (): Promise<Found> => {
-    const found = await live.rpc.call<Transaction>("tx", { hash: toBase64(fromHex(hash)), prove: false });
+    const listed = await live.rpc.call<Transaction>("tx", { hash: toBase64(fromHex(hash)), prove: false });
+    const found = await paidListing(live, listed);
     return { ...found, time: await blockTime(live, Number(found.height)) };
   };
   const answer = useLoad(["transaction", hash], valid ? read : undefined);
@@ -46,6 +48,8 @@ function Told({ found }: { found: Found }) {
   const { hash, height, time, tx_result: result } = found;
   const told = describe(network, result.events, you);
   const refusal = result.code ? findRefusal(result.log) : undefined;
+  const isPaid = usedItsSequence(result);
+  const failed = isPaid ? t("Failed: nothing was changed") : t("Outcome not confirmed");
   const why = refusal && explain(refusal, now);
   return (
     <article className="page">
@@ -55,7 +59,14 @@ function Told({ found }: { found: Found }) {
           {t("Block {height}", { height: formatCount(Number(height)) })}
           {result.gas_used && ` · ${t("{count} gas", { count: formatCount(Number(result.gas_used)) })}`}
         </p>
-        <h1>{result.code ? t("Failed: nothing was changed") : (told[0] ?? t("Done"))}</h1>
+        <h1>{result.code ? failed : (told[0] ?? t("Done"))}</h1>
+        {!isPaid && (
+          <p>
+            {t(
+              "This block refused the transaction without a fee, but another block can include it too. Check your balance before you send it again.",
+            )}
+          </p>
+        )}
         {told.slice(1).map((sentence) => (
           <p key={sentence}>{sentence}.</p>
         ))}

@@ -1,4 +1,4 @@
-import { attributesOf, type Event, type Transaction } from "mars-sdk";
+import { attributesOf, type Event, type Transaction, usedItsSequence } from "mars-sdk";
 import { useState } from "react";
 import { Link } from "wouter";
 import { describe } from "../../chain/describe";
@@ -86,7 +86,9 @@ function Entry({ of: { hash, height, tx_result } }: { of: Transaction }) {
   return (
     <li>
       <Link href={`/tx/${hash}`}>
-        {tx_result.code ? t("Failed transaction") : told.slice(0, SENTENCES).join(" · ") || t("Transaction")}
+        {tx_result.code && usedItsSequence(tx_result)
+          ? t("Failed transaction")
+          : told.slice(0, SENTENCES).join(" · ") || t("Transaction")}
       </Link>
       {others > 0 && <span className="dim">{t("and {count} more", { count: others })}</span>}
       <span className="dim">

@@ -1,0 +1,45 @@
+// A proposer can list a transaction again. The copy fails without a fee, and replaces the result in the index.
+
+import { type Transaction, type TxResult, usedItsSequence } from "mars-sdk";
+import { decodeFields, fromBase64, toBase64 } from "mars-sdk/wire";
+
+import type { Live } from "./live";
+
+/** `tx` has the signed bytes, in base64. */
+type Listing = Transaction & { tx?: string };
+const SIGNATURES = 3;
+
+/** The listing of a transaction that paid its fee, or else the given one. */
+export async function paidListing(live: Live, listed: Listing): Promise<Transaction> {
+  if (usedItsSequence(listed.tx_result)) return listed;
+  try {
+    const beside = await inBlock(live, listed, listed.height);
+    return beside ?? (await inBlock(live, listed, await heightOfEvents(live, listed))) ?? listed;
+  } catch {
+    // The node has pruned the block, or keeps no results.
+    return listed;
+  }
+}
+
+async function inBlock({ rpc }: Live, listed: Listing, height: string): Promise<Transaction | undefined> {
+  const [{ block }, { txs_results }] = await Promise.all([
+    rpc.batched<{ block: { data: { txs: string[] } } }>("block", { height }),
+    rpc.batched<{ txs_results: TxResult[] }>("block_results", { height }),
+  ]);
+  const tx_result = txs_results.find((each, at) => block.data.txs[at] === listed.tx && usedItsSequence(each));
+  return tx_result && { ...listed, height, tx_result };
+}
+
+/** The index still has the original's events under their own height, but only a search can reveal it. */
+async function heightOfEvents({ rpc }: Live, { tx = "", height }: Listing): Promise<string> {
+  const signature = decodeFields(fromBase64(tx)).get(SIGNATURES)?.[0] ?? new Uint8Array();
+  let [before, by] = [0, Number(height)];
+  // The first search covers all earlier blocks, so it is the only one if there is no original.
+  for (let probe = by - 1; probe > before; probe = Math.floor((before + by) / 2)) {
+    const query = `tx.signature='${toBase64(signature)}' AND tx.height<=${probe}`;
+    const { txs } = await rpc.call<{ txs: unknown[] }>("tx_search", { query, prove: false });
+    if (txs.length > 0) by = probe;
+    else before = probe;
+  }
+  return String(by);
+}
