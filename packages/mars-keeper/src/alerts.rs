@@ -9,6 +9,10 @@ use serde::{Deserialize, Serialize};
 
 pub use self::incidents::{Incidents, Notice};
 
+/// PagerDuty rejects a summary of over 1,024 characters. No text has more characters or UTF-16 units than bytes.
+const MAX_TEXT_BYTES: usize = 1_000;
+const ELLIPSIS: &str = "...";
+
 /// The kinds for which somebody should be woken.
 const CRITICAL: [&str; 16] = [
     "grant",
@@ -74,6 +78,28 @@ fn plain(text: &str) -> String {
     escape(&text.replace(char::is_control, " "), |this, next| this == '<' && !matches!(next, ' ' | '='))
 }
 
+/// Shortens a text for a pager, without splitting a character or an escape.
+fn abridged(text: String) -> String {
+    if text.len() <= MAX_TEXT_BYTES {
+        return text;
+    }
+    let mut kept = String::new();
+    let mut rest = text.chars().peekable();
+    while let Some(first) = rest.next() {
+        let mut unit = String::from(first);
+        unit.extend(rest.next_if(|_| first == '\\'));
+        if unit == r"\u" {
+            unit.extend(std::iter::from_fn(|| rest.next_if(|next| *next == '{' || next.is_ascii_hexdigit())));
+            unit.extend(rest.next_if_eq(&'}'));
+        }
+        if kept.len() + unit.len() + ELLIPSIS.len() > MAX_TEXT_BYTES {
+            break;
+        }
+        kept.push_str(&unit);
+    }
+    kept + ELLIPSIS
+}
+
 /// A stranger's text in quotes, without anything that a chat would turn into a mention, a link or formatting.
 pub fn quoted(text: &str) -> String {
     escape(&text::escaped(text), |this, next| match this {
@@ -118,6 +144,17 @@ mod tests {
     #[test]
     fn an_error_keeps_its_comparisons_but_no_markup() {
         assert_eq!(Alert::new("job", "", "1 <= 2 < 3\n<!here>").text, r"1 <= 2 < 3 \u{3c}!here>");
+    }
+
+    #[test]
+    fn a_long_text_is_cut_between_characters_and_escapes() {
+        assert_eq!(abridged("x".repeat(1_000)), "x".repeat(1_000));
+        for unit in ["x", "火", "🚀", r"\u{5f}", r"\u{1f680}", r"\\", r#"\""#] {
+            for lead in (0..10).map(|length| "-".repeat(length)) {
+                let kept = unit.repeat((997 - lead.len()) / unit.len());
+                assert_eq!(abridged(format!("{lead}{}", unit.repeat(1_001))), format!("{lead}{kept}..."));
+            }
+        }
     }
 
     #[test]

@@ -202,7 +202,7 @@ impl Record {
         Notice {
             kind,
             about,
-            text,
+            text: super::abridged(text),
             severity: self.severity,
             status,
             chain_id: chain_id.into(),
@@ -243,6 +243,15 @@ mod tests {
             );
         }
         assert_eq!(log, ["0 alert: coverage x: why", "30 resolved: coverage x", "35 alert: coverage x: why"]);
+    }
+
+    #[test]
+    fn an_alert_and_its_end_both_fit_a_pager() {
+        let mut incidents = Incidents::new("c");
+        incidents.update(0, Some(&[Alert::new("coverage", "x", "y".repeat(2_000))]));
+        for status in [Status::Firing, Status::Resolved] {
+            assert_eq!(incidents.open[0].record.notice(status, "c").text.len(), 1_000);
+        }
     }
 
     #[test]

@@ -75,10 +75,23 @@ pub async fn of_chain(view: View<'_>) -> Result<Vec<Alert>> {
     Ok(open.iter().map(|proposal| chain_notice(proposal, &view.network.bech32_prefix)).collect())
 }
 
-/// Lists every type of message, so that harmless ones cannot crowd out another.
-fn chain_notice(proposal: &Proposal, prefix: &str) -> Alert {
+/// Lists every type of message. Harmless ones must not push another out of a pager's text unnoticed, so a long list
+/// has a count and short names, and begins with those that can replace code.
+fn message_types(proposal: &Proposal) -> String {
+    const MAX_BYTES: usize = 600;
     let types: BTreeSet<String> = proposal.unwrapped_messages().into_iter().map(|any| any.type_url).collect();
-    let messages = if types.is_empty() { "none".into() } else { Vec::from_iter(types).join(", ") };
+    let mut types = Vec::from_iter(types);
+    let list = if types.is_empty() { "none".into() } else { types.join(", ") };
+    if list.len() <= MAX_BYTES {
+        return list;
+    }
+    types.sort_by_key(|url| !url.starts_with("/cosmwasm.") && !url.starts_with("/cosmos.upgrade."));
+    let names: Vec<&str> = types.iter().filter_map(|url| url.rsplit('.').next()).collect();
+    format!("{} types, including {}", names.len(), names.join(", "))
+}
+
+fn chain_notice(proposal: &Proposal, prefix: &str) -> Alert {
+    let messages = message_types(proposal);
     let (id, ends, title) = (proposal.id, utc(proposal.ends()), quoted(&proposal.title()));
     let text = format!(
         "the chain's stakers vote until {ends}; if it passes, it takes effect at once, and the guardian cannot veto \
@@ -116,6 +129,16 @@ mod tests {
         ] {
             assert!(alert.text.contains(part), "{}", alert.text);
         }
+    }
+
+    #[test]
+    fn harmless_messages_do_not_hide_one_that_takes_a_contract() {
+        let harmless = (0..90).map(|number| format!("/cosmos.bank.v1beta1.Msg{number}"));
+        let types = harmless.chain(["/cosmwasm.wasm.v1.MsgUpdateAdmin".into()]);
+        let messages = types.map(|type_url| Any { type_url, value: vec![] }).collect();
+        let stored = gov::Proposal { messages, ..Default::default() }.encode_to_vec();
+        let list = message_types(&Proposal::decode(stored.as_slice()).unwrap());
+        assert!(list.starts_with("91 types, including MsgUpdateAdmin, Msg0, "), "{list}");
     }
 
     #[test]
