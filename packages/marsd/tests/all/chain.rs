@@ -1,5 +1,7 @@
 //! `marsd chain`. `ci/network --mars-chain` runs what it writes.
 
+mod testnet;
+
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
@@ -204,7 +206,9 @@ fn mistakes_in_the_chain_file_are_refused() {
     for (changes, reason) in [
         (json!({"network_type": "mainnet"}), "10 to 100 operators, not 2"),
         (json!({"network_type": "testnet"}), "published test account"),
-        (json!({"bech32_prefix": "usdm"}), "like usdm1…"),
+        (json!({"deployer": mars_codec::address::encode("inj", &[1; 20])}), "like mars1…"),
+        (json!({"network_type": "testnet", "bech32_prefix": "usdm"}), "published test account"),
+        (json!({"bech32_prefix": "Ü s"}), "must consist of lowercase letters"),
         (json!({"accounts": [DEPLOYER]}), "listed twice"),
         (json!({"stake": "1249990XMS"}), "add up to 2,500,000 XMS"),
         (json!({"stake": "100uxms"}), "needs 1 XMS"),

@@ -11,8 +11,9 @@ use mars_codec::{address, coin, time};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use super::peers::{self, Peer};
 use super::rules::Rules;
-use super::{USDM, XMS, voucher};
+use super::{USDM, XMS, faucet, voucher};
 use crate::failure::Failure;
 use crate::output::figures::{decimal, length};
 
@@ -23,6 +24,8 @@ const MAX_OPERATORS: usize = 100;
 const MIN_STAKE: Uint128 = Uint128::new(1_000_000);
 /// CometBFT's limit.
 const MAX_CHAIN_ID: usize = 50;
+/// What `marsd keys` prints until there is a network file.
+const KEYS_PREFIX: &str = "mars";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -39,7 +42,7 @@ pub struct ChainFile {
     #[serde(default)]
     pub uploaders: Vec<String>,
     pub operators: Vec<String>,
-    /// Others who get fee money, such as relayers and keepers. Loading adds the urgent payers.
+    /// Others who get fee money, such as keepers. Loading adds the urgent payers, relayers and faucet.
     #[serde(default)]
     pub accounts: Vec<String>,
     /// For whom the guards pause.
@@ -47,6 +50,11 @@ pub struct ChainFile {
     /// Feeders and guards, for whom nodes reserve room in crowded blocks. Loading adds the guardian.
     #[serde(default)]
     pub urgent_payers: Vec<String>,
+    /// For whom nodes reserve places in the mempool, but no room in blocks.
+    #[serde(default)]
+    pub relayers: Vec<String>,
+    /// Who gives the test coins to newcomers.
+    pub faucet: Option<String>,
     /// Each operator's initial stake.
     #[serde(deserialize_with = "xms")]
     pub stake: Uint128,
@@ -61,6 +69,11 @@ pub struct ChainFile {
     gas_prices: BTreeMap<String, Decimal>,
     #[serde(default)]
     pub apis: Apis,
+    #[serde(default)]
+    pub seeds: Vec<Peer>,
+    /// The public peers behind which validators hide.
+    #[serde(default)]
+    pub sentries: Vec<Peer>,
     #[serde(default)]
     pub test_coins: Vec<TestCoin>,
 }
@@ -108,8 +121,11 @@ impl ChainFile {
     pub fn load(path: &Path) -> Result<Self, Failure> {
         let mut file: Self = document::load("chain file", path)?;
         file.artifacts = path.parent().unwrap_or(path).join(&file.artifacts);
+        file.convert_addresses();
         add_new(&mut file.urgent_payers, file.guardian.as_slice());
         add_new(&mut file.accounts, &file.urgent_payers);
+        add_new(&mut file.accounts, &file.relayers);
+        add_new(&mut file.accounts, file.faucet.as_slice());
         [
             Self::check_names,
             Self::check_addresses,
@@ -117,12 +133,41 @@ impl ChainFile {
             Self::check_test_coins,
             Self::check_vouchers,
             Self::check_gas_prices,
-            Self::check_urgent_payers,
+            Self::check_reservations,
+            faucet::check,
+            peers::check,
         ]
         .into_iter()
         .try_for_each(|check| check(&file))
         .map_err(|reason| Failure::config(format!("chain file {}: {reason}", path.display())))?;
         Ok(file)
+    }
+
+    /// Other chains may derive addresses differently, so their prefixes remain an error.
+    fn convert_addresses(&mut self) {
+        let lists = [
+            &mut self.uploaders,
+            &mut self.operators,
+            &mut self.accounts,
+            &mut self.urgent_payers,
+            &mut self.relayers,
+        ];
+        let single = std::iter::once(&mut self.deployer).chain(&mut self.guardian).chain(&mut self.faucet);
+        for text in lists.into_iter().flatten().chain(single) {
+            if let Ok(bytes) = address::decode(KEYS_PREFIX, text) {
+                *text = address::encode(&self.bech32_prefix, &bytes);
+            }
+        }
+    }
+
+    pub fn peers(&self) -> impl Iterator<Item = &Peer> {
+        self.seeds.iter().chain(&self.sentries)
+    }
+
+    /// The denoms from the faucet that pay fees, with their gas prices.
+    pub fn faucet_fee_coins(&self) -> impl Iterator<Item = (&str, Decimal)> {
+        let coins = self.test_coins.iter().filter(|_| self.faucet.is_some());
+        coins.filter_map(|coin| Some((coin.denom.as_str(), self.gas_price(&coin.denom)?)))
     }
 
     pub fn rules(&self) -> Rules {
@@ -259,12 +304,14 @@ impl ChainFile {
         Ok(())
     }
 
-    fn check_urgent_payers(&self) -> Result<(), String> {
-        let mut seen = BTreeSet::new();
-        match self.urgent_payers.iter().find(|address| !seen.insert(*address)) {
-            Some(address) => Err(format!("{address} is listed twice in urgent_payers")),
-            None => Ok(()),
+    fn check_reservations(&self) -> Result<(), String> {
+        for (field, list) in [("urgent_payers", &self.urgent_payers), ("relayers", &self.relayers)] {
+            let mut seen = BTreeSet::new();
+            if let Some(address) = list.iter().find(|address| !seen.insert(*address)) {
+                return Err(format!("{address} is listed twice in {field}"));
+            }
         }
+        Ok(())
     }
 
     fn check_test_coins(&self) -> Result<(), String> {

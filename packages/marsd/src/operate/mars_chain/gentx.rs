@@ -11,8 +11,8 @@ use mars_codec::tx::{DIRECT, PubKey, SignatureData};
 use prost::Message;
 use serde_json::Value;
 
-use super::XMS;
 use super::file::ChainFile;
+use super::{XMS, peers};
 use crate::failure::Failure;
 use crate::tx_file::TxFile;
 
@@ -77,8 +77,10 @@ fn parse(file: &ChainFile, text: &str) -> Result<Gentx, String> {
     if !tx.fee().amount.is_empty() {
         return Err("it pays a fee; sign it without --fees and --gas-prices".into());
     }
+    let json: Value = serde_json::from_str(text).map_err(|error| error.to_string())?;
+    peers::check_memo(file, json.pointer("/body/memo").and_then(Value::as_str).unwrap_or_default())?;
     Ok(Gentx {
-        json: serde_json::from_str(text).map_err(|error| error.to_string())?,
+        json,
         verified: verify(&tx, &file.chain_id, &account)?,
         moniker: message.description.unwrap_or_default().moniker,
         consensus_key: message.pubkey,

@@ -1,10 +1,12 @@
 //! The Mars chain, on which XMS is staked and USDM pays fees. Its node is in `engine/node`.
 
 pub mod commands;
+pub mod faucet;
 pub mod file;
 pub mod genesis;
 pub mod gentx;
 pub mod network;
+pub mod peers;
 pub mod rules;
 pub mod settings;
 

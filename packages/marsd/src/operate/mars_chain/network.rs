@@ -10,7 +10,10 @@ use crate::failure::Failure;
 
 /// USDM and XMS are not among the assets yet: the deployment adds them.
 pub fn describe(file: &ChainFile) -> Result<Network, Failure> {
-    let [usdm, xms] = [USDM, XMS].map(|coin| fee_token(coin.denom, Decimal::percent(coin.gas_price)));
+    let own = [USDM, XMS].map(|coin| (coin.denom, Decimal::percent(coin.gas_price)));
+    // A newcomer has only the faucet's coins.
+    let prices = own.into_iter().chain(file.faucet_fee_coins());
+    let fee_tokens = prices.map(|(denom, price)| fee_token(denom, price)).collect::<Result<Vec<_>, _>>()?;
     let keyring = (file.network_type == NetworkType::Devnet).then_some("test");
     let network = json!({
         "chain_name": file.chain_name,
@@ -19,7 +22,7 @@ pub fn describe(file: &ChainFile) -> Result<Network, Failure> {
         "network_type": file.network_type,
         "slip44": 118,
         "key_algos": ["secp256k1"],
-        "fees": {"fee_tokens": [usdm?, xms?]},
+        "fees": {"fee_tokens": fee_tokens},
         "staking": {
             "staking_tokens": [{"denom": XMS.denom}],
             "lock_duration": {"time": format!("{}s", file.rules().unbonding)},
@@ -28,7 +31,11 @@ pub fn describe(file: &ChainFile) -> Result<Network, Failure> {
         "assets": file.test_coins.iter().map(TestCoin::asset).collect::<Vec<_>>(),
         "mars": {"keyring_backend": keyring, "convert": true},
     });
-    serde_json::from_value(network).map_err(Failure::internal)
+    let mut network: Network = serde_json::from_value(network).map_err(Failure::internal)?;
+    if file.peers().next().is_some() {
+        network.other.insert("peers".into(), json!({"seeds": file.seeds, "persistent_peers": file.sentries}));
+    }
+    Ok(network)
 }
 
 /// There is only one price, which is enough until blocks are full. Clients then ask the node what to pay.

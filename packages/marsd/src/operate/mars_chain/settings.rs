@@ -7,12 +7,14 @@ use cosmwasm_std::Decimal;
 use serde_json::json;
 
 use super::file::{ChainFile, NetworkType};
-use super::{USDM, XMS, voucher};
+use super::{USDM, XMS, faucet, peers, voucher};
 
 const NODE: &str = include_str!("../../../assets/launch/configure-node");
 const KEEPER: &str = include_str!("../../../assets/launch/keeper.toml");
 const FEEDER: &str = include_str!("../../../assets/launch/feeder.toml");
 const GUARD: &str = include_str!("../../../assets/launch/guard.toml");
+const PROXY: &str = include_str!("../../../assets/launch/nginx.conf");
+const ALERTS: &str = include_str!("../../../assets/launch/node-alerts.yml");
 
 /// The highest gas price of a keeper that has to compete for room, as a multiple of the minimum.
 const MAX_BID: u64 = 100;
@@ -24,7 +26,17 @@ pub fn node_script(file: &ChainFile) -> String {
         .replace("{{prefix}}", &file.bech32_prefix)
         .replace("{{gas_prices}}", &gas_prices(file))
         .replace("{{urgent_payers}}", &json!(file.urgent_payers).to_string())
+        .replace("{{relayers}}", &json!(file.relayers).to_string())
+        .replace("{{seeds}}", &peers::join(file.peers()))
+        .replace("{{sentries}}", &peers::join(file.sentries.iter()))
         .replace("{{snapshot_interval}}", snapshot_interval)
+}
+
+/// The settings of the programs that run beside a node, by the name of their file.
+pub fn service_files(file: &ChainFile) -> Vec<(&'static str, String)> {
+    let mut files = vec![("nginx.conf", PROXY.into()), ("node-alerts.yml", ALERTS.into())];
+    files.extend(faucet::settings(file).map(|text| ("faucet.env", text)));
+    files
 }
 
 fn gas_prices(file: &ChainFile) -> String {

@@ -56,17 +56,22 @@ pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
     ]
     .map(|(name, text)| (out.join(name), text));
     let keepers = settings::keeper_files(&file).map(|(name, text)| (out.join("keepers").join(name), text));
+    let folder = out.join("services");
+    let services = Vec::from_iter(
+        settings::service_files(&file).into_iter().map(|(name, text)| (folder.join(name), text)),
+    );
     // They may belong to a running chain.
-    for (path, text) in files.iter().chain(&keepers) {
+    for (path, text) in files.iter().chain(&keepers).chain(&services) {
         if path.exists() && !fs::read(path).is_ok_and(|old| old == text.as_bytes()) {
             let path = path.display();
             return Err(Failure::config(format!("{path} exists with other content; choose another --out")));
         }
     }
-    files.iter().chain(&keepers).try_for_each(|(path, text)| write(path, text))?;
+    files.iter().chain(&keepers).chain(&services).try_for_each(|(path, text)| write(path, text))?;
 
     let [genesis, network, script] = files.map(|(path, _)| path.display().to_string());
     let keepers = keepers.map(|(path, _)| path.display().to_string());
+    let services = Vec::from_iter(services.iter().map(|(path, _)| path.display().to_string()));
     let validators: Value = gentxs.iter().map(validator_json).collect();
     let written = fields([
         ("genesis", &genesis),
@@ -74,12 +79,13 @@ pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
         ("network file", &network),
         ("node settings", &script),
         ("keeper files", &out.join("keepers").display().to_string()),
+        ("service files", &folder.display().to_string()),
     ]);
     let table = list(&["validator", "signature", "name"], gentxs.iter().map(validator_row));
     let warnings = settings::warnings(&file);
     let text = with_warnings(format!("{table}\n\n{written}"), &warnings);
     let json = json!({"genesis": genesis, "sha256": hash, "network": network, "validators": validators,
-        "configure_node": script, "keepers": keepers, "warnings": warnings});
+        "configure_node": script, "keepers": keepers, "services": services, "warnings": warnings});
     Ok(Output::new(json, text).with_brief(hash))
 }
 

@@ -34,7 +34,7 @@ pub enum Chain {
         /// One file from marschaind genesis gentx for each operator
         #[arg(required = true, value_name = "GENTX")]
         gentxs: Vec<PathBuf>,
-        /// Folder for genesis.json, network.json, configure-node and keepers/
+        /// Folder for genesis.json, network.json, configure-node, keepers/ and services/
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
     },

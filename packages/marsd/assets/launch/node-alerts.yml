@@ -1,0 +1,48 @@
+# Prometheus alert rules for nodes that are scraped as the job mars-node; see docs/operate/testnet.md.
+# A node omits a metric until it first sets it, so some rules look for the absence of a healthy value.
+groups:
+  - name: mars-node
+    rules:
+      - alert: MarsNodeDown
+        expr: up{job="mars-node"} == 0 or absent(up{job="mars-node"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The node {{ $labels.instance }} does not respond.
+
+      - alert: MarsNodeStalled
+        expr: up{job="mars-node"} == 1 unless on (job, instance) changes(cometbft_consensus_latest_block_height[3m]) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: The node {{ $labels.instance }} gets no new blocks. Compare its height with other nodes.
+
+      - alert: MarsValidatorMissesBlocks
+        expr: increase(cometbft_consensus_validator_missed_blocks{job="mars-node"}[5m]) > 30
+        labels: { severity: critical }
+        annotations:
+          summary: The validator {{ $labels.instance }} missed over 30 blocks in five minutes. Check its signer and clock.
+
+      - alert: MarsVotingPowerMissing
+        expr: cometbft_consensus_missing_validators_power{job="mars-node"} / cometbft_consensus_validators_power > 0.2
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: Over a fifth of the voting power does not sign. The chain halts at a third.
+
+      - alert: MarsNodeLacksPeers
+        expr: up{job="mars-node"} == 1 unless on (job, instance) cometbft_p2p_peers >= 2
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.instance }} has fewer than two peers.
+
+      # The minimum gas price may fill 2,000 places or 27 MB.
+      - alert: MarsMempoolCrowded
+        expr: >-
+          avg_over_time(cometbft_mempool_size{job="mars-node"}[5m]) > 1000
+          or avg_over_time(cometbft_mempool_size_bytes{job="mars-node"}[5m]) > 13e6
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The mempool of {{ $labels.instance }} is filling up, and may refuse default fees.
