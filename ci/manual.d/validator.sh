@@ -26,6 +26,9 @@ EOF
     use_ports "$node" 0
 }
 
+# A devnet would jail Bob while he restores his node.
+tolerate_outages() { sed --in-place '/"signed_blocks_window"/s/"30"/"20000"/' launch/genesis.json; }
+
 # Continues the page with a second node, whose only peer is the first.
 become_bob() {
     # The first is a public node, and takes USDC.
@@ -45,4 +48,36 @@ wait_for_validator() {
     local validator
     validator=$(with_key keys show "$moniker" --address --bech val)
     until marschaind query staking validator "$validator" --node "$trusted_a" --home "$node"; do sleep 2; done
+}
+
+latest_height() { curl --silent "$trusted_a/status" | jq --raw-output .result.sync_info.latest_block_height; }
+
+# has_signed HEIGHT: whether this block has the signature of the page's node for the one before it.
+has_signed() {
+    curl --silent "$trusted_a/block?height=$1" | jq --exit-status --slurpfile key "$node/config/priv_validator_key.json" \
+        'any(.result.block.last_commit.signatures[]; .validator_address == $key[0].address)'
+}
+
+wait_for_signature() {
+    local start
+    start=$(latest_height)
+    until has_block "${trusted_a#http://}" $((start + 3)) && has_signed "$(latest_height)"; do sleep 0.5; done
+}
+
+sign_a_block() {
+    serve "marschaind start --home ${node@Q}" has_caught_up
+    wait_for_signature
+    stop_background
+}
+
+sign_only_from_state() {
+    local first metrics=127.0.0.1:$((26670 + PORT_OFFSET))
+    first=$(jq --raw-output .height "$node/data/priv_validator_state.json")
+    set_config instrumentation.prometheus true
+    set_config instrumentation.prometheus_listen_addr "$metrics"
+    serve "marschaind start --home ${node@Q}" has_caught_up
+    wait_for_signature
+    # The alert's metric exists only once a validator has missed a block.
+    curl --silent "http://$metrics/metrics" | grep "^$(grep --only-matching '\w*missed_blocks' launch/services/node-alerts.yml){"
+    [ "$(has_signed "$first")" = false ] || { echo "the node signed a block below $first"; return 1; }
 }
