@@ -62,7 +62,7 @@ func (b *bench) lightClient(newKey func(seed []byte) crypto.PrivKey) (string, *i
 		return cmttypes.NewValidator(key.PubKey(), 1)
 	}))
 	spec, trusted := *ics23.TendermintSpec, clienttypes.NewHeight(1, farHeight)
-	spec.MaxDepth, spec.InnerSpec = 10_000, &ics23.InnerSpec{ChildOrder: []int32{0, 1}, ChildSize: 32, MaxPrefixLength: 1, Hash: ics23.HashOp_KECCAK256}
+	spec.MaxDepth, spec.InnerSpec = 10_000, &ics23.InnerSpec{ChildOrder: []int32{0, 1}, ChildSize: 32, MaxPrefixLength: 1, Hash: ics23.HashOp_BITCOIN}
 	client := ibctm.NewClientState("far-1", ibctm.Fraction{Numerator: 149, Denominator: 150}, time.Hour, 2*time.Hour, time.Hour,
 		trusted, []*ics23.ProofSpec{&spec, &spec}, nil)
 	state := ibctm.NewConsensusState(b.now, commitment.NewMerkleRoot(set.Hash()), set.Hash())
@@ -93,7 +93,7 @@ func (b *bench) openChannel(client string) {
 // proven delivers a packet, and gives the client the root of its proof.
 func (b *bench) proven(client string, packet channeltypes.Packet, depth int) sdk.Msg {
 	var proof commitment.MerkleProof
-	root, path := channeltypes.CommitPacket(packet), slices.Repeat([]*ics23.InnerOp{{Hash: ics23.HashOp_KECCAK256}}, depth)
+	root, path := channeltypes.CommitPacket(packet), slices.Repeat([]*ics23.InnerOp{{Hash: ics23.HashOp_BITCOIN}}, depth)
 	for _, key := range [][]byte{host.PacketCommitmentKey("transfer", "channel-0", packet.Sequence), []byte("ibc")} {
 		step := &ics23.ExistenceProof{Key: key, Value: root, Leaf: ics23.TendermintSpec.LeafSpec, Path: path}
 		proof.Proofs, root = append(proof.Proofs, &ics23.CommitmentProof{Proof: &ics23.CommitmentProof_Exist{Exist: step}}), must(step.Calculate())

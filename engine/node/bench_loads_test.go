@@ -11,6 +11,7 @@ import (
 	"cosmossdk.io/math"
 	"cosmossdk.io/x/feegrant"
 	"github.com/CosmWasm/wasmd/x/wasm/ioutils"
+	"github.com/CosmWasm/wasmd/x/wasm/keeper/testdata"
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
 	wasmvm "github.com/CosmWasm/wasmvm/v3/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
@@ -63,7 +64,7 @@ func (b *bench) accountLoads() []load {
 			return multiSend(b.one, several(500, func(int) sdk.AccAddress { return b.stranger() })...)
 		})},
 		{name: "multi-sends of many coins", messages: copies(1, multiSendOf(b.one, 70, maxEntries)), fails: "sum inputs != sum outputs"},
-		{name: "empty fields", messages: copies(20, emptyCoins(b.one)), fails: "invalid coins"},
+		{name: "empty fields", messages: copies(10, emptyCoins(b.one)), fails: "invalid coins"},
 		{name: "empty fields, nested", messages: copies(1, nested(b.one, 8, emptyCoins(b.one))), fails: "invalid coins"},
 		{name: "empty fields, by a multisig", messages: copies(1, emptyCoins(b.seven)), fails: "invalid coins", multisig: true},
 		{name: "nested text, by a multisig", fails: "invalid to address", multisig: true,
@@ -97,6 +98,10 @@ func (b *bench) contractLoads() []load {
 	grants := wasmtypes.NewContractExecutionAuthorization(slices.Repeat([]wasmtypes.ContractGrant{*filtered}, 48)...)
 	require.NoError(b.t, b.AuthzKeeper.SaveGrant(b.state(), b.one, b.seven, grants, nil))
 
+	// None of our contracts loops like wasmd's test contract, so only an uploader can build this load.
+	looping := must(newContract(b.state(), &b.WasmKeeper, b.one, testdata.HackatomContractWasm(),
+		fmt.Sprintf(`{"verifier":"%s","beneficiary":"%[1]s"}`, b.one)))
+
 	approve := fmt.Sprintf(`{"increase_allowance":{"spender":"%s","amount":"1"}}`, b.seven)
 	call := wasmvm.CosmosMsg{Wasm: &wasmvm.WasmMsg{Execute: &wasmvm.ExecuteMsg{ContractAddr: token.String(), Msg: []byte(approve)}}}
 	hook := fmt.Sprintf(`{"send":{"contract":"%s","amount":"1","msg":"%s"}}`, b.contract("treasury"),
@@ -113,6 +118,7 @@ func (b *bench) contractLoads() []load {
 		{name: "JSON values, by a multisig", messages: copies(1, execute(b.seven, token, jsonList(2000, `{"":0}`))), fails: refused, multisig: true},
 		{name: "JSON text, by a multisig", messages: copies(1, execute(b.seven, token, `"`+strings.Repeat("<", 100_000)+`"`)), fails: refused, multisig: true},
 		{name: "JSON values, under grants", messages: copies(1, nested(b.one, 1, execute(b.seven, token, jsonList(2000, `{"":0}`)))), fails: "unauthorized"},
+		{name: "an uploader's endless loop", messages: copies(1, execute(b.one, looping, `{"cpu_loop":{}}`)), fails: "out of gas"},
 		{name: "uploads", messages: copies(1, &wasmtypes.MsgStoreCode{Sender: b.one.String(), WASMByteCode: largest})},
 	}
 }

@@ -9,8 +9,8 @@ import (
 	sdk "github.com/cosmos/cosmos-sdk/types"
 )
 
-// freeWeight is enough for an ordinary message of a contract, which so costs the same as on stock wasmd.
-const freeWeight = 6_000
+// freeWeight is enough for an ordinary message of a contract, which therefore costs the same as on stock wasmd.
+const freeWeight = 8_000
 
 // weighingMessenger applies a transaction's limits to each message that a contract sends. The proposer cannot know
 // their weight in advance, so they pay it as gas.

@@ -80,7 +80,7 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	}
 	wideTree := &ibctm.ClientState{ProofSpecs: []*ics23.ProofSpec{{InnerSpec: &ics23.InnerSpec{ChildOrder: make([]int32, 17)}}}}
 	for reason, message := range map[string]sdk.Msg{
-		"but the max is 10000000":                     multiSendOf(from, 400, 200),
+		"but the max is 10000000":                     multiSendOf(from, 600, 300),
 		"MsgSend.amount has more than 2000 entries":   extended(alice.pays(1), bytes.Repeat(field(3), maxEntries)),
 		"MsgSend.from_address is given twice":         extended(alice.pays(1), field(1)),
 		"MsgSend is not valid Protobuf":               extended(alice.pays(1), []byte{0x0a, 0x05}),
@@ -103,7 +103,7 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	longNumber := extended(alice.pays(1), field(3, field(2, bytes.Repeat([]byte("9"), 300_000))))
 	require.Contains(t, m.broadcast(unsigned(longNumber)), "but the max is 10000000")
 
-	call := reflected(from, contract, payOut(manyCoins(300)))
+	call := reflected(from, contract, payOut(manyCoins(400)))
 	result := m.block(m.signed(offer{from: alice, gas: fullBlock, messages: []sdk.Msg{call}}))[0]
 	require.Contains(t, result.Log, "out of gas in location: weight")
 }
@@ -121,7 +121,7 @@ func TestOrdinaryTransactionsUseMoreGasThanTheyWeigh(t *testing.T) {
 
 func TestAHeavyTransactionPaysForItsWeightAndTakesThatRoom(t *testing.T) {
 	m := newMarket(t)
-	grant := must(authz.NewMsgGrant(alice.address(), holder, banktypes.NewSendAuthorization(manyCoins(150), nil), nil))
+	grant := must(authz.NewMsgGrant(alice.address(), holder, banktypes.NewSendAuthorization(manyCoins(240), nil), nil))
 	heavy := offer{from: alice, gas: fullBlock / 2, messages: []sdk.Msg{grant}}
 	require.Contains(t, m.broadcast(m.signed(heavy)), "the gas limit is 1000000, but must be at least the transaction's weight")
 

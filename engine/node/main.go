@@ -8,7 +8,6 @@ package main
 import (
 	"fmt"
 	"os"
-	"runtime/debug"
 
 	wasmd "github.com/CosmWasm/wasmd/app"
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
@@ -27,10 +26,6 @@ func init() {
 }
 
 func main() {
-	// Under load, Go's default of 100 spends 7% of the processor time on collecting garbage, and this 2%.
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(300)
-	}
 	root, err := rootCommand()
 	if err == nil {
 		err = servercmd.Execute(root, "", wasmd.DefaultNodeHome)

@@ -80,12 +80,16 @@ func multiSendOf(from sdk.AccAddress, denoms, outputs int) sdk.Msg {
 
 // newReflector creates wasmd's test contract, which sends whatever its owner asks for, as anybody's own DAO would.
 func newReflector(ctx sdk.Context, wasm *wasmkeeper.Keeper, owner sdk.AccAddress) (sdk.AccAddress, error) {
+	return newContract(ctx, wasm, owner, testdata.ReflectContractWasm(), "{}")
+}
+
+func newContract(ctx sdk.Context, wasm *wasmkeeper.Keeper, owner sdk.AccAddress, bytes []byte, message string) (sdk.AccAddress, error) {
 	keeper := wasmkeeper.NewGovPermissionKeeper(wasm)
-	code, _, err := keeper.Create(ctx, owner, testdata.ReflectContractWasm(), nil)
+	code, _, err := keeper.Create(ctx, owner, bytes, nil)
 	if err != nil {
 		return nil, err
 	}
-	address, _, err := keeper.Instantiate(ctx, code, owner, nil, []byte("{}"), "reflector", nil)
+	address, _, err := keeper.Instantiate(ctx, code, owner, nil, []byte(message), "test", nil)
 	if err != nil {
 		return nil, err
 	}

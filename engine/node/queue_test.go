@@ -3,8 +3,10 @@ package main
 import (
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/cosmos/cosmos-sdk/testutil/sims"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	banktypes "github.com/cosmos/cosmos-sdk/x/bank/types"
 	"github.com/stretchr/testify/require"
@@ -67,22 +69,25 @@ func TestARelayerKeepsItsPlacesInAClosedMempool(t *testing.T) {
 	m.send(offer{from: bob})
 }
 
-func TestWaitingTransactionsTakeLittleMoreMemoryThanTheirBytes(t *testing.T) {
+func TestAFullMempoolTakesLittleMoreMemoryThanItsBytes(t *testing.T) {
 	m := newMarket(t)
-	m.abci.(*node).queue.places = 5_000
+	// The default size, and a minimum so low that these bids may fill all that strangers can.
+	m.abci.(*node).queue.queueSettings = must(readQueueSettings(sims.AppOptionsMap{"minimum-gas-prices": "0.00001uxms"}))
 	heap := func() int {
 		var stats runtime.MemStats
 		runtime.GC()
 		runtime.ReadMemStats(&stats)
 		return int(stats.HeapAlloc)
 	}
-	message := &banktypes.MsgSend{FromAddress: alice.address().String(), Amount: make(sdk.Coins, maxEntries)}
-	before, size := heap(), 0
-	for sequence := range uint64(100) {
-		size += len(m.send(offer{from: alice, sequence: sequence, gas: fullBlock, messages: []sdk.Msg{message}}))
-	}
-	require.Less(t, heap()-before, 3*size)
-	require.Len(t, m.mempool, 100)
+	emptyCoins := &banktypes.MsgSend{FromAddress: alice.address().String(), Amount: make(sdk.Coins, maxEntries)}
+	padding := execute(alice.address(), holder, `"`+strings.Repeat("a", 175_000)+`"`)
+	require.NoError(t, m.BankKeeper.SendCoins(m.state(), holder, alice.address(), coins(t, "100000000uxms")))
+	m.block()
+	before := heap()
+	m.flood(offer{from: alice, gas: fullBlock, messages: []sdk.Msg{emptyCoins, padding}})
+	grown, size := heap()-before, len(slices.Concat(m.mempool...))
+	require.Greater(t, size, 50_000_000)
+	require.Less(t, grown, size*5/4)
 }
 
 func TestARestartedNodeAdmitsTransactionsBeforeItsFirstBlock(t *testing.T) {

@@ -21,7 +21,7 @@ const (
 	jsonValueWeight = 40
 	signatureWeight = 5_000
 	codeWeight      = 200_000 // uncompressing it, to learn its gas
-	coinWeight      = 50      // for each denom, because adding a coin sorts all the others
+	coinWeight      = 20      // for each denom, because adding a coin sorts all the others
 	lengthDivisor   = 4_096   // any text may be parsed as a number, in a time that grows with the square of its length
 
 	maxWeight  = 10_000_000
@@ -87,12 +87,14 @@ func (s *scale) addNamed(name protoreflect.FullName, encoded []byte, depth int) 
 
 func (s *scale) addAny(typeURL string, encoded []byte, depth int) error {
 	name := protoreflect.FullName(strings.TrimPrefix(typeURL, "/"))
-	// Each level of nesting copies the bytes.
-	s.rest += anyWeight + extraWeights[name] + uint64(len(encoded))/4
 	if isDisabled(typeURL) {
 		s.disabled = typeURL
 	}
-	return s.addNamed(name, encoded, depth)
+	outside := s.shape
+	err := s.addNamed(name, encoded, depth)
+	// To find a message's signer, the SDK encodes and decodes it again, at each level of nesting.
+	s.rest += anyWeight + extraWeights[name] + (s.shape-outside)/2 + uint64(len(encoded))/4
+	return err
 }
 
 // tally is what a message has of one field.
