@@ -33,6 +33,14 @@ func fresh(count int, next func() sdk.Msg) func() []sdk.Msg {
 	return func() []sdk.Msg { return several(count, func(int) sdk.Msg { return next() }) }
 }
 
+func payment(from sdk.AccAddress) sdk.Msg {
+	return banktypes.NewMsgSend(from, from, sdk.Coins{dust})
+}
+
+func emptyCoins(from sdk.AccAddress) sdk.Msg {
+	return extended(payment(from), bytes.Repeat(field(3), maxEntries-1))
+}
+
 func jsonList(count int, value string) string {
 	return `{"a":[` + strings.Repeat(value+",", count) + `0]}`
 }
@@ -47,10 +55,6 @@ func (b *bench) mints() load {
 }
 
 func (b *bench) accountLoads() []load {
-	payment := func(from sdk.AccAddress) sdk.Msg { return banktypes.NewMsgSend(from, from, sdk.Coins{dust}) }
-	emptyCoins := func(from sdk.AccAddress) sdk.Msg {
-		return extended(payment(from), bytes.Repeat(field(3), maxEntries-1))
-	}
 	operator := must(b.StakingKeeper.GetAllValidators(b.state()))[0].OperatorAddress
 	proposal := must(b.GovKeeper.SubmitProposal(b.state(), nil, "", "a", "b", b.one, false))
 	require.NoError(b.t, b.GovKeeper.ActivateVotingPeriod(b.state(), proposal))
@@ -118,6 +122,11 @@ func (b *bench) contractLoads() []load {
 		{name: "JSON values, by a multisig", messages: copies(1, execute(b.seven, token, jsonList(2000, `{"":0}`))), fails: refused, multisig: true},
 		{name: "JSON text, by a multisig", messages: copies(1, execute(b.seven, token, `"`+strings.Repeat("<", 100_000)+`"`)), fails: refused, multisig: true},
 		{name: "JSON values, under grants", messages: copies(1, nested(b.one, 1, execute(b.seven, token, jsonList(2000, `{"":0}`)))), fails: "unauthorized"},
+		{name: "JSON numbers, under grants", messages: copies(1, nested(b.one, 1, execute(b.seven, token, jsonList(50, "5e-324")))), fails: "unauthorized"},
+		// These use as much gas as they weigh, for different work.
+		{name: "small contract calls and empty fields", fails: "invalid coins", messages: func() []sdk.Msg {
+			return slices.Concat(copies(200, execute(b.one, token, approve))(), copies(8, emptyCoins(b.one))())
+		}},
 		{name: "an uploader's endless loop", messages: copies(1, execute(b.one, looping, `{"cpu_loop":{}}`)), fails: "out of gas"},
 		{name: "uploads", messages: copies(1, &wasmtypes.MsgStoreCode{Sender: b.one.String(), WASMByteCode: largest})},
 	}

@@ -28,6 +28,10 @@ func (m weighingMessenger) DispatchMsg(
 	if message.Any != nil {
 		err = s.addAny(message.Any.TypeURL, message.Any.Value, 0)
 	}
+	if ibc := message.IBC; ibc != nil && ibc.Transfer != nil {
+		s.addEscapes(ibc.Transfer.ToAddress)
+		err = cmp.Or(err, s.addMemo(ibc.Transfer.Memo))
+	}
 	for _, coin := range coinsOf(message) {
 		s.addCoin(coin.Denom)
 		s.addText(len(coin.Amount))

@@ -71,7 +71,7 @@ func withLimits(next sdk.AnteHandler) sdk.AnteHandler {
 			// The result reports this meter's limit as the gas wanted.
 			return ctx.WithGasMeter(storetypes.NewGasMeter(gas)), err
 		}
-		if ctx, err = next(ctx.WithValue(scaleKey{}, s), tx, simulate); err != nil {
+		if ctx, err = next(ctx.WithValue(scaleKey{}, s), tx, simulate); err != nil || ctx.IsReCheckTx() {
 			return ctx, err
 		}
 		return ctx, chargeCompiling(ctx.GasMeter(), s.codes)

@@ -18,6 +18,7 @@ import (
 	govv1 "github.com/cosmos/cosmos-sdk/x/gov/types/v1"
 	groups "github.com/cosmos/cosmos-sdk/x/group"
 	"github.com/cosmos/gogoproto/proto"
+	transfertypes "github.com/cosmos/ibc-go/v10/modules/apps/transfer/types"
 	clienttypes "github.com/cosmos/ibc-go/v10/modules/core/02-client/types"
 	ibctm "github.com/cosmos/ibc-go/v10/modules/light-clients/07-tendermint"
 	ics23 "github.com/cosmos/ics23/go"
@@ -81,6 +82,8 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	wideTree := &ibctm.ClientState{ProofSpecs: []*ics23.ProofSpec{{InnerSpec: &ics23.InnerSpec{ChildOrder: make([]int32, 17)}}}}
 	for reason, message := range map[string]sdk.Msg{
 		"but the max is 10000000":                     multiSendOf(from, 600, 300),
+		"the weight is at least":                      execute(from, contract, jsonList(400, "5e-324")),
+		"memo weighs 250180, but the max is 200000":   &transfertypes.MsgTransfer{Memo: `{"a":[` + strings.Repeat("1e1", 10)},
 		"MsgSend.amount has more than 2000 entries":   extended(alice.pays(1), bytes.Repeat(field(3), maxEntries)),
 		"MsgSend.from_address is given twice":         extended(alice.pays(1), field(1)),
 		"MsgSend is not valid Protobuf":               extended(alice.pays(1), []byte{0x0a, 0x05}),
@@ -106,6 +109,19 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	call := reflected(from, contract, payOut(manyCoins(400)))
 	result := m.block(m.signed(offer{from: alice, gas: fullBlock, messages: []sdk.Msg{call}}))[0]
 	require.Contains(t, result.Log, "out of gas in location: weight")
+}
+
+func TestOnlyTheStructureOfJSONHasWeight(t *testing.T) {
+	require.EqualValues(t, 4*jsonValueWeight, jsonWeight([]byte(` {"1e1,\"[":true,"\\":1.5}`)))
+	require.EqualValues(t, 2*jsonValueWeight+exponentWeight, jsonWeight([]byte(`["\\",1E1]`)))
+	require.Zero(t, jsonWeight([]byte(`invoice 1e1, [2]`)))
+}
+
+func TestATransferWeighsWhatItsEventWillStore(t *testing.T) {
+	var s scale
+	transfer := packed(&transfertypes.MsgTransfer{Memo: strings.Repeat("<", 1000)})
+	require.NoError(t, s.addAny(transfer.TypeUrl, transfer.Value, 0))
+	require.Greater(t, s.weight(), uint64(100_000))
 }
 
 func TestOrdinaryTransactionsUseMoreGasThanTheyWeigh(t *testing.T) {

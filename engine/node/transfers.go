@@ -23,6 +23,9 @@ import (
 // they are called. A contract that borrows such a name only refuses its own transfers.
 var mustBeCalled = []string{"mars:gateway", "mars:treasury"}
 
+// maxPacketBytes bounds the work of an incoming transfer. It has room for ibc-go's longest memo, of 32 KiB.
+const maxPacketBytes = 50_000
+
 // refundStranded makes the chain refuse a transfer to one of those contracts whose memo does not call it, so that the
 // other chain refunds it. A router cannot change a route, so this builds both of wasmd's again.
 func refundStranded(app *wasmd.WasmApp) {
@@ -51,12 +54,28 @@ type classicTransfers struct {
 func (t classicTransfers) OnRecvPacket(
 	ctx sdk.Context, version string, packet channeltypes.Packet, relayer sdk.AccAddress,
 ) exported.Acknowledgement {
-	if data, err := transfertypes.UnmarshalPacketData(packet.Data, version, ""); err == nil && !callsReceiver(data) {
-		if err := checkUncalled(ctx, t.wasm, data); err != nil {
-			return channeltypes.NewErrorAcknowledgement(err)
-		}
+	if err := t.check(ctx, version, packet); err != nil {
+		return channeltypes.NewErrorAcknowledgement(err)
 	}
 	return t.IBCModule.OnRecvPacket(ctx, version, packet, relayer)
+}
+
+func (t classicTransfers) check(ctx sdk.Context, version string, packet channeltypes.Packet) error {
+	if size := len(packet.Data); size > maxPacketBytes {
+		err := sdkerrors.ErrTxTooLarge.Wrapf("the transfer has %d bytes, but the max is %d", size, maxPacketBytes)
+		return refuse(ctx, transfertypes.InternalTransferRepresentation{}, err)
+	}
+	data, err := transfertypes.UnmarshalPacketData(packet.Data, version, "")
+	if err != nil {
+		return nil // the transfer module refuses it
+	}
+	if err := checkMemo(data.Memo); err != nil {
+		return refuse(ctx, data, err)
+	}
+	if callsReceiver(data) {
+		return nil
+	}
+	return checkUncalled(ctx, t.wasm, data)
 }
 
 // v2Transfers ignores the memo, because wasmd runs no callbacks over IBC v2.
@@ -82,7 +101,7 @@ func callsReceiver(data transfertypes.InternalTransferRepresentation) bool {
 	return strings.EqualFold(address, data.Receiver)
 }
 
-// checkUncalled fails if the receiver must be called. It emits the reason, because an acknowledgement has only a code.
+// checkUncalled fails if the receiver must be called.
 func checkUncalled(ctx sdk.Context, wasm *wasmkeeper.Keeper, data transfertypes.InternalTransferRepresentation) error {
 	address, err := sdk.AccAddressFromBech32(data.Receiver)
 	if err != nil || len(address) != wasmtypes.ContractAddrLen {
@@ -94,6 +113,11 @@ func checkUncalled(ctx sdk.Context, wasm *wasmkeeper.Keeper, data transfertypes.
 		return nil
 	}
 	err = sdkerrors.ErrInvalidRequest.Wrapf("the transfer does not call its receiver, the contract %s", info.Contract)
+	return refuse(ctx, data, err)
+}
+
+// refuse emits the reason, because an acknowledgement has only a code.
+func refuse(ctx sdk.Context, data transfertypes.InternalTransferRepresentation, err error) error {
 	ctx.EventManager().EmitEvent(sdk.NewEvent(transfertypes.EventTypePacket,
 		sdk.NewAttribute(transfertypes.AttributeKeySender, data.Sender),
 		sdk.NewAttribute(transfertypes.AttributeKeyReceiver, data.Receiver),

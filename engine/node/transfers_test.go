@@ -62,3 +62,17 @@ func TestATransferThatWouldBeStrandedIsRefused(t *testing.T) {
 	require.True(t, c.receives(c.state(), order))
 	require.False(t, c.receivesOverV2(c.state(), order))
 }
+
+func TestAHeavyPacketIsRefundedAndDoesNotFailItsBatch(t *testing.T) {
+	c := launch(t, ours)
+	for reason, memo := range map[string]string{
+		"but the max is 50000":  strings.Repeat("<", 32_000),
+		"but the max is 200000": jsonList(4000, "5e-324"),
+	} {
+		packet := channeltypes.Packet{Data: transfer(holder.String(), memo)}
+		require.Less(t, must(weighTx(c.sign(nil, &channeltypes.MsgRecvPacket{Packet: packet}))).weight(), uint64(100_000))
+		ctx := c.state()
+		require.False(t, c.receives(ctx, packet.Data))
+		require.Contains(t, fmt.Sprint(ctx.EventManager().Events()), reason)
+	}
+}

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"strings"
 
 	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
@@ -16,17 +17,20 @@ import (
 // These figures are consensus. `scripts/bench blocks` shows whether they are high enough.
 const (
 	txWeight        = 10_000
-	anyWeight       = 3_000 // a message, or another value that names its type
+	anyWeight       = 1_500 // a message, or another value that names its type
 	fieldWeight     = 100
-	jsonValueWeight = 40
+	jsonValueWeight = 60
+	exponentWeight  = 25_000 // Go parses some of these numbers slowly, and each authz filter parses them again
+	escapeWeight    = 20
 	signatureWeight = 5_000
 	codeWeight      = 200_000 // uncompressing it, to learn its gas
 	coinWeight      = 20      // for each denom, because adding a coin sorts all the others
 	lengthDivisor   = 4_096   // any text may be parsed as a number, in a time that grows with the square of its length
 
-	maxWeight  = 10_000_000
-	maxDepth   = 32
-	maxEntries = 2_000 // of a list
+	maxWeight     = 10_000_000
+	maxDepth      = 32
+	maxEntries    = 2_000 // of a list
+	maxMemoWeight = 200_000
 )
 
 // extraWeights are for fields and messages that cause more work than their shape shows.
@@ -91,9 +95,10 @@ func (s *scale) addAny(typeURL string, encoded []byte, depth int) error {
 		s.disabled = typeURL
 	}
 	outside := s.shape
+	s.shape += anyWeight
 	err := s.addNamed(name, encoded, depth)
 	// To find a message's signer, the SDK encodes and decodes it again, at each level of nesting.
-	s.rest += anyWeight + extraWeights[name] + (s.shape-outside)/2 + uint64(len(encoded))/4
+	s.rest += extraWeights[name] + (s.shape-outside)/2 + uint64(len(encoded))/4
 	return err
 }
 
@@ -167,6 +172,13 @@ func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth
 	switch field.FullName() {
 	case "cosmos.base.v1beta1.Coin.denom":
 		s.addCoin(string(value))
+	case "ibc.applications.transfer.v1.MsgTransfer.receiver":
+		s.addEscapes(string(value))
+	case "ibc.applications.transfer.v1.MsgTransfer.memo":
+		return s.addMemo(string(value))
+	case "ibc.core.channel.v1.Packet.data":
+		// One heavy packet must not fail a relayer's whole batch, so transfers.go refunds it instead.
+		return nil
 	case "cosmos.tx.v1beta1.ModeInfo.single":
 		s.signatures++
 	case "cosmos.tx.v1beta1.ModeInfo.Single.mode":
@@ -182,11 +194,9 @@ func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth
 	case field.Name() == "wasm_byte_code":
 		s.codes = append(s.codes, value)
 		s.rest += codeWeight
-	case field.Name() == "msg" && field.ParentFile().Package() == "cosmwasm.wasm.v1":
-		// The contract pays gas for parsing its numbers.
-		s.addJSON(value)
+	case field.ParentFile().Package() == "cosmwasm.wasm.v1" && (field.Name() == "msg" || field.Name() == "messages"):
+		s.shape += jsonWeight(value)
 	default:
-		s.addJSON(value)
 		s.addText(len(value))
 	}
 	return nil
@@ -204,12 +214,42 @@ func (s *scale) addText(length int) {
 	s.shape += uint64(length) * uint64(length) / lengthDivisor
 }
 
-// addJSON counts the keys and values of anything that starts like an object or an array.
-func (s *scale) addJSON(text []byte) {
+// addEscapes pays for the bytes that a packet's JSON adds to a text, and that its event stores in hexadecimal.
+func (s *scale) addEscapes(text string) {
+	escaped, _ := json.Marshal(text) // cannot fail for a string
+	s.rest += escapeWeight * uint64(len(escaped)-len(text))
+}
+
+func (s *scale) addMemo(memo string) error {
+	s.addEscapes(memo)
+	return checkMemo(memo)
+}
+
+// checkMemo limits the memo of a transfer. Relayers pay for parsing it again, so it cannot simply have a weight.
+func checkMemo(memo string) error {
+	if weight := jsonWeight([]byte(memo)); weight > maxMemoWeight {
+		return sdkerrors.ErrMemoTooLarge.Wrapf("the JSON in the transfer's memo weighs %d, but the max is %d", weight, maxMemoWeight)
+	}
+	return nil
+}
+
+// jsonWeight counts the keys and values of a text that starts like an object or an array.
+func jsonWeight(text []byte) (weight uint64) {
 	if text = bytes.TrimLeft(text, " \t\r\n"); len(text) == 0 || text[0] != '{' && text[0] != '[' {
-		return
+		return 0
 	}
-	for _, mark := range []byte("{[:,") {
-		s.shape += jsonValueWeight * uint64(bytes.Count(text, []byte{mark}))
+	for i, quoted := 0, false; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '"':
+			quoted = !quoted
+		case quoted && c == '\\':
+			i++
+		case quoted:
+		case c == '{' || c == '[' || c == ':' || c == ',':
+			weight += jsonValueWeight
+		case (c == 'e' || c == 'E') && '0' <= text[i-1] && text[i-1] <= '9':
+			weight += exponentWeight
+		}
 	}
+	return weight
 }
