@@ -64,6 +64,12 @@ wait_for_signature() {
     until has_block "${trusted_a#http://}" $((start + 3)) && has_signed "$(latest_height)"; do sleep 0.5; done
 }
 
+move_to_another_disk() {
+    mkdir ~/disk
+    mv "$node"/{data,wasm} ~/disk
+    ln --symbolic ~/disk/{data,wasm} "$node"
+}
+
 sign_a_block() {
     serve "marschaind start --home ${node@Q}" has_caught_up
     wait_for_signature
