@@ -96,6 +96,14 @@ deploy_protocol() { privately deploy deploy/local-mars-chain.toml --yes; }
 # shellcheck disable=SC2046 # one argument per price
 feed_prices() { privately tx oracle feed $(grep -v '^#' deploy/prices) --from feeder1 --from feeder2 --from feeder3; }
 
+# The kernel lists addresses in hex, and listening sockets with the state 0A.
+check_faucet_address() {
+    local port addresses
+    printf -v port %04X "$FAUCET_PORT"
+    addresses=$(awk -v port=":$port" '$4 == "0A" && $2 ~ port { print $2 }' /proc/net/tcp*)
+    [ "$addresses" = "0100007F:$port" ] || { echo "the faucet listens on $addresses, not only on 127.0.0.1"; return 1; }
+}
+
 check_limits() {
     local zone
     PROXY=$url GRPC_PROXY=http://$(endpoint public 8081) node --test-reporter=spec "$root/tests/e2e/build/testnet/limits.js"

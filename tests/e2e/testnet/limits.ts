@@ -8,6 +8,11 @@ import { type Answer, Client, call, SIMULATE } from "./client.ts";
 let clients = 10;
 const newClient = () => new Client(clients++);
 const simulation = call("abci_query", { path: SIMULATE });
+const ABCI_QUERY = "/cosmos.base.tendermint.v1beta1.Service/ABCIQuery";
+const nested = call("abci_query", {
+  path: ABCI_QUERY,
+  data: Buffer.from("\x12\x0d/app/simulate").toString("hex"),
+});
 /** More than a burst of simulations, but within all other limits. */
 const SEVERAL = 16;
 
@@ -50,7 +55,7 @@ const simulations: Record<string, (client: Client) => Promise<Answer>> = {
   REST: (client) => client.send("POST", "/cosmos/tx/v1beta1/simulate", "{}"),
   "REST's ABCI query": (client) => client.send("GET", "/cosmos/base/tendermint/v1beta1/abci_query"),
   gRPC: (client) => client.grpc(SIMULATE),
-  "gRPC's ABCI query": (client) => client.grpc("/cosmos.base.tendermint.v1beta1.Service/ABCIQuery"),
+  "gRPC's ABCI query": (client) => client.grpc(ABCI_QUERY),
 };
 for (const [way, send] of Object.entries(simulations)) {
   test(`simulations are limited with ${way}`, async () => {
@@ -62,6 +67,9 @@ test("what cannot be limited is refused", async () => {
   for (const [path, body, status, reason] of [
     ["/", `[${simulation},\n${simulation}]`, 400, /at most 1 simulation/],
     ["/", simulation.replace("Simulate", "Simu\\u006Cate"), 400, /escaped letters/],
+    ["/", nested, 403, /inner query/],
+    ["/", `[${simulation},${nested}]`, 403, /inner query/],
+    ["/", nested.replace("ABCIQuery", "ABCI\\u0051uery"), 400, /escaped letters/],
     ["/", call("genesis"), 403, /genesis/],
     ["/genesis_chunked", "", 403, /genesis/],
     ["/websocket", "", 403, /websockets/],

@@ -225,6 +225,11 @@ impl Failure {
             _ => return None,
         };
         let hint = match error.as_ref() {
+            Error::Protocol { reason, .. } | Error::Unreachable { reason, .. }
+                if reason.contains("HTTP status 413") =>
+            {
+                "the request is too large for this node; send code uploads and deployments to a private node, with --node"
+            }
             Error::Unreachable { .. } => {
                 "is the chain running? marsd start runs a local one, marsd up one with the whole protocol; --node selects another"
             }
@@ -302,6 +307,12 @@ impl Failure {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_request_that_is_too_large_needs_a_private_node() {
+        let error = Error::Protocol { node: "a".into(), reason: "HTTP status 413 Payload Too Large".into() };
+        assert!(Failure::from(error).hint(None).unwrap().contains("private node"));
+    }
 
     #[test]
     fn failing_proposals_are_rejected_with_the_code_of_the_failing_message() {
