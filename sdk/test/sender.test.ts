@@ -395,25 +395,29 @@ test.each(vectors.listings)("$name", async ({ listings: rows, resent = 0, discar
   expect(found).toBe(outcome);
 });
 
-test.each(vectors.drops)("$name", async ({ listings, balances, resent, outcome }) => {
-  const patience = new AbortController();
-  const { sender, sent } = await chain(
-    (_tx, _blocks, count) => {
-      if (count > 1) patience.abort();
-      return count > 1 ? { code: resent, codespace: "sdk", log: "insufficient funds" } : { code: 0 };
-    },
-    ({ params }): unknown => {
-      if (sent.length === 0) return undefined;
-      const height = Number(params.height) || 2;
-      if (params.path?.endsWith("Account")) return atSequence(1 + listings.length, height);
-      const coins = message([1, message([1, "umars"], [2, `${balances[height - 1]}`])]);
-      return params.path?.endsWith("AllBalances") ? abci(coins, height) : undefined;
-    },
-  );
-  await expect(sender.send(payment, { signal: patience.signal })).rejects.toMatchObject(
-    outcome === "unknown" ? unknown : { reason: outcome, message: "insufficient funds" },
-  );
-});
+test.each(["dropped", "listed"])(
+  "a transaction that is %s for its fee can succeed after a top-up",
+  async (how) => {
+    const patience = new AbortController();
+    const refusal = { code: 5, codespace: "sdk", log: "insufficient funds", events: [] };
+    const { mars, sender, sent, blocks } = await chain(
+      (_tx, _blocks, count) => {
+        if (count > 1) patience.abort();
+        return count > 1 ? refusal : { code: 0 };
+      },
+      ({ method, params }): unknown => {
+        if (method === "tx" && how === "listed") return { height: "1", tx_result: refusal };
+        const isDrained = sent.length > 0 && params.height !== "1" && params.path?.endsWith("AllBalances");
+        return isDrained ? abci(message(), 2) : undefined;
+      },
+    );
+    const error = await sender.send(payment, { signal: patience.signal }).catch((error) => error);
+    expect(error).toBeInstanceOf(OutcomeUnknown);
+    expect(error.message).toContain("(insufficient funds). It stays valid until block 1001.");
+    blocks.push(error.pending.tx);
+    expect(await follow(mars.rpc, error.pending)).toMatchObject({ height: 2 });
+  },
+);
 
 test("a node that cannot simulate is told its setting", async () => {
   const { sender } = await chain(includes({ code: 0 }), ({ params }) =>

@@ -2,7 +2,7 @@ import { encodeFields, fromHex, toBase64 } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 import { connectTo } from "../test/node";
 import { searchTransactions } from "./history";
-import { paidListing } from "./listings";
+import { lastBlockOf, paidListing } from "./listings";
 
 const tx = toBase64(fromHex(encodeFields("body", "auth", "signature")));
 const paid = { code: 0, log: "", events: [{ type: "transfer", attributes: [] }] };
@@ -22,6 +22,14 @@ test.each([1, 417, 899, 900])("a copy does not hide the success in block %i", as
   const live = executedIn(block);
   expect(await paidListing(live, copy)).toMatchObject({ height: `${block}`, tx_result: paid });
   expect(await searchTransactions(live, "mine")).toMatchObject([{ height: "900", tx_result: paid }]);
+});
+
+test.each([
+  ["0a0318e907", 1_001],
+  ["0a00", 0],
+  ["ff", 0],
+])("the last block of %s is %i", (bytes, last) => {
+  expect(lastBlockOf({ ...copy, tx: toBase64(fromHex(bytes)) })).toBe(last);
 });
 
 test("a refusal keeps its reason if no original is found", async () => {

@@ -1,13 +1,25 @@
 // A proposer can list a transaction again. The copy fails without a fee, and replaces the result in the index.
 
 import { type Transaction, type TxResult, usedItsSequence } from "mars-sdk";
-import { decodeFields, fromBase64, toBase64 } from "mars-sdk/wire";
+import { decodeFields, decodeNumber, fromBase64, toBase64 } from "mars-sdk/wire";
 
 import type { Live } from "./live";
 
 /** `tx` has the signed bytes, in base64. */
 type Listing = Transaction & { tx?: string };
+const BODY = 1;
 const SIGNATURES = 3;
+const TIMEOUT_HEIGHT = 3;
+
+/** The last block that can include a transaction; 0 if it does not expire. */
+export function lastBlockOf({ tx = "" }: Listing): number {
+  try {
+    return decodeNumber(decodeFields(fromBase64(tx)).get(BODY)?.[0] ?? new Uint8Array(), TIMEOUT_HEIGHT);
+  } catch {
+    // Blocks can also hold bytes that are not a transaction.
+    return 0;
+  }
+}
 
 /** The listing of a transaction that paid its fee, or else the given one. */
 export async function paidListing(live: Live, listed: Listing): Promise<Transaction> {

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { useParams } from "wouter";
 import { explain } from "../actions/explain";
 import { describe } from "../chain/describe";
-import { paidListing } from "../chain/listings";
+import { lastBlockOf, paidListing } from "../chain/listings";
 import { blockTime } from "../chain/past";
 import { Answer } from "../features/figures/answer";
 import { Json } from "../features/figures/source";
@@ -49,6 +49,7 @@ function Told({ found }: { found: Found }) {
   const told = describe(network, result.events, you);
   const refusal = result.code ? findRefusal(result.log) : undefined;
   const isPaid = usedItsSequence(result);
+  const lastBlock = lastBlockOf(found);
   const failed = isPaid ? t("Failed: nothing was changed") : t("Outcome not confirmed");
   const why = refusal && explain(refusal, now);
   return (
@@ -63,8 +64,9 @@ function Told({ found }: { found: Found }) {
         {!isPaid && (
           <p>
             {t(
-              "This block refused the transaction without a fee, but another block can include it too. Check your balance before you send it again.",
-            )}
+              "This block refused the transaction without a fee, but another block can include it too. Sending it again could pay twice.",
+            )}{" "}
+            {lastBlock > 0 && t("Its last valid block is {height}.", { height: formatCount(lastBlock) })}
           </p>
         )}
         {told.slice(1).map((sentence) => (

@@ -55,6 +55,7 @@ const PAGE_SIZE: u64 = 100;
 pub struct Chain {
     shared: Arc<Shared>,
     height: Option<u64>,
+    is_impatient: bool,
 }
 
 #[derive(Debug)]
@@ -149,7 +150,7 @@ impl Chain {
     pub fn with_nodes(nodes: &[&str], chain_id: Option<&str>) -> Result<Self> {
         let transport = Transport::new(nodes, chain_id)?;
         let shared = Shared { transport, sent: Mutex::default(), fee_market: Mutex::default() };
-        Ok(Self { shared: Arc::new(shared), height: None })
+        Ok(Self { shared: Arc::new(shared), height: None, is_impatient: false })
     }
 
     /// Queries the state after block `height` from now on.

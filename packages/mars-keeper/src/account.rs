@@ -235,7 +235,7 @@ impl Account {
     /// A new signer for each call, so that the sequence always comes from the node in use.
     fn signer(&self, chain: &Chain) -> Result<Signer> {
         let prefix = self.address.prefix();
-        let signer = Signer::new(chain.clone(), &self.chain_id, prefix, self.key.clone())?;
+        let signer = Signer::new(chain.clone().impatient(), &self.chain_id, prefix, self.key.clone())?;
         Ok(signer.with_lock_file(self.lock.clone()).expiring_after(LIFETIME))
     }
 

@@ -9,6 +9,7 @@ import { fromBase64 } from "../wire.js";
 import { unpack } from "./encode.js";
 import {
   broadcast,
+  type Checked,
   haveSameBody,
   type Included,
   isCrowded,
@@ -51,8 +52,10 @@ export async function followBidding(
   let compareAt = Date.now() + BID_PERIOD;
   const isOpen = () => !ended && Date.now() < pending.until;
 
-  async function send(version: Pending): Promise<void> {
-    crowdedOut = isCrowded((await broadcast(chain.rpc, version))?.log) ? version : undefined;
+  async function send(version: Pending): Promise<Checked | undefined> {
+    const checked = await broadcast(chain.rpc, version);
+    crowdedOut = isCrowded(checked?.log) ? version : undefined;
+    return checked;
   }
 
   async function accept(fee: Fee): Promise<void> {

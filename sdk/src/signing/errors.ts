@@ -21,7 +21,7 @@ export class WouldFail extends NodeError {
   override name = "WouldFail";
 }
 
-/** The transaction failed in a block. It cost at most its fee, and changed nothing else. */
+/** The transaction failed in a block. It cost its fee, and changed nothing else. */
 export class TransactionFailed extends Error {
   override name = "TransactionFailed";
   readonly hash: string;
@@ -35,7 +35,7 @@ export class TransactionFailed extends Error {
   }
 }
 
-/** The transaction may have gone through. Do not send it again: pass `pending` to `follow`. */
+/** The transaction may have gone through, or still may. Do not send it again: pass `pending` to `follow`. */
 export class OutcomeUnknown extends Error {
   override name = "OutcomeUnknown";
   readonly pending: Pending;
@@ -45,10 +45,10 @@ export class OutcomeUnknown extends Error {
    */
   readonly lookalike?: string | undefined;
 
-  constructor(pending: Pending, lookalike?: string) {
+  constructor(pending: Pending, lookalike?: string, detail = "") {
     super(
       lookalike === undefined
-        ? `Transaction ${pending.hash} was not found, but it may have gone through.`
+        ? `Transaction ${pending.hash} was not found, but it may have gone through. ${detail}`.trim()
         : `Transaction ${lookalike} took the place of ${pending.hash}, and did the same. Check who sent it.`,
     );
     this.lookalike = lookalike;

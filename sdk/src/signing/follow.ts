@@ -5,7 +5,6 @@ import { type Coin, decodeTxRaw } from "@cosmjs/proto-signing";
 import { AuthInfo, TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
 import { latestBlock, runQuery } from "../node.js";
-import { bankBalances } from "../query.js";
 import type { Rpc } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import { type Event, type Transaction, type TxResult, usedItsSequence } from "../transaction.js";
@@ -38,7 +37,7 @@ export type Included = {
 /** `tx` has the signed bytes, in base64. */
 type Found = Transaction & { tx?: string };
 type Outcome = Found | "replaced" | "expired";
-type Checked = { code?: number; codespace?: string; log?: string };
+export type Checked = { code?: number; codespace?: string; log?: string };
 
 /** In milliseconds: the max polling interval, the interval after the deadline, and the rebroadcast interval. */
 const POLL = 1_000;
@@ -94,8 +93,8 @@ export async function submit(rpc: Rpc, pending: Pending, mayRaise: boolean): Pro
 
 /**
  * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
- * `TransactionFailed`, with `NotSent` if it expired, was replaced or lost the coins for its fee, or with
- * `OutcomeUnknown` on `signal`.
+ * `TransactionFailed`, with `NotSent` if it expired or was replaced, or with `OutcomeUnknown` on `signal`.
+ * A refusal without a fee settles nothing, because anybody can send the bytes again once its cause is gone.
  * The result can have a hash from `replaces`. Any other version ends in `OutcomeUnknown`, with its `lookalike`.
  */
 export const follow = (rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> =>
@@ -107,10 +106,11 @@ export async function track(
   latest: () => Pending,
   signal?: AbortSignal,
   meanwhile?: () => Promise<void>,
-  resend = (pending: Pending): Promise<unknown> => broadcast(rpc, pending),
+  resend = (pending: Pending) => broadcast(rpc, pending),
 ): Promise<Included> {
   const search = new Search(rpc, latest);
   let resendAt = Date.now() + RESEND;
+  let refusal: string | undefined;
   for (let wait = 50; ; wait *= 1.5) {
     const found = await search.look().catch(() => undefined);
     if (found === "replaced") throw new NotSent(found, "Another transaction of this account took its place.");
@@ -123,43 +123,25 @@ export async function track(
       const fee = decodeTxRaw(fromBase64(found.tx ?? tx)).authInfo.fee?.amount ?? [];
       return { hash: found.hash, height: Number(found.height), events: found.tx_result.events ?? [], fee };
     }
-    if (signal?.aborted) throw new OutcomeUnknown(latest());
+    if (signal?.aborted)
+      throw new OutcomeUnknown(latest(), undefined, prospects(latest(), search.refusal ?? refusal));
     await meanwhile?.();
     const pending = latest();
     const late = Date.now() > pending.until;
     if (!late && Date.now() >= resendAt) {
-      await resend(pending);
-      const refusal = await droppedForItsFee(rpc, pending).catch(() => undefined);
-      if (refusal && pending === latest()) throw new NotSent("rejected", refusal);
+      const checked = await resend(pending);
+      if (checked) refusal = checked.code ? checked.log : undefined;
       resendAt = Date.now() + RESEND;
     }
     await sleep(Math.min(wait, late ? LATE_POLL : POLL));
   }
 }
 
-/**
- * The node's refusal, if the sender has lost the coins for the fee since the signing. The Mars chain drops such a
- * transaction without listing it. The refusal alone could come from a node that lags, or has executed it.
- */
-async function droppedForItsFee(rpc: Rpc, pending: Pending): Promise<string | undefined> {
-  const { sender, sequence, after, replaces, tx } = pending;
-  const { fee } = decodeTxRaw(fromBase64(tx)).authInfo;
-  if (replaces || !fee || fee.granter) return undefined;
-  const canPay = ({ value }: { value: Map<string, bigint> }) =>
-    fee.amount.every(({ denom, amount }) => (value.get(denom) ?? 0n) >= BigInt(amount));
-  const balances = (height?: number) => runQuery(rpc, bankBalances(sender), height);
-  const now = await balances();
-  if (canPay(now) || now.height <= after) return undefined;
-  // Nodes misreport heights, so the proof uses only states that were asked for by height.
-  if (canPay(await balances(now.height)) || !canPay(await balances(after))) return undefined;
-  if ((await runQuery(rpc, accountOf(sender), now.height)).value.sequence > sequence) return undefined;
-  const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
-  return codespace === "sdk" && code === NO_FUNDS ? log : undefined;
+function prospects({ tx }: Pending, refusal: string | undefined): string {
+  const last = lastBlockOf(tx);
+  const end = last === Infinity ? "its sequence is used" : `block ${last}`;
+  return `${refusal ? `A node refused a copy of it (${refusal}). ` : ""}It stays valid until ${end}.`;
 }
-
-/** Whether a transaction failed only because of the place that the proposer gave it. */
-const isMisplaced = ({ code, codespace, log }: TxResult): boolean =>
-  (codespace === "sdk" && code === WRONG_SEQUENCE) || /no block gas left/.test(log);
 
 /** Max blocks to read per poll. */
 const BLOCKS = 20;
@@ -181,10 +163,11 @@ function signersOf(tx: string): string[] {
  * heights, so absence proves nothing until the transaction has expired, or another has used its sequence.
  */
 class Search {
+  /** Why a block has listed the transaction as failed without a fee. */
+  refusal: string | undefined;
   private readonly rpc: Rpc;
   private readonly latest: () => Pending;
   private sequenceUsed = false;
-  private recheckAt = 0;
   /** The next block to read. */
   private height: number;
 
@@ -196,17 +179,15 @@ class Search {
 
   async look(): Promise<Outcome | undefined> {
     const { hash: newest, replaces = [] } = this.latest();
-    let unpaid: Found | undefined;
     for (const hash of [newest, ...(this.sequenceUsed ? replaces : [])]) {
       const params = { hash: toBase64(fromHex(hash)), prove: false };
       // Some proxies block the method, so even without a response the blocks are worth a try.
       const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
       if (!indexed?.tx_result) continue;
       if (usedItsSequence(indexed.tx_result)) return { ...indexed, hash };
-      unpaid = { ...indexed, hash };
+      this.refusal = indexed.tx_result.log;
     }
-    if (this.sequenceUsed) return this.readBlocks();
-    return (await this.readAccount()) ?? (unpaid && (await this.isLasting(unpaid)) ? unpaid : undefined);
+    return this.sequenceUsed ? this.readBlocks() : this.readAccount();
   }
 
   private async readAccount(): Promise<"expired" | undefined> {
@@ -218,25 +199,6 @@ class Search {
     // A node that lags cannot answer for a given height. Old states may be pruned, so the newest is preferred.
     const proof = await runQuery(this.rpc, accountOf(sender), this.sequenceUsed ? last : newest);
     return proof.value.sequence > sequence ? undefined : "expired";
-  }
-
-  /**
-   * Whether a failure without a fee is as final as the rejection of a first broadcast: the node refuses the
-   * transaction again for the same reason, and its sequence is unused after that.
-   */
-  private async isLasting({ height, tx_result }: Found): Promise<boolean> {
-    const pending = this.latest();
-    if (this.sequenceUsed || pending.replaces || isMisplaced(tx_result) || Date.now() < this.recheckAt)
-      return false;
-    this.recheckAt = Date.now() + RESEND;
-    if (Date.now() <= pending.until) {
-      const again = await broadcast(this.rpc, pending);
-      if (again?.code !== tx_result.code || again.codespace !== tx_result.codespace) return false;
-    }
-    // A node that lags cannot answer for a given height.
-    const account = accountOf(pending.sender);
-    const newest = Math.max(Number(height), (await runQuery(this.rpc, account)).height);
-    return (await runQuery(this.rpc, account, newest)).value.sequence <= pending.sequence;
   }
 
   private async readBlocks(): Promise<Outcome | undefined> {

@@ -47,9 +47,7 @@ export function TransactionStatus({ step }: { step: Progress }) {
       {step.stage === "waiting" && step.unclear && (
         <p className="note">
           {step.late
-            ? rich(
-                "<b>Not found yet, but it may have gone through.</b> Check your balance before you try again.",
-              )
+            ? rich("<b>Not found yet, but it may have gone through.</b> Sending it again could pay twice.")
             : rich(
                 "<b>Looking for it.</b> The node has not confirmed your transaction. Do not send it again.",
               )}{" "}

@@ -10,13 +10,11 @@ use std::time::Duration;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmrs::Any;
-use cosmrs::proto::cosmos::tx::v1beta1::Tx;
-use prost::Message;
 use serde_json::json;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::lookup::parse_hash;
-use super::unpaid::claims;
+use super::unpaid::{claims, last_block};
 use super::{Chain, Included, POLL_INTERVAL};
 use crate::response::Broadcast;
 use crate::transport::{Call, Unanswered, Verdict, locked};
@@ -80,12 +78,11 @@ impl Pending {
         self.replaced.iter().chain([&self.txhash]).any(|version| version.eq_ignore_ascii_case(txhash))
     }
 
-    /// The failure to report while the sequence is unused. It is as final as the rejection of a first broadcast.
-    fn lasting_refusal(&self) -> Option<Included> {
-        let unpaid =
-            self.unpaid.as_ref().filter(|unpaid| self.replaced.is_empty() && !unpaid.is_misplaced())?;
-        let is_same = |again: &Refused| again.codespace == unpaid.codespace && again.code == unpaid.code;
-        (self.bytes.is_none() || self.refusal.as_ref().is_some_and(is_same)).then(|| unpaid.clone())
+    /// Whether it is unlikely to be included soon. Anybody can still send it once the cause is gone.
+    fn is_stuck(&self) -> bool {
+        let Some(refusal) = self.refusal.as_ref().filter(|_| self.replaced.is_empty()) else { return false };
+        refusal.is_sdk(Refused::INSUFFICIENT_FUNDS)
+            || (self.unpaid.is_some() && !refusal.is_sdk(Refused::WRONG_SEQUENCE))
     }
 
     /// The outcome, if any, that follows from a listing with this transaction's sequence.
@@ -140,6 +137,12 @@ impl Pending {
 }
 
 impl Chain {
+    /// Stops waiting for a transaction that the nodes have dropped and now refuse, as if the time were up. Its
+    /// outcome is then unknown. This suits programs with other urgent work, whose messages are safe to repeat.
+    pub fn impatient(self) -> Self {
+        Self { is_impatient: true, ..self }
+    }
+
     /// Broadcasts a transaction and returns once a node has accepted it into its mempool. Sending it twice
     /// is harmless, because it can only be included once.
     ///
@@ -218,7 +221,7 @@ impl Chain {
     /// is sent again meanwhile, to several nodes.
     ///
     /// # Errors
-    /// `NotIncluded` or `Lookalike` as soon as it never can be, and `Rejected` if its fee has been spent otherwise.
+    /// `NotIncluded` or `Lookalike` as soon as it never can be.
     /// After `limit`, an error of the kind `TimedOut`: it may be in a block, now or later.
     pub async fn wait(&self, txhash: &str, limit: Duration) -> Result<Included> {
         self.follow(txhash, None, limit).await
@@ -240,7 +243,7 @@ impl Chain {
             loop {
                 let recheck = rechecked.elapsed() >= RECHECK_PERIOD;
                 let found = self.look(&mut pending, recheck).await?;
-                if found.is_some() || start.elapsed() >= limit {
+                if found.is_some() || start.elapsed() >= limit || (self.is_impatient && pending.is_stuck()) {
                     return Ok::<_, Error>(found);
                 }
                 let compare = recheck || compared.elapsed() >= BID_PERIOD;
@@ -250,9 +253,6 @@ impl Chain {
                 }
                 if recheck || is_raised {
                     self.resend(&mut pending).await;
-                    if let Some(refusal) = Box::pin(self.dropped_for_its_fee(&pending)).await {
-                        return Err(Error::Rejected(refusal));
-                    }
                 }
                 if compare {
                     compared = Instant::now();
@@ -264,7 +264,7 @@ impl Chain {
             }
         };
         let found = timeout(limit.saturating_add(GRACE), follow).await.unwrap_or(Ok(None))?;
-        found.ok_or_else(|| self.unknown(pending, limit))
+        found.ok_or_else(|| self.unknown(pending, limit.min(start.elapsed())))
     }
 
     fn remember(&self, pending: Pending) {
@@ -287,23 +287,6 @@ impl Chain {
         let refusal = verdicts.iter().find_map(|verdict| verdict.as_ref().err()?.refused());
         pending.refusal = refusal.filter(|_| !is_accepted).cloned();
         is_accepted
-    }
-
-    /// The refusal, if the sender has lost the coins for the fee since the signing. The Mars chain drops such a
-    /// transaction without listing it. The refusal alone could come from a node that lags, or has executed it.
-    async fn dropped_for_its_fee(&self, pending: &Pending) -> Option<Refused> {
-        let refusal =
-            pending.refusal.as_ref().filter(|refusal| refusal.is_sdk(Refused::INSUFFICIENT_FUNDS))?;
-        let Validity { sender, sequence, signed_after, .. } = pending.validity.as_ref()?;
-        let fee = Tx::decode(pending.bytes.as_deref()?).ok()?.auth_info?.fee?;
-        let coin = fee.amount.first().filter(|_| fee.granter.is_empty() && pending.replaced.is_empty())?;
-        let can_pay = |height| async move {
-            let balance = self.clone().at(Some(height)).balance(sender, &coin.denom).await.ok()?;
-            Some(balance.amount.parse::<u128>().ok()? >= coin.amount.parse::<u128>().ok()?)
-        };
-        let height = self.executed_height().await.ok()?;
-        let is_spent = height > *signed_after && !can_pay(height).await? && can_pay(*signed_after).await?;
-        (is_spent && !self.is_used(sender, *sequence, height).await.ok()?).then(|| refusal.clone())
     }
 
     /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only errors are
@@ -335,7 +318,7 @@ impl Chain {
         let height = self.executed_height().await?.max(listed);
         let Some(Validity { sender, sequence, last_block, .. }) = pending.validity.clone() else {
             let Some(unpaid) = &pending.unpaid else { return self.search(pending, height).await };
-            return Ok(Box::pin(self.paid_listing(unpaid)).await?.or_else(|| pending.lasting_refusal()));
+            return Box::pin(self.paid_listing(&unpaid.tx, unpaid.height)).await;
         };
         if self.is_used(&sender, sequence, height).await? {
             for txhash in &pending.replaced {
@@ -347,12 +330,12 @@ impl Chain {
             }
             return self.search(pending, height).await;
         }
-        match (pending.lasting_refusal(), last_block) {
-            (None, Some(last)) if height >= last => {
+        match last_block {
+            Some(last) if height >= last => {
                 let reason = pending.with_refusal(format!("it expired after block {last}"));
                 Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason })
             }
-            (refusal, _) => Ok(refusal),
+            _ => Ok(None),
         }
     }
 
@@ -385,9 +368,10 @@ impl Chain {
     }
 
     fn unknown(&self, pending: Pending, waited: Duration) -> Error {
-        let Pending { txhash, replaced, validity, trouble, unpaid, refusal, .. } = pending.clone();
+        let Pending { txhash, replaced, bytes, trouble, unpaid, refusal, .. } = pending.clone();
         let (waited_seconds, height) = (waited.as_secs(), self.shared.transport.height());
-        let last_block = validity.and_then(|validity| validity.last_block);
+        let last_block =
+            bytes.as_deref().or(unpaid.as_ref().map(|unpaid| &unpaid.tx[..])).and_then(last_block);
         let is_quiet = trouble.is_none() && unpaid.is_none() && refusal.is_none();
         if last_block.is_none() && is_quiet && replaced.is_empty() {
             return Error::TimedOut { txhash, waited_seconds, height };

@@ -19,24 +19,19 @@ type Wanted<'a> = &'a (dyn Fn(&[u8]) -> bool + Sync);
 
 impl Chain {
     /// Queries a transaction. If blocks list it several times, this is the listing that paid its fee. None if it is
-    /// not in a block, or only in a place where it could not run.
+    /// not in a block. A failure without a fee is returned only once the transaction can no longer succeed.
     ///
     /// # Errors
     /// `Protocol` if no node has an index, and it is not in the last 500 blocks. It may be in an older one. If it is
-    /// listed without a fee, `Lookalike`, or `Unconfirmed` if the nodes cannot tell what used its sequence.
+    /// listed without a fee, `Lookalike`, or `Unconfirmed` if it may have succeeded or still can.
     pub async fn tx(&self, txhash: &str) -> Result<Option<Included>> {
         let unpaid = match self.listing(txhash).await? {
             Some(found) if !found.used_its_sequence() => found,
             found => return Ok(found),
         };
-        match self.paid_listing(&unpaid).await {
-            Ok(None) if unpaid.is_misplaced() => Ok(None),
-            Ok(None) | Err(Error::NotIncluded { .. }) => Ok(Some(unpaid)),
-            found @ (Ok(Some(_)) | Err(Error::Lookalike { .. })) => found,
-            Err(error) => {
-                let reason = format!("{}; {error}", unpaid.describe_unpaid());
-                Err(Error::Unconfirmed { txhash: unpaid.txhash, reason, last_block: None })
-            }
+        match self.settled(&unpaid.tx, unpaid.height, unpaid.describe_unpaid()).await {
+            Err(Error::NotIncluded { .. }) => Ok(Some(unpaid)),
+            found => found.map(Some),
         }
     }
 

@@ -1,4 +1,4 @@
-//! Finds out what became of a transaction that a block lists as failed without a fee.
+//! Finds out what became of a transaction that a node refuses, or that a block lists as failed without a fee.
 //!
 //! Such a failure does not use the sequence, so the same bytes can succeed before or after it. A proposer can list
 //! any transaction again, and the index keeps only the last result.
@@ -6,13 +6,14 @@
 use cosmrs::proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmrs::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
 use cosmrs::proto::cosmos::crypto::secp256k1::PubKey;
-use cosmrs::proto::cosmos::tx::v1beta1::{SignerInfo, Tx, TxRaw};
+use cosmrs::proto::cosmos::tx::v1beta1::{Fee, SignerInfo, Tx, TxRaw};
 use cosmrs::{AccountId, Any, crypto};
 use prost::Message;
 use sha2::{Digest, Sha256};
 
 use super::{Chain, Included};
-use crate::{Error, Refused, Result};
+use crate::transport::Verdict;
+use crate::{Error, Refused, Result, tx};
 
 const MULTISIG: &str = "/cosmos.crypto.multisig.LegacyAminoPubKey";
 /// Amino's prefixes of a multisig and of a member's key, the latter with the key's length.
@@ -35,16 +36,10 @@ struct Ordering {
 }
 
 impl Included {
-    /// Whether it failed only because of the place that the proposer gave it.
-    pub(super) fn is_misplaced(&self) -> bool {
-        (self.codespace == "sdk" && self.code == Refused::WRONG_SEQUENCE)
-            || self.log.contains("no block gas left")
-    }
-
     /// The error for the transaction `bytes`, whose sequence this one has used.
     pub(super) fn displaces(&self, bytes: &[u8]) -> Error {
         let purpose = |bytes: &[u8]| Tx::decode(bytes).ok()?.body.map(|body| (body.messages, body.memo));
-        let (txhash, other) = (crate::tx::hash(bytes), self.txhash.clone());
+        let (txhash, other) = (tx::hash(bytes), self.txhash.clone());
         if self.code == 0 && purpose(bytes) == purpose(&self.tx) {
             return Error::Lookalike { txhash, other };
         }
@@ -57,27 +52,73 @@ impl Included {
 }
 
 impl Chain {
-    /// The listing of `unpaid` that used its sequence. None if the sequence is still unused.
+    /// The result of signed bytes that a node has `refused`, perhaps because they were sent before.
     ///
     /// # Errors
-    /// `NotIncluded` or `Lookalike` if another transaction used it. Any other error leaves the outcome unknown.
-    pub(super) async fn paid_listing(&self, unpaid: &Included) -> Result<Option<Included>> {
-        let Some(SignerInfo { public_key, sequence, .. }) = signers(&unpaid.tx).into_iter().next() else {
-            return Ok(None);
+    /// `Rejected` if their sequence is free and no block lists them, `NotIncluded` or `Lookalike` if they can never be
+    /// included, and otherwise `Unconfirmed`.
+    pub async fn earlier_result(&self, bytes: &[u8], refused: Refused) -> Result<Included> {
+        let txhash = tx::hash(bytes);
+        let listed = match self.indexed(&txhash, Verdict::Elsewhere).await {
+            Ok(Some(found)) if found.used_its_sequence() => return Ok(found),
+            Ok(Some(unpaid)) => unpaid.height,
+            _ if self.may_be_taken(bytes, &refused).await => 0,
+            _ => return Err(Error::Rejected(refused)),
         };
-        let key = public_key.filter(|_| !is_unordered(&unpaid.tx));
-        let mut height = unpaid.height;
+        self.settled(bytes, listed, format!("a node has refused a copy of it: {refused}")).await
+    }
+
+    /// Whether a block or the mempool may hold a transaction with the sequence of `bytes`.
+    async fn may_be_taken(&self, bytes: &[u8], refused: &Refused) -> bool {
+        let is_late = |refused: &Refused| {
+            signers(bytes).iter().any(|signer| refused.expected_sequence() > Some(signer.sequence))
+        };
+        if is_late(refused) {
+            return true;
+        }
+        // The expiry and the fee are checked before the sequence, and a simulation verifies no signature.
+        let Ok(mut probe) = Tx::decode(bytes) else { return false };
+        probe.body.get_or_insert_default().timeout_height = 0;
+        let fee = probe.auth_info.get_or_insert_default().fee.get_or_insert_default();
+        *fee = Fee { amount: vec![], granter: String::new(), ..fee.clone() };
+        self.simulate(probe.encode_to_vec()).await.is_err_and(|error| error.refused().is_none_or(is_late))
+    }
+
+    /// Like [`Chain::paid_listing`], but an unknown outcome is always `Unconfirmed`, and names the `refusal`.
+    pub(super) async fn settled(&self, bytes: &[u8], listed: u64, refusal: String) -> Result<Included> {
+        let reason = match self.paid_listing(bytes, listed).await {
+            Ok(Some(found)) => return Ok(found),
+            Err(error @ (Error::NotIncluded { .. } | Error::Lookalike { .. })) => return Err(error),
+            Ok(None) => refusal,
+            Err(error) => format!("{refusal}; {error}"),
+        };
+        Err(Error::Unconfirmed { txhash: tx::hash(bytes), reason, last_block: last_block(bytes) })
+    }
+
+    /// The listing of `bytes` that used their sequence. None if they can still be included. `listed` is the block
+    /// that has them without a fee, or 0.
+    ///
+    /// # Errors
+    /// `NotIncluded` or `Lookalike` if they never can be. Any other error leaves the outcome unknown.
+    pub(super) async fn paid_listing(&self, bytes: &[u8], listed: u64) -> Result<Option<Included>> {
+        let never = |reason| Err(Error::NotIncluded { txhash: tx::hash(bytes), reason });
+        let Some(SignerInfo { public_key, sequence, .. }) = signers(bytes).into_iter().next() else {
+            return never("it has no signer".into());
+        };
+        let key = public_key.filter(|_| !is_unordered(bytes));
+        let mut height = listed;
         if let Some(sender) = self.address_of(key.as_ref()).await {
             let latest = self.executed_height().await?.max(height);
             if !self.is_used(&sender, sequence, latest).await? {
-                return Ok(None);
+                let passed = last_block(bytes).filter(|last| latest >= *last);
+                return passed.map_or(Ok(None), |last| never(format!("it expired after block {last}")));
             }
             height = self.first_state_after(&sender, sequence, latest).await;
         }
-        let wanted = |bytes: &[u8]| bytes == unpaid.tx || claims(bytes, key.as_ref(), sequence);
+        let wanted = |each: &[u8]| each == bytes || claims(each, key.as_ref(), sequence);
         match self.in_recent_blocks(height, &wanted).await? {
-            Ok(found) if found.used_its_sequence() && found.tx == unpaid.tx => Ok(Some(found)),
-            Ok(other) if other.used_its_sequence() => Err(other.displaces(&unpaid.tx)),
+            Ok(found) if found.used_its_sequence() && found.tx == bytes => Ok(Some(found)),
+            Ok(other) if other.used_its_sequence() => Err(other.displaces(bytes)),
             _ => Err(Error::NotFound("the block that used its sequence was not found".into())),
         }
     }
@@ -111,6 +152,11 @@ impl Chain {
 pub(super) fn claims(bytes: &[u8], key: Option<&Any>, sequence: u64) -> bool {
     let is_same = |signer: &SignerInfo| signer.public_key.as_ref() == key && signer.sequence == sequence;
     key.is_some() && signers(bytes).iter().any(is_same) && !is_unordered(bytes)
+}
+
+/// The last block that can include a transaction, if it expires.
+pub(super) fn last_block(bytes: &[u8]) -> Option<u64> {
+    Some(Tx::decode(bytes).ok()?.body?.timeout_height).filter(|last| *last > 0)
 }
 
 fn signers(bytes: &[u8]) -> Vec<SignerInfo> {

@@ -5,17 +5,17 @@ use std::time::Duration;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmrs::proto::cosmos::auth::v1beta1::{BaseAccount, QueryAccountResponse};
-use cosmrs::proto::cosmos::bank::v1beta1::QueryBalanceResponse;
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
-use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, TxBody};
+use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, SimulateRequest, TxBody};
 use serde_json::{Value, json};
 
 use super::*;
+use crate::Kind;
 use crate::chain::Validity;
 use crate::vectors::{cases, field};
-use crate::{Kind, tx};
 
 const SEQUENCE: u64 = 7;
+const LAST_BLOCK: u64 = 1_001;
 
 fn key(seed: u8) -> Any {
     crypto::secp256k1::SigningKey::from_slice(&[seed; 32]).unwrap().public_key().into()
@@ -27,12 +27,12 @@ fn coin(amount: u64) -> Coin {
 
 fn validity() -> Validity {
     let (sender, public_key) = ("mars1me".into(), Some(key(1)));
-    Validity { sender, public_key, sequence: SEQUENCE, signed_after: 1, last_block: None }
+    Validity { sender, public_key, sequence: SEQUENCE, signed_after: 1, last_block: Some(LAST_BLOCK) }
 }
 
 fn signed(name: &str) -> Vec<u8> {
     let memo = if name == "other" { "food" } else { "rent" }.into();
-    let body = TxBody { memo, timeout_height: u64::from(name == "alike") * 9_000, ..TxBody::default() };
+    let body = TxBody { memo, timeout_height: LAST_BLOCK + u64::from(name == "alike"), ..TxBody::default() };
     let signer = SignerInfo { public_key: Some(key(1)), sequence: SEQUENCE, mode_info: None };
     let fee = Some(Fee { amount: vec![coin(1)], ..Fee::default() });
     let auth_info = AuthInfo { signer_infos: vec![signer], fee, ..AuthInfo::default() };
@@ -86,11 +86,11 @@ impl Node {
             "broadcast_tx_sync" => {
                 self.broadcasts += 1;
                 let code = self.case["resent"].as_u64().filter(|_| self.broadcasts > 1).unwrap_or(0);
-                json!({"code": code, "codespace": "sdk"})
+                json!({"code": code, "codespace": "sdk", "log": format!("reason {code}")})
             }
             "tx" if !self.has_index => return Err("transaction indexing is disabled"),
             "tx" => {
-                let last = listings.iter().rfind(|listing| listing.1 == "own").unwrap();
+                let last = listings.iter().rfind(|listing| listing.1 == "own").ok_or("tx not found")?;
                 json!({"height": last.0.to_string(), "tx": bytes(last), "tx_result": result(last)})
             }
             "block" => {
@@ -99,20 +99,27 @@ impl Node {
             }
             "block_results" if self.case["discards_results"] == true => return Err("not persisting"),
             "block_results" => json!({"txs_results": Vec::from_iter(block.map(result))}),
+            _ if params["path"] == crate::chain::SIMULATE && self.case["expects"].is_u64() => {
+                let request = hex::decode(params["data"].as_str().unwrap()).unwrap();
+                let probe = Tx::decode(&*SimulateRequest::decode(&*request).unwrap().tx_bytes).unwrap();
+                let log = match probe.auth_info.unwrap().fee.unwrap().amount.is_empty() {
+                    true => format!("account sequence mismatch, expected {}, got 7", self.case["expects"]),
+                    false => "insufficient funds".into(),
+                };
+                json!({"response": {"code": 6, "codespace": "sdk", "log": log, "height": height.to_string()}})
+            }
             _ => {
                 let is_used = listings.iter().any(|listing| listing.0 <= height && listing.3);
-                let balance = self.case["balances"][usize::from(height > 1)].as_u64().unwrap_or(1);
-                json!({"response": query(params["path"].as_str().unwrap(), height, is_used, balance)})
+                json!({"response": query(params["path"].as_str().unwrap(), height, is_used)})
             }
         })
     }
 }
 
-fn query(path: &str, height: u64, is_used: bool, balance: u64) -> Value {
+fn query(path: &str, height: u64, is_used: bool) -> Value {
     let value = match path.rsplit('/').next().unwrap() {
         "Params" => vec![],
         "Bech32Prefix" => Bech32PrefixResponse { bech32_prefix: "mars".into() }.encode_to_vec(),
-        "Balance" => QueryBalanceResponse { balance: Some(coin(balance)) }.encode_to_vec(),
         "Account" => {
             let account = BaseAccount { sequence: SEQUENCE + u64::from(is_used), ..BaseAccount::default() };
             QueryAccountResponse { account: Any::from_msg(&account).ok() }.encode_to_vec()
@@ -126,12 +133,19 @@ fn outcome(found: Result<Included>) -> String {
     match found {
         Ok(tx) if tx.code == 0 => format!("succeeded in {}", tx.height),
         Ok(tx) => format!("failed: {}", tx.log),
-        Err(Error::Rejected(refused)) if refused.is_sdk(Refused::INSUFFICIENT_FUNDS) => "rejected".into(),
+        Err(Error::Rejected(_)) => "rejected".into(),
+        Err(Error::NotIncluded { reason, .. }) if reason.contains("expired") => "expired".into(),
         Err(Error::NotIncluded { .. }) => "replaced".into(),
         Err(Error::Lookalike { .. }) => "lookalike".into(),
         Err(error) if error.kind() == Kind::TimedOut => "unknown".into(),
         Err(error) => error.to_string(),
     }
+}
+
+fn assert_unknown(error: &Error, refusal: &str) {
+    let text = error.to_string();
+    assert_eq!(error.kind(), Kind::TimedOut, "{text}");
+    assert!(text.contains(refusal) && text.ends_with("until block 1001"), "{text}");
 }
 
 #[tokio::test]
@@ -146,15 +160,35 @@ async fn a_sender_learns_the_outcome_at_the_first_look() {
 }
 
 #[tokio::test]
-async fn a_dropped_transaction_is_rejected_only_if_its_fee_was_spent_otherwise() {
-    let check = |case: Value| async move {
-        let chain = Node::start(&case, false);
+async fn a_dropped_transaction_stays_unknown_and_only_an_impatient_client_stops_waiting() {
+    let wait = async |chain: Chain, seconds| {
         let txhash = chain.deliver(signed("own"), Some(validity()), None).await.unwrap();
-        // Both limits reach past the second broadcast, and a rejection ends the wait.
-        let limit = Duration::from_secs(if case["outcome"] == "unknown" { 4 } else { 60 });
-        assert_eq!(case["outcome"], outcome(chain.wait(&txhash, limit).await), "{case}");
+        let start = std::time::Instant::now();
+        let error = chain.wait(&txhash, Duration::from_secs(seconds)).await.unwrap_err();
+        assert_unknown(&error, "a node has refused a copy of it (reason 5)");
+        start.elapsed().as_secs()
     };
-    futures_util::future::join_all(cases("retries", "drops").into_iter().map(check)).await;
+    let node = || Node::start(&json!({"listings": [], "resent": 5}), true);
+    let (patient, impatient) = tokio::join!(wait(node(), 6), wait(node().impatient(), 60));
+    assert!(patient >= 6 && impatient < 60, "{patient} s and {impatient} s");
+}
+
+#[tokio::test]
+async fn refused_bytes_may_have_been_sent_before() {
+    for (listings, expects, expected) in [
+        (json!([[2, "own", 0, true]]), 8, "succeeded in 2"),
+        (json!([[2, "own", 7, true]]), 8, "failed: reason 7"),
+        (json!([[2, "other", 0, true]]), 8, "replaced"),
+        (json!([[2, "alike", 0, true]]), 8, "lookalike"),
+        (json!([]), 8, "unknown"),
+        (json!([]), 6, "rejected"),
+    ] {
+        for has_index in [true, false] {
+            let chain = Node::start(&json!({"listings": listings, "expects": expects}), has_index);
+            let refused = chain.simulate(signed("own")).await.unwrap_err().refused().unwrap().clone();
+            assert_eq!(outcome(chain.earlier_result(&signed("own"), refused).await), expected);
+        }
+    }
 }
 
 #[tokio::test]
@@ -171,8 +205,10 @@ async fn a_lookup_finds_the_listing_that_paid() {
 #[tokio::test]
 async fn an_unknown_outcome_names_the_refusal() {
     let chain = Node::start(&json!({"listings": [[2, "own", 32, false]]}), true);
-    let error = chain.wait(&tx::hash(&signed("own")), Duration::ZERO).await.unwrap_err().to_string();
-    assert!(error.contains("unknown: block 2 refused a copy of it without a fee (reason 32)"), "{error}");
+    let (txhash, refusal) =
+        (tx::hash(&signed("own")), "block 2 refused a copy of it without a fee (reason 32)");
+    assert_unknown(&chain.wait(&txhash, Duration::ZERO).await.unwrap_err(), refusal);
+    assert_unknown(&chain.tx(&txhash).await.unwrap_err(), refusal);
 }
 
 #[tokio::test]

@@ -165,7 +165,7 @@ impl Feed {
     async fn run(self, context: &Context) -> Outcome {
         let quotes: Vec<Quote> =
             self.prices.iter().map(|text| quote(context, text)).collect::<Result<_, _>>()?;
-        let chain = context.chain()?;
+        let chain = context.chain()?.impatient();
         let oracle = context.network()?.contract(ORACLE)?.address.clone();
         if self.flags.generate_only {
             let [from] = self.from.as_slice() else {
