@@ -56,7 +56,7 @@ func open(
 	// Loading seals the app, so it has to wait until our parts are in place.
 	app := wasmd.NewWasmApp(logger, db, trace, false, settings, wasmOptions, options...)
 	app.SetName(appName)
-	rules := verifyingOnce(app.AccountKeeper, queueSettings.places, app.AnteHandler())
+	rules := verifyingOnce(app.AccountKeeper, queueSettings.places, trustingRelayers(queueSettings.relayers, app.AnteHandler()))
 	rules = withFeeRule(app.BankKeeper, withLimits(withPlainJSON(rules)))
 	n := &node{app, newQueue(queueSettings, app, rules), &quote{minPrices: queueSettings.minPrices}}
 	app.SetTxDecoder(weighingFirst{app.TxConfig()}.TxDecoder())
@@ -65,7 +65,7 @@ func open(
 	app.SetPrepareProposal(n.queue.propose)
 	app.SetProcessProposal(weighProposal)
 	expireGradually(app)
-	refundStranded(app)
+	checkTransfers(app)
 	registerUpgrades(app)
 
 	if height != latest {

@@ -39,17 +39,25 @@ func (b *bench) ibcLoads() []load {
 			return b.proven(edClient, packet, proofDepth)
 		})
 	}
+	longDenom := strings.Repeat("aa/"+strings.Repeat("a", 40)+"-1/", 11) + "coin"
 	return []load{
 		{name: "IBC headers", messages: copies(1, must(clienttypes.NewMsgUpdateClient(edClient, edHeader, signer)))},
 		{name: "IBC headers with secp256k1", messages: copies(1, must(clienttypes.NewMsgUpdateClient(secpClient, secpHeader, signer)))},
 		{name: "IBC evidence", messages: copies(1, must(clienttypes.NewMsgUpdateClient(edClient, ibctm.NewMisbehaviour(edClient, edHeader, edHeader), signer)))},
 		{name: "IBC transfers with long memos", messages: copies(1,
-			transfertypes.NewMsgTransfer("transfer", "channel-0", dust, signer, "a", clienttypes.ZeroHeight(), tomorrow, jsonList(1100, `{"":0}`)))},
+			transfertypes.NewMsgTransfer("transfer", "channel-0", dust, signer, "a", clienttypes.ZeroHeight(), tomorrow, jsonList(600, `{"":0}`)))},
 		{name: "IBC packets", messages: packets(30, "coin", "1", "", 0)},
 		{name: "IBC packets with long proofs", messages: packets(5, "coin", "1", "", 1000)},
-		{name: "IBC packets with long memos", messages: packets(1, "coin", "1", jsonList(1100, `{"":0}`), 0)},
+		{name: "IBC packets with long memos", messages: packets(1, "coin", "1", jsonList(600, `{"":0}`), 0)},
 		{name: "IBC packets with long numbers", messages: packets(1, "coin", strings.Repeat("9", 49_000), "", 0)},
-		{name: "IBC packets with long denoms", messages: packets(1, "transfer/channel-0/"+strings.Repeat("aa/channel-1/", 3000)+"coin", "1", "", 0)},
+		{name: "IBC packets with long denoms", messages: packets(30, longDenom, "1", "", 0)},
+		{name: "IBC transfers with long denoms", messages: fresh(30, func() sdk.Msg {
+			voucher := transfertypes.ExtractDenomFromPath("transfer/channel-0/" + longDenom)
+			coin := sdk.NewInt64Coin(voucher.IBCDenom(), 1)
+			b.TransferKeeper.SetDenom(b.state(), voucher)
+			b.give(b.one, sdk.Coins{coin})
+			return transfertypes.NewMsgTransfer("transfer", "channel-0", coin, signer, "a", clienttypes.ZeroHeight(), tomorrow, "")
+		})},
 	}
 }
 

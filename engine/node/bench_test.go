@@ -115,7 +115,10 @@ func (b *bench) state() sdk.Context {
 }
 
 func (b *bench) fund(account sdk.AccAddress) {
-	funds := manyCoins(30).Add(sdk.NewInt64Coin("uusdc", 1), sdk.NewInt64Coin("uxms", 1)).MulInt(math.NewInt(1e18))
+	b.give(account, manyCoins(30).Add(sdk.NewInt64Coin("uusdc", 1), sdk.NewInt64Coin("uxms", 1)).MulInt(math.NewInt(1e18)))
+}
+
+func (b *bench) give(account sdk.AccAddress, funds sdk.Coins) {
 	require.NoError(b.t, b.BankKeeper.MintCoins(b.state(), "mint", funds))
 	require.NoError(b.t, b.BankKeeper.SendCoinsFromModuleToAccount(b.state(), "mint", account, funds))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 
 	cmttypes "github.com/cometbft/cometbft/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
@@ -18,10 +19,11 @@ type bid struct {
 	bytes   cmttypes.Tx
 	key     cmttypes.TxKey
 	purpose purpose
-	turns   []turn  // one for each signer
-	gas     uint64  // its limit
-	price   float64 // as a multiple of the minimum gas price of the fee's coin
-	age     int     // in blocks
+	turns   []turn    // one for each signer
+	gas     uint64    // its limit
+	price   float64   // as a multiple of the minimum gas price of the fee's coin
+	age     int       // in blocks
+	expiry  time.Time // zero or the Unix epoch if it has none
 
 	// Known once the chain's rules have passed it.
 	payer  string         // the bytes of the fee payer's address

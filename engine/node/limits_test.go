@@ -83,7 +83,7 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	for reason, message := range map[string]sdk.Msg{
 		"but the max is 10000000":                     multiSendOf(from, 600, 300),
 		"the weight is at least":                      execute(from, contract, jsonList(400, "5e-324")),
-		"memo weighs 250180, but the max is 200000":   &transfertypes.MsgTransfer{Memo: `{"a":[` + strings.Repeat("1e1", 10)},
+		"memo weighs 251060, but the max is 200000":   &transfertypes.MsgTransfer{Memo: jsonList(10, "1e1")},
 		"MsgSend.amount has more than 2000 entries":   extended(alice.pays(1), bytes.Repeat(field(3), maxEntries)),
 		"MsgSend.from_address is given twice":         extended(alice.pays(1), field(1)),
 		"MsgSend is not valid Protobuf":               extended(alice.pays(1), []byte{0x0a, 0x05}),
@@ -112,9 +112,10 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 }
 
 func TestOnlyTheStructureOfJSONHasWeight(t *testing.T) {
-	require.EqualValues(t, 4*jsonValueWeight, jsonWeight([]byte(` {"1e1,\"[":true,"\\":1.5}`)))
-	require.EqualValues(t, 2*jsonValueWeight+exponentWeight, jsonWeight([]byte(`["\\",1E1]`)))
+	require.EqualValues(t, jsonGroupWeight+3*jsonValueWeight, jsonWeight([]byte(` {"1e1,\"[":true,"\\":1.5}`)))
+	require.EqualValues(t, jsonGroupWeight+jsonValueWeight+exponentWeight, jsonWeight([]byte(`["\\",1E1]`)))
 	require.Zero(t, jsonWeight([]byte(`invoice 1e1, [2]`)))
+	require.NoError(t, checkMemo("[refund] "+strings.Repeat("1e", 100)))
 }
 
 func TestATransferWeighsWhatItsEventWillStore(t *testing.T) {

@@ -48,7 +48,7 @@ func (q *queue) admit(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, e
 	bytes := cmttypes.Tx(ctx.TxBytes())
 	b := &bid{
 		bytes: bytes, key: bytes.Key(), purpose: purposeOf(signed), turns: turnsOf(signed), gas: signed.GetGas(),
-		price: priceOf(signed, q.minPrices),
+		price: priceOf(signed, q.minPrices), expiry: signed.GetTimeoutTimeStamp(),
 	}
 	if old := q.outbidBy(b); old != nil {
 		return q.replace(ctx, old, b, signed)
@@ -156,6 +156,13 @@ func (q *queue) recheck(tx cmttypes.Tx) *abci.ResponseCheckTx {
 
 // charge takes a bid's fee and sequences from a state, and returns the context for its messages.
 func (q *queue) charge(ctx sdk.Context, b *bid) (next sdk.Context, tx sdk.Tx, paid bool) {
+	// The rules would find this too, but only after decoding, which can take far longer.
+	lacks := func(coin sdk.Coin) bool {
+		return !coin.IsNil() && coin.IsPositive() && !q.app.BankKeeper.HasBalance(ctx, b.source, coin)
+	}
+	if b.expiry.Unix() > 0 && b.expiry.Before(ctx.BlockTime()) || slices.ContainsFunc(b.fee, lacks) {
+		return ctx, nil, false
+	}
 	paid = atomically(ctx.WithTxBytes(b.bytes), func(branch sdk.Context) (err error) {
 		if tx, err = q.app.TxConfig().TxDecoder()(b.bytes); err == nil {
 			next, err = q.ante(branch, tx, false)

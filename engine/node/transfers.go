@@ -23,12 +23,10 @@ import (
 // they are called. A contract that borrows such a name only refuses its own transfers.
 var mustBeCalled = []string{"mars:gateway", "mars:treasury"}
 
-// maxPacketBytes bounds the work of an incoming transfer. It has room for ibc-go's longest memo, of 32 KiB.
-const maxPacketBytes = 50_000
-
-// refundStranded makes the chain refuse a transfer to one of those contracts whose memo does not call it, so that the
-// other chain refunds it. A router cannot change a route, so this builds both of wasmd's again.
-func refundStranded(app *wasmd.WasmApp) {
+// checkTransfers makes the chain refuse a transfer to one of those contracts whose memo does not call it, and one beyond
+// the limits of packets.go, so that the other chain refunds it. A router cannot change a route, so this builds both of
+// wasmd's again.
+func checkTransfers(app *wasmd.WasmApp) {
 	ports, classic := app.IBCKeeper.PortKeeper, porttypes.NewRouter()
 	for _, name := range ports.Router.Keys() {
 		module, _ := ports.Router.Route(name)
@@ -54,28 +52,15 @@ type classicTransfers struct {
 func (t classicTransfers) OnRecvPacket(
 	ctx sdk.Context, version string, packet channeltypes.Packet, relayer sdk.AccAddress,
 ) exported.Acknowledgement {
-	if err := t.check(ctx, version, packet); err != nil {
+	data, err := readTransfer(packet.Data, transfertypes.EncodingJSON)
+	if err == nil && !callsReceiver(data) {
+		err = checkUncalled(ctx, t.wasm, data.Receiver)
+	}
+	if err != nil {
+		emitRefusal(ctx, data, err)
 		return channeltypes.NewErrorAcknowledgement(err)
 	}
 	return t.IBCModule.OnRecvPacket(ctx, version, packet, relayer)
-}
-
-func (t classicTransfers) check(ctx sdk.Context, version string, packet channeltypes.Packet) error {
-	if size := len(packet.Data); size > maxPacketBytes {
-		err := sdkerrors.ErrTxTooLarge.Wrapf("the transfer has %d bytes, but the max is %d", size, maxPacketBytes)
-		return refuse(ctx, transfertypes.InternalTransferRepresentation{}, err)
-	}
-	data, err := transfertypes.UnmarshalPacketData(packet.Data, version, "")
-	if err != nil {
-		return nil // the transfer module refuses it
-	}
-	if err := checkMemo(data.Memo); err != nil {
-		return refuse(ctx, data, err)
-	}
-	if callsReceiver(data) {
-		return nil
-	}
-	return checkUncalled(ctx, t.wasm, data)
 }
 
 // v2Transfers ignores the memo, because wasmd runs no callbacks over IBC v2.
@@ -87,14 +72,28 @@ type v2Transfers struct {
 func (t v2Transfers) OnRecvPacket(
 	ctx sdk.Context, source, destination string, sequence uint64, payload channeltypesv2.Payload, relayer sdk.AccAddress,
 ) channeltypesv2.RecvPacketResult {
-	data, err := transfertypes.UnmarshalPacketData(payload.Value, payload.Version, payload.Encoding)
-	if err == nil && checkUncalled(ctx, t.wasm, data) != nil {
+	data, err := readTransfer(payload.Value, payload.Encoding)
+	if err == nil {
+		err = checkUncalled(ctx, t.wasm, data.Receiver)
+	}
+	if err != nil {
+		emitRefusal(ctx, data, err)
 		return channeltypesv2.RecvPacketResult{Status: channeltypesv2.PacketStatus_Failure}
 	}
 	return t.IBCModule.OnRecvPacket(ctx, source, destination, sequence, payload, relayer)
 }
 
-func callsReceiver(data transfertypes.InternalTransferRepresentation) bool {
+// OnSendPacket checks a packet that its sender has encoded.
+func (t v2Transfers) OnSendPacket(
+	ctx sdk.Context, source, destination string, sequence uint64, payload channeltypesv2.Payload, sender sdk.AccAddress,
+) error {
+	if _, err := readTransfer(payload.Value, payload.Encoding); err != nil {
+		return err
+	}
+	return t.IBCModule.OnSendPacket(ctx, source, destination, sequence, payload, sender)
+}
+
+func callsReceiver(data transfertypes.FungibleTokenPacketData) bool {
 	callback, _ := data.GetCustomPacketData(callbacktypes.DestinationCallbackKey).(map[string]any)
 	address, _ := callback[callbacktypes.CallbackAddressKey].(string)
 	// Bech32 allows capitals.
@@ -102,8 +101,8 @@ func callsReceiver(data transfertypes.InternalTransferRepresentation) bool {
 }
 
 // checkUncalled fails if the receiver must be called.
-func checkUncalled(ctx sdk.Context, wasm *wasmkeeper.Keeper, data transfertypes.InternalTransferRepresentation) error {
-	address, err := sdk.AccAddressFromBech32(data.Receiver)
+func checkUncalled(ctx sdk.Context, wasm *wasmkeeper.Keeper, receiver string) error {
+	address, err := sdk.AccAddressFromBech32(receiver)
 	if err != nil || len(address) != wasmtypes.ContractAddrLen {
 		return nil
 	}
@@ -112,17 +111,15 @@ func checkUncalled(ctx sdk.Context, wasm *wasmkeeper.Keeper, data transfertypes.
 		!slices.Contains(mustBeCalled, info.Contract) {
 		return nil
 	}
-	err = sdkerrors.ErrInvalidRequest.Wrapf("the transfer does not call its receiver, the contract %s", info.Contract)
-	return refuse(ctx, data, err)
+	return sdkerrors.ErrInvalidRequest.Wrapf("the transfer does not call its receiver, the contract %s", info.Contract)
 }
 
-// refuse emits the reason, because an acknowledgement has only a code.
-func refuse(ctx sdk.Context, data transfertypes.InternalTransferRepresentation, err error) error {
+// emitRefusal gives the reason, because an acknowledgement has only a code.
+func emitRefusal(ctx sdk.Context, data transfertypes.FungibleTokenPacketData, err error) {
 	ctx.EventManager().EmitEvent(sdk.NewEvent(transfertypes.EventTypePacket,
 		sdk.NewAttribute(transfertypes.AttributeKeySender, data.Sender),
 		sdk.NewAttribute(transfertypes.AttributeKeyReceiver, data.Receiver),
 		sdk.NewAttribute(transfertypes.AttributeKeyAckSuccess, "false"),
 		sdk.NewAttribute(transfertypes.AttributeKeyAckError, err.Error()),
 	))
-	return err
 }

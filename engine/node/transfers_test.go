@@ -9,6 +9,7 @@ import (
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	transfertypes "github.com/cosmos/ibc-go/v10/modules/apps/transfer/types"
+	clienttypesv2 "github.com/cosmos/ibc-go/v10/modules/core/02-client/v2/types"
 	channeltypes "github.com/cosmos/ibc-go/v10/modules/core/04-channel/types"
 	channeltypesv2 "github.com/cosmos/ibc-go/v10/modules/core/04-channel/v2/types"
 	"github.com/stretchr/testify/require"
@@ -65,14 +66,42 @@ func TestATransferThatWouldBeStrandedIsRefused(t *testing.T) {
 
 func TestAHeavyPacketIsRefundedAndDoesNotFailItsBatch(t *testing.T) {
 	c := launch(t, ours)
-	for reason, memo := range map[string]string{
-		"but the max is 50000":  strings.Repeat("<", 32_000),
-		"but the max is 200000": jsonList(4000, "5e-324"),
+	for reason, data := range map[string]transfertypes.FungibleTokenPacketData{
+		"but the max is 50000":  {Denom: "coin", Memo: strings.Repeat("a", 200_000)},
+		"but the max is 200000": {Denom: "coin", Memo: jsonList(4000, "5e-324")},
+		"513 bytes in 1 parts":  {Denom: strings.Repeat("<", 513)},
+		"88 bytes in 25 parts":  {Denom: strings.Repeat("aa/a-1/", 12) + "coin"},
 	} {
-		packet := channeltypes.Packet{Data: transfer(holder.String(), memo)}
-		require.Less(t, must(weighTx(c.sign(nil, &channeltypes.MsgRecvPacket{Packet: packet}))).weight(), uint64(100_000))
-		ctx := c.state()
-		require.False(t, c.receives(ctx, packet.Data))
-		require.Contains(t, fmt.Sprint(ctx.EventManager().Events()), reason)
+		data.Amount, data.Sender, data.Receiver = "1", holder.String(), holder.String()
+		relay := &channeltypes.MsgRecvPacket{Packet: channeltypes.Packet{Data: data.GetBytes()}}
+		require.Less(t, must(weighTx(c.sign(nil, relay))).weight(), uint64(100_000))
+		for _, receives := range []func(sdk.Context, []byte) bool{c.receives, c.receivesOverV2} {
+			ctx := c.state()
+			require.False(t, receives(ctx, data.GetBytes()))
+			require.Contains(t, fmt.Sprint(ctx.EventManager().Events()), reason)
+		}
+		for _, encoding := range []string{transfertypes.EncodingJSON, transfertypes.EncodingProtobuf, transfertypes.EncodingABI} {
+			payload := channeltypesv2.Payload{Encoding: encoding, Value: must(transfertypes.MarshalPacketData(data, transfertypes.V1, encoding))}
+			err := c.IBCKeeper.ChannelKeeperV2.Router.Route("transfer").OnSendPacket(c.state(), "", "", 1, payload, holder)
+			require.ErrorContains(t, err, reason)
+		}
 	}
+}
+
+func TestOnlyAListedRelayerMayRepeatAPacket(t *testing.T) {
+	m := newMarket(t)
+	const client = "07-tendermint-0"
+	m.IBCKeeper.ClientV2Keeper.SetClientCounterparty(m.state(), client, clienttypesv2.CounterpartyInfo{ClientId: client})
+	m.IBCKeeper.ChannelKeeperV2.SetPacketReceipt(m.state(), client, 1)
+	m.block()
+	payload := channeltypesv2.NewPayload("transfer", "transfer", transfertypes.V1, transfertypes.EncodingJSON, transfer("a", ""))
+	relay := func(from user) offer {
+		return offer{from: from, messages: []sdk.Msg{&channeltypesv2.MsgRecvPacket{
+			Packet: channeltypesv2.NewPacket(1, client, client, 1000, payload), ProofCommitment: []byte{1}, Signer: from.address().String(),
+		}}}
+	}
+	require.Contains(t, m.broadcast(m.signed(relay(alice))), "packet messages are redundant")
+	require.Contains(t, m.broadcast(forged(m.signed(relay(relayer)))), "signature verification failed")
+	tx := m.send(relay(relayer))
+	require.Equal(t, [][]byte{tx}, m.proposal())
 }

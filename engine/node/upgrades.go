@@ -16,7 +16,7 @@ var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
 	"fee-coins": takeOver,
 	// The rules of signing.go and transfers.go need no state, only that all nodes start them at the same height.
 	"signing": takeOverIfStock,
-	// Nor do those of limits.go, contracts.go and grants.go.
+	// Nor do those of limits.go, contracts.go, packets.go and grants.go.
 	"limits": takeOverIfStock,
 }
 

@@ -20,6 +20,7 @@ const (
 	anyWeight       = 1_500 // a message, or another value that names its type
 	fieldWeight     = 100
 	jsonValueWeight = 60
+	jsonGroupWeight = 200    // an object or an array
 	exponentWeight  = 25_000 // Go parses some of these numbers slowly, and each authz filter parses them again
 	escapeWeight    = 20
 	signatureWeight = 5_000
@@ -27,10 +28,9 @@ const (
 	coinWeight      = 20      // for each denom, because adding a coin sorts all the others
 	lengthDivisor   = 4_096   // any text may be parsed as a number, in a time that grows with the square of its length
 
-	maxWeight     = 10_000_000
-	maxDepth      = 32
-	maxEntries    = 2_000 // of a list
-	maxMemoWeight = 200_000
+	maxWeight  = 10_000_000
+	maxDepth   = 32
+	maxEntries = 2_000 // of a list
 )
 
 // extraWeights are for fields and messages that cause more work than their shape shows.
@@ -176,8 +176,8 @@ func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth
 		s.addEscapes(string(value))
 	case "ibc.applications.transfer.v1.MsgTransfer.memo":
 		return s.addMemo(string(value))
-	case "ibc.core.channel.v1.Packet.data":
-		// One heavy packet must not fail a relayer's whole batch, so transfers.go refunds it instead.
+	case "ibc.core.channel.v1.Packet.data", "ibc.core.channel.v2.Payload.value":
+		// One heavy packet must not fail a relayer's whole batch, so packets.go limits it instead.
 		return nil
 	case "cosmos.tx.v1beta1.ModeInfo.single":
 		s.signatures++
@@ -225,14 +225,6 @@ func (s *scale) addMemo(memo string) error {
 	return checkMemo(memo)
 }
 
-// checkMemo limits the memo of a transfer. Relayers pay for parsing it again, so it cannot simply have a weight.
-func checkMemo(memo string) error {
-	if weight := jsonWeight([]byte(memo)); weight > maxMemoWeight {
-		return sdkerrors.ErrMemoTooLarge.Wrapf("the JSON in the transfer's memo weighs %d, but the max is %d", weight, maxMemoWeight)
-	}
-	return nil
-}
-
 // jsonWeight counts the keys and values of a text that starts like an object or an array.
 func jsonWeight(text []byte) (weight uint64) {
 	if text = bytes.TrimLeft(text, " \t\r\n"); len(text) == 0 || text[0] != '{' && text[0] != '[' {
@@ -245,7 +237,9 @@ func jsonWeight(text []byte) (weight uint64) {
 		case quoted && c == '\\':
 			i++
 		case quoted:
-		case c == '{' || c == '[' || c == ':' || c == ',':
+		case c == '{' || c == '[':
+			weight += jsonGroupWeight
+		case c == ':' || c == ',':
 			weight += jsonValueWeight
 		case (c == 'e' || c == 'E') && '0' <= text[i-1] && text[i-1] <= '9':
 			weight += exponentWeight
