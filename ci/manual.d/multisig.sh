@@ -56,7 +56,7 @@ check_pause() {
     paused=$({ marsd doctor --output json || true; } | grep --only-matching '"paused until' | wc --lines)
     [ "$paused" = "$sent" ] || die "$sent pauses were sent, and $paused are running"
     exits 0 "cannot be renewed" marsd tx pause-all --from "$guardian" --dry-run
-    exits 0 "was sent before" marsd tx broadcast signed.json
+    exits 6 "has already succeeded" marsd tx broadcast signed.json
     wasmd tx sign mint.json --from deployer >signed.json
     exits 6 "[paused]" marsd tx broadcast signed.json
 }

@@ -1,4 +1,4 @@
-//! Finds out what became of a transaction that a node refuses, or that a block lists as failed without a fee.
+//! Finds out what became of a transaction that a block lists as failed without a fee.
 //!
 //! Such a failure does not use the sequence, so the same bytes can succeed before or after it. A proposer can list
 //! any transaction again, and the index keeps only the last result.
@@ -6,14 +6,13 @@
 use cosmrs::proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmrs::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
 use cosmrs::proto::cosmos::crypto::secp256k1::PubKey;
-use cosmrs::proto::cosmos::tx::v1beta1::{Fee, SignerInfo, Tx, TxRaw};
+use cosmrs::proto::cosmos::tx::v1beta1::{SignerInfo, Tx, TxRaw};
 use cosmrs::{AccountId, Any, crypto};
 use prost::Message;
 use sha2::{Digest, Sha256};
 
 use super::{Chain, Included};
-use crate::transport::Verdict;
-use crate::{Error, Refused, Result, tx};
+use crate::{Error, Result, tx};
 
 const MULTISIG: &str = "/cosmos.crypto.multisig.LegacyAminoPubKey";
 /// Amino's prefixes of a multisig and of a member's key, the latter with the key's length.
@@ -52,38 +51,6 @@ impl Included {
 }
 
 impl Chain {
-    /// The result of signed bytes that a node has `refused`, perhaps because they were sent before.
-    ///
-    /// # Errors
-    /// `Rejected` if their sequence is free and no block lists them, `NotIncluded` or `Lookalike` if they can never be
-    /// included, and otherwise `Unconfirmed`.
-    pub async fn earlier_result(&self, bytes: &[u8], refused: Refused) -> Result<Included> {
-        let txhash = tx::hash(bytes);
-        let listed = match self.indexed(&txhash, Verdict::Elsewhere).await {
-            Ok(Some(found)) if found.used_its_sequence() => return Ok(found),
-            Ok(Some(unpaid)) => unpaid.height,
-            _ if self.may_be_taken(bytes, &refused).await => 0,
-            _ => return Err(Error::Rejected(refused)),
-        };
-        self.settled(bytes, listed, format!("a node has refused a copy of it: {refused}")).await
-    }
-
-    /// Whether a block or the mempool may hold a transaction with the sequence of `bytes`.
-    async fn may_be_taken(&self, bytes: &[u8], refused: &Refused) -> bool {
-        let is_late = |refused: &Refused| {
-            signers(bytes).iter().any(|signer| refused.expected_sequence() > Some(signer.sequence))
-        };
-        if is_late(refused) {
-            return true;
-        }
-        // The expiry and the fee are checked before the sequence, and a simulation verifies no signature.
-        let Ok(mut probe) = Tx::decode(bytes) else { return false };
-        probe.body.get_or_insert_default().timeout_height = 0;
-        let fee = probe.auth_info.get_or_insert_default().fee.get_or_insert_default();
-        *fee = Fee { amount: vec![], granter: String::new(), ..fee.clone() };
-        self.simulate(probe.encode_to_vec()).await.is_err_and(|error| error.refused().is_none_or(is_late))
-    }
-
     /// Like [`Chain::paid_listing`], but an unknown outcome is always `Unconfirmed`, and names the `refusal`.
     pub(super) async fn settled(&self, bytes: &[u8], listed: u64, refusal: String) -> Result<Included> {
         let reason = match self.paid_listing(bytes, listed).await {

@@ -4,10 +4,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use mars_client::chain::{Chain, Included};
+use mars_client::Error;
+use mars_client::chain::Chain;
 use mars_client::moment::duration;
 use mars_client::tx::{Progress, hash};
-use mars_client::{Error, Refused};
 
 use super::TxFile;
 use super::multisig::Multisig;
@@ -49,58 +49,22 @@ impl Broadcast {
         let chain = context.chain()?;
         context.checked_status(&chain).await?;
         let txhash = hash(&bytes);
-        // The file may be hours old. If it failed in a block, its fee and its signatures would be spent.
-        let sent = match chain.simulate(bytes.clone()).await {
-            Ok(needed) => {
-                require_gas(needed, file.fee().gas_limit)?;
-                chain.broadcast(bytes.clone()).await
-            }
-            Err(error) => Err(error),
-        };
-        if sent.is_ok() {
-            report_progress(context, Progress::Broadcast { txhash: txhash.clone() });
+        if let Err(failure) = require_success(&chain, &bytes, file.fee().gas_limit).await {
+            require_unexecuted(&chain, &txhash).await?;
+            context.warn("if this file was sent before, it may still be executed; sign it again only with its sequence");
+            return Err(failure);
         }
-        let tx = match sent {
-            Ok(()) | Err(Error::Unconfirmed { .. }) if !self.no_wait => {
-                chain.wait(&txhash, self.timeout).await?
-            }
-            Ok(()) => return Ok(accepted(txhash)),
-            Err(Error::Rejected(refused)) => {
-                let tx = Box::pin(self.earlier_result(&chain, &bytes, refused)).await?;
-                context.warn("this transaction was sent before, and was not executed again");
-                tx
-            }
+        match chain.broadcast(bytes).await {
+            Ok(()) => report_progress(context, Progress::Broadcast { txhash: txhash.clone() }),
+            Err(Error::Unconfirmed { .. }) if !self.no_wait => {}
             Err(error) => return Err(error.into()),
-        };
-        let tx = tx.success()?;
+        }
+        if self.no_wait {
+            return Ok(accepted(txhash));
+        }
+        let tx = chain.wait(&txhash, self.timeout).await?.success()?;
         let created = stored_code(context, &tx).or_else(|| new_contract(context, &tx));
         Ok(with_receipt(context, &tx, created.filter(|_| file.messages.len() == 1)))
-    }
-
-    /// A node also refuses a transaction that is already in its mempool or in a block.
-    async fn earlier_result(
-        &self,
-        chain: &Chain,
-        bytes: &[u8],
-        refused: Refused,
-    ) -> Result<Included, Failure> {
-        match chain.earlier_result(bytes, refused.clone()).await {
-            Err(Error::Unconfirmed { txhash, .. }) if !self.no_wait => {
-                match chain.wait(&txhash, self.timeout).await {
-                    Ok(tx) => Ok(tx),
-                    // Another transaction may have used the sequence meanwhile. A mere refusal settles nothing.
-                    Err(unknown) => match chain.earlier_result(bytes, refused).await {
-                        Err(Error::Rejected(_)) => Err(unknown.into()),
-                        result => Ok(result?),
-                    },
-                }
-            }
-            Err(Error::Rejected(refused)) if refused.expected_sequence().is_some() => Err(Failure::Guarded {
-                message: format!("this is not the account's next transaction: {refused}"),
-                hint: "send the account's earlier transactions first, and then this file again".into(),
-            }),
-            result => Ok(result?),
-        }
     }
 }
 
@@ -117,12 +81,35 @@ fn require_thresholds(file: &TxFile) -> Result<(), Failure> {
     }
 }
 
-fn require_gas(needed: u64, gas_limit: u64) -> Result<(), Failure> {
-    if needed <= gas_limit {
-        return Ok(());
+/// A file that was executed earlier is neither a failed payment nor a new one.
+async fn require_unexecuted(chain: &Chain, txhash: &str) -> Result<(), Failure> {
+    match Box::pin(chain.tx(txhash)).await {
+        Ok(Some(tx)) if tx.code == 0 => Err(Failure::Guarded {
+            message: format!("this transaction has already succeeded, in block {}", tx.height),
+            hint: format!(
+                "nothing was sent now; signing it again would repeat it. See marsd query tx {txhash}"
+            ),
+        }),
+        _ => Ok(()),
     }
-    Err(Failure::Guarded {
-        message: format!("the transaction needs {needed} gas, but its limit is {gas_limit}"),
-        hint: "nothing was sent; generate and sign it again".into(),
-    })
+}
+
+/// Simulates the transaction, which may be hours old. If it failed in a block, its fee and its signatures would
+/// be spent.
+async fn require_success(chain: &Chain, bytes: &[u8], gas_limit: u64) -> Result<(), Failure> {
+    match chain.simulate(bytes.to_vec()).await {
+        Ok(needed) if needed <= gas_limit => Ok(()),
+        Ok(needed) => Err(Failure::Guarded {
+            message: format!("the transaction needs {needed} gas, but its limit is {gas_limit}"),
+            hint: "nothing was sent; generate and sign it again".into(),
+        }),
+        Err(Error::Rejected(refused)) if refused.expected_sequence().is_some() => Err(Failure::Guarded {
+            message: format!("this is not the account's next transaction: {refused}"),
+            hint: format!(
+                "before you sign it again, check that it was not sent already: marsd query tx {}",
+                hash(bytes)
+            ),
+        }),
+        Err(error) => Err(error.into()),
+    }
 }

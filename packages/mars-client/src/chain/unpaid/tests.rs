@@ -5,8 +5,7 @@ use std::time::Duration;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmrs::proto::cosmos::auth::v1beta1::{BaseAccount, QueryAccountResponse};
-use cosmrs::proto::cosmos::base::v1beta1::Coin;
-use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, SimulateRequest, TxBody};
+use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, TxBody};
 use serde_json::{Value, json};
 
 use super::*;
@@ -21,10 +20,6 @@ fn key(seed: u8) -> Any {
     crypto::secp256k1::SigningKey::from_slice(&[seed; 32]).unwrap().public_key().into()
 }
 
-fn coin(amount: u64) -> Coin {
-    Coin { denom: "umars".into(), amount: amount.to_string() }
-}
-
 fn validity() -> Validity {
     let (sender, public_key) = ("mars1me".into(), Some(key(1)));
     Validity { sender, public_key, sequence: SEQUENCE, signed_after: 1, last_block: Some(LAST_BLOCK) }
@@ -34,8 +29,7 @@ fn signed(name: &str) -> Vec<u8> {
     let memo = if name == "other" { "food" } else { "rent" }.into();
     let body = TxBody { memo, timeout_height: LAST_BLOCK + u64::from(name == "alike"), ..TxBody::default() };
     let signer = SignerInfo { public_key: Some(key(1)), sequence: SEQUENCE, mode_info: None };
-    let fee = Some(Fee { amount: vec![coin(1)], ..Fee::default() });
-    let auth_info = AuthInfo { signer_infos: vec![signer], fee, ..AuthInfo::default() };
+    let auth_info = AuthInfo { signer_infos: vec![signer], ..AuthInfo::default() };
     Tx { body: Some(body), auth_info: Some(auth_info), signatures: vec![] }.encode_to_vec()
 }
 
@@ -99,15 +93,6 @@ impl Node {
             }
             "block_results" if self.case["discards_results"] == true => return Err("not persisting"),
             "block_results" => json!({"txs_results": Vec::from_iter(block.map(result))}),
-            _ if params["path"] == crate::chain::SIMULATE && self.case["expects"].is_u64() => {
-                let request = hex::decode(params["data"].as_str().unwrap()).unwrap();
-                let probe = Tx::decode(&*SimulateRequest::decode(&*request).unwrap().tx_bytes).unwrap();
-                let log = match probe.auth_info.unwrap().fee.unwrap().amount.is_empty() {
-                    true => format!("account sequence mismatch, expected {}, got 7", self.case["expects"]),
-                    false => "insufficient funds".into(),
-                };
-                json!({"response": {"code": 6, "codespace": "sdk", "log": log, "height": height.to_string()}})
-            }
             _ => {
                 let is_used = listings.iter().any(|listing| listing.0 <= height && listing.3);
                 json!({"response": query(params["path"].as_str().unwrap(), height, is_used)})
@@ -133,7 +118,6 @@ fn outcome(found: Result<Included>) -> String {
     match found {
         Ok(tx) if tx.code == 0 => format!("succeeded in {}", tx.height),
         Ok(tx) => format!("failed: {}", tx.log),
-        Err(Error::Rejected(_)) => "rejected".into(),
         Err(Error::NotIncluded { reason, .. }) if reason.contains("expired") => "expired".into(),
         Err(Error::NotIncluded { .. }) => "replaced".into(),
         Err(Error::Lookalike { .. }) => "lookalike".into(),
@@ -171,24 +155,6 @@ async fn a_dropped_transaction_stays_unknown_and_only_an_impatient_client_stops_
     let node = || Node::start(&json!({"listings": [], "resent": 5}), true);
     let (patient, impatient) = tokio::join!(wait(node(), 6), wait(node().impatient(), 60));
     assert!(patient >= 6 && impatient < 60, "{patient} s and {impatient} s");
-}
-
-#[tokio::test]
-async fn refused_bytes_may_have_been_sent_before() {
-    for (listings, expects, expected) in [
-        (json!([[2, "own", 0, true]]), 8, "succeeded in 2"),
-        (json!([[2, "own", 7, true]]), 8, "failed: reason 7"),
-        (json!([[2, "other", 0, true]]), 8, "replaced"),
-        (json!([[2, "alike", 0, true]]), 8, "lookalike"),
-        (json!([]), 8, "unknown"),
-        (json!([]), 6, "rejected"),
-    ] {
-        for has_index in [true, false] {
-            let chain = Node::start(&json!({"listings": listings, "expects": expects}), has_index);
-            let refused = chain.simulate(signed("own")).await.unwrap_err().refused().unwrap().clone();
-            assert_eq!(outcome(chain.earlier_result(&signed("own"), refused).await), expected);
-        }
-    }
 }
 
 #[tokio::test]
