@@ -101,7 +101,7 @@ func openBench(t *testing.B, home string) *bench {
 	n := must(open(log.NewNopLogger(), must(openState(home, dbm.GoLevelDBBackend)), nil, latest, sims.AppOptionsMap{"home": home},
 		baseapp.SetChainID(network.ChainID), baseapp.SetInterBlockCache(store.NewCommitKVStoreCacheManager())))
 	b := &bench{
-		node: n, t: t, index: kv.NewTxIndex(must(cmtdb.NewGoLevelDB("index", t.TempDir()))), contracts: network.Mars.Contracts,
+		node: n, t: t, contracts: network.Mars.Contracts,
 		now: must(n.CommitMultiStore().(*rootmulti.Store).GetCommitInfo(n.LastBlockHeight())).Timestamp,
 		one: holder, seven: sdk.AccAddress(sevenKeys.Address()),
 	}
@@ -176,6 +176,10 @@ func (b *bench) run(txs ...[]byte) []*abci.ExecTxResult {
 
 // fullBlock returns the processor seconds of a block, extrapolated to the room that its last transaction leaves empty.
 func (b *bench) fullBlock(l load) float64 {
+	// Compacting a shared index would count against the next block, and so flatter a load that precedes mints.
+	index := must(cmtdb.NewGoLevelDB("index", b.t.TempDir()))
+	defer func() { require.NoError(b.t, index.Close()) }()
+	b.index = kv.NewTxIndex(index)
 	limits := b.GetConsensusParams(b.state()).Block
 	// share checks a result, and returns the part of a block that its transaction takes.
 	share := func(tx []byte, result *abci.ExecTxResult) float64 {

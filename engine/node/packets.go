@@ -13,6 +13,7 @@ import (
 const (
 	maxPacketBytes = 50_000 // room for ibc-go's longest memo, of 32 KiB
 	maxMemoWeight  = 200_000
+	maxAmountBytes = 78 // the digits of 256 bits
 	maxDenomBytes  = 512
 	maxDenomParts  = 24 // each hop has two
 )
@@ -36,6 +37,9 @@ func readTransfer(encoded []byte, encoding string) (data transfertypes.FungibleT
 	if parts := 1 + strings.Count(data.Denom, "/"); len(data.Denom) > maxDenomBytes || parts > maxDenomParts {
 		return data, sdkerrors.ErrInvalidCoins.Wrapf("the denom has %d bytes in %d parts, but the max is %d in %d",
 			len(data.Denom), parts, maxDenomBytes, maxDenomParts)
+	}
+	if len(data.Amount) > maxAmountBytes {
+		return data, sdkerrors.ErrInvalidCoins.Wrapf("the amount has %d digits, but the max is %d", len(data.Amount), maxAmountBytes)
 	}
 	return data, checkMemo(data.Memo)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"strings"
@@ -69,10 +70,11 @@ func TestAHeavyPacketIsRefundedAndDoesNotFailItsBatch(t *testing.T) {
 	for reason, data := range map[string]transfertypes.FungibleTokenPacketData{
 		"but the max is 50000":  {Denom: "coin", Memo: strings.Repeat("a", 200_000)},
 		"but the max is 200000": {Denom: "coin", Memo: jsonList(4000, "5e-324")},
+		"79 digits":             {Denom: "coin", Amount: "1" + strings.Repeat("0", 78)},
 		"513 bytes in 1 parts":  {Denom: strings.Repeat("<", 513)},
 		"88 bytes in 25 parts":  {Denom: strings.Repeat("aa/a-1/", 12) + "coin"},
 	} {
-		data.Amount, data.Sender, data.Receiver = "1", holder.String(), holder.String()
+		data.Amount, data.Sender, data.Receiver = cmp.Or(data.Amount, "1"), holder.String(), holder.String()
 		relay := &channeltypes.MsgRecvPacket{Packet: channeltypes.Packet{Data: data.GetBytes()}}
 		require.Less(t, must(weighTx(c.sign(nil, relay))).weight(), uint64(100_000))
 		for _, receives := range []func(sdk.Context, []byte) bool{c.receives, c.receivesOverV2} {
@@ -81,6 +83,9 @@ func TestAHeavyPacketIsRefundedAndDoesNotFailItsBatch(t *testing.T) {
 			require.Contains(t, fmt.Sprint(ctx.EventManager().Events()), reason)
 		}
 		for _, encoding := range []string{transfertypes.EncodingJSON, transfertypes.EncodingProtobuf, transfertypes.EncodingABI} {
+			if encoding == transfertypes.EncodingABI && data.Amount != "1" {
+				continue // its amounts have a fixed size
+			}
 			payload := channeltypesv2.Payload{Encoding: encoding, Value: must(transfertypes.MarshalPacketData(data, transfertypes.V1, encoding))}
 			err := c.IBCKeeper.ChannelKeeperV2.Router.Route("transfer").OnSendPacket(c.state(), "", "", 1, payload, holder)
 			require.ErrorContains(t, err, reason)
