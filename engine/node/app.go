@@ -102,7 +102,11 @@ func (n *node) CheckTx(request *abci.RequestCheckTx) (*abci.ResponseCheckTx, err
 
 func (n *node) FinalizeBlock(request *abci.RequestFinalizeBlock) (*abci.ResponseFinalizeBlock, error) {
 	n.queue.remove(request.Txs)
-	return n.WasmApp.FinalizeBlock(request)
+	response, err := n.WasmApp.FinalizeBlock(request)
+	for _, result := range response.GetTxResults() {
+		result.Log = abridged(result.Log)
+	}
+	return response, err
 }
 
 func (n *node) Commit() (*abci.ResponseCommit, error) {

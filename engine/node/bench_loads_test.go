@@ -116,6 +116,7 @@ func (b *bench) contractLoads() []load {
 		{name: "small calls between contracts", messages: copies(1, reflected(b.one, reflector, slices.Repeat([]wasmvm.CosmosMsg{call}, 200)...))},
 		{name: "long calls between contracts", messages: copies(1, execute(b.one, token, hook)), fails: refused},
 		{name: "a contract's payments of many coins", messages: copies(1, reflected(b.one, reflector, payOut(manyCoins(200)))), fails: "insufficient funds"},
+		{name: "long errors, nested", messages: copies(1, nested(b.one, 8, execute(b.one, b.one, `"`+strings.Repeat("é", 20_000)+`"`))), fails: "no such contract"},
 		{name: "new contracts", messages: copies(50, &wasmtypes.MsgInstantiateContract{
 			Sender: b.one.String(), CodeID: codeOf(token), Label: "a", Msg: fmt.Appendf(nil, `{"minter":"%s"}`, b.one),
 		})},

@@ -16,6 +16,9 @@ import (
 // compileGas is what a byte of uncompressed wasm costs, on top of wasmd's 3.
 const compileGas = 10
 
+// maxLogBytes is how much of an error the node stores. That is not consensus, and nobody pays for it.
+const maxLogBytes = 4_096
+
 // disabledTypes are the prefixes of messages that have no use on this chain. testdata/messages.txt gives the reasons.
 var disabledTypes = []string{
 	"/cosmos.evidence.",
@@ -131,4 +134,12 @@ func weighProposal(ctx sdk.Context, request *abci.RequestProcessProposal) (*abci
 		}
 	}
 	return &abci.ResponseProcessProposal{Status: abci.ResponseProcessProposal_ACCEPT}, nil
+}
+
+// abridged keeps both ends of a long error, because its cause comes last.
+func abridged(log string) string {
+	if len(log) <= maxLogBytes {
+		return log
+	}
+	return strings.ToValidUTF8(log[:maxLogBytes/2]+"…"+log[len(log)-maxLogBytes/2:], "")
 }

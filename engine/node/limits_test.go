@@ -11,6 +11,7 @@ import (
 	"github.com/CosmWasm/wasmd/x/wasm/ioutils"
 	"github.com/CosmWasm/wasmd/x/wasm/keeper/testdata"
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
+	codectypes "github.com/cosmos/cosmos-sdk/codec/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	"github.com/cosmos/cosmos-sdk/types/tx/signing"
 	"github.com/cosmos/cosmos-sdk/x/authz"
@@ -79,11 +80,15 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	unsigned := func(message sdk.Msg) []byte {
 		return slices.Concat(field(1, field(1, must(packed(message).Marshal()))), field(2, field(2)))
 	}
+	longRoot := &ibctm.ConsensusState{}
+	longRoot.Root.Hash = make([]byte, 1025)
 	wideTree := &ibctm.ClientState{ProofSpecs: []*ics23.ProofSpec{{InnerSpec: &ics23.InnerSpec{ChildOrder: make([]int32, 17)}}}}
 	for reason, message := range map[string]sdk.Msg{
 		"but the max is 10000000":                     multiSendOf(from, 600, 300),
 		"the weight is at least":                      execute(from, contract, jsonList(400, "5e-324")),
 		"memo weighs 251060, but the max is 200000":   &transfertypes.MsgTransfer{Memo: jsonList(10, "1e1")},
+		"name has 258 bytes, but the max is 256":      &codectypes.Any{TypeUrl: strings.Repeat("a.", 129), Value: field(1)},
+		"hash has 1025 bytes, but the max is 1024":    &clienttypes.MsgCreateClient{ConsensusState: packed(longRoot)},
 		"MsgSend.amount has more than 2000 entries":   extended(alice.pays(1), bytes.Repeat(field(3), maxEntries)),
 		"MsgSend.from_address is given twice":         extended(alice.pays(1), field(1)),
 		"MsgSend is not valid Protobuf":               extended(alice.pays(1), []byte{0x0a, 0x05}),
@@ -151,6 +156,15 @@ func TestAHeavyTransactionPaysForItsWeightAndTakesThatRoom(t *testing.T) {
 	require.False(t, m.votesFor(first, second))
 	require.Less(t, m.proposes(first)[0].GasUsed, int64(fullBlock/4))
 	m.proposes(second)
+}
+
+func TestAnErrorThatQuotesItsMessageIsPaidForAndAbridged(t *testing.T) {
+	c := launch(t, ours)
+	tx := c.sign(nil, nested(holder, 8, execute(holder, holder, `"`+strings.Repeat("é", 5_000)+`"`)))
+	require.Greater(t, must(weighTx(tx)).weight(), uint64(800_000))
+	log := c.block(tx)[0].Log
+	require.LessOrEqual(t, len(log), maxLogBytes+len("…"))
+	require.Regexp(t, "^failed to execute message.*….*no such contract", log)
 }
 
 func TestValidatorsRejectABlockOfFreeWork(t *testing.T) {

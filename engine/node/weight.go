@@ -23,14 +23,16 @@ const (
 	jsonGroupWeight = 200    // an object or an array
 	exponentWeight  = 25_000 // Go parses some of these numbers slowly, and each authz filter parses them again
 	escapeWeight    = 20
+	authzWeight     = 10 // for each byte at each level, because an error quotes the whole message
 	signatureWeight = 5_000
 	codeWeight      = 200_000 // uncompressing it, to learn its gas
 	coinWeight      = 20      // for each denom, because adding a coin sorts all the others
 	lengthDivisor   = 4_096   // any text may be parsed as a number, in a time that grows with the square of its length
 
-	maxWeight  = 10_000_000
-	maxDepth   = 32
-	maxEntries = 2_000 // of a list
+	maxWeight    = 10_000_000
+	maxDepth     = 32
+	maxEntries   = 2_000 // of a list
+	maxTypeBytes = 256   // looking up a type tries each part of its name
 )
 
 // extraWeights are for fields and messages that cause more work than their shape shows.
@@ -47,6 +49,13 @@ var maxBytes = map[protoreflect.FullName]int{
 	"cosmos.tx.v1beta1.Tx.auth_info":        16_384,
 	"cosmos.tx.v1beta1.Tx.signatures":       16_384,
 	"cosmos.ics23.v1.InnerSpec.child_order": 16,
+
+	// An IBC client stores these, and the error of every failed proof quotes them.
+	"ibc.core.client.v2.MsgRegisterCounterparty.counterparty_merkle_prefix": 1_024,
+	"ibc.core.commitment.v1.MerkleRoot.hash":                                1_024,
+	"ibc.lightclients.tendermint.v1.ClientState.proof_specs":                1_024,
+	"ibc.lightclients.tendermint.v1.ClientState.upgrade_path":               1_024,
+	"tendermint.types.Header.app_hash":                                      1_024,
 }
 
 // scale weighs encoded messages. It does not decode them, because that is part of the work.
@@ -90,6 +99,9 @@ func (s *scale) addNamed(name protoreflect.FullName, encoded []byte, depth int) 
 }
 
 func (s *scale) addAny(typeURL string, encoded []byte, depth int) error {
+	if len(typeURL) > maxTypeBytes {
+		return sdkerrors.ErrTxTooLarge.Wrapf("a type's name has %d bytes, but the max is %d", len(typeURL), maxTypeBytes)
+	}
 	name := protoreflect.FullName(strings.TrimPrefix(typeURL, "/"))
 	if isDisabled(typeURL) {
 		s.disabled = typeURL
@@ -170,6 +182,8 @@ func (t *tally) add(field protoreflect.FieldDescriptor, value []byte) error {
 func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth int) error {
 	s.rest += extraWeights[field.FullName()]
 	switch field.FullName() {
+	case "cosmos.authz.v1beta1.MsgExec.msgs":
+		s.rest += authzWeight * uint64(len(value))
 	case "cosmos.base.v1beta1.Coin.denom":
 		s.addCoin(string(value))
 	case "ibc.applications.transfer.v1.MsgTransfer.receiver":
