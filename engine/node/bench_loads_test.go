@@ -76,7 +76,7 @@ func (b *bench) accountLoads() []load {
 		{name: "long numbers", fails: "invalid vote option", messages: copies(1, govv1.NewMsgVoteWeighted(b.one, proposal.Id,
 			govv1.WeightedVoteOptions{{Option: govv1.OptionYes, Weight: strings.Repeat("9", 50_000)}}, ""))},
 		{name: "small messages", messages: copies(1000, cheapest)},
-		{name: "small messages, nested", messages: copies(5, nested(b.one, 8, copies(80, cheapest)()...))},
+		{name: "small messages, nested", messages: copies(1, nested(b.one, 8, copies(80, cheapest)()...))},
 		{name: "votes", messages: copies(500, govv1.NewMsgVote(b.one, proposal.Id, govv1.OptionYes, ""))},
 		{name: "delegations", messages: copies(50, stakingtypes.NewMsgDelegate(b.one.String(), operator, dust.AddAmount(math.NewInt(1e6))))},
 		{name: "grants", messages: fresh(200, func() sdk.Msg {

@@ -24,6 +24,7 @@ const (
 	exponentWeight  = 25_000 // Go parses some of these numbers slowly, and each authz filter parses them again
 	escapeWeight    = 20
 	authzWeight     = 10 // for each byte at each level, because an error quotes the whole message
+	proofWeight     = 20 // for each byte, because four can ask for a hash
 	signatureWeight = 5_000
 	codeWeight      = 200_000 // uncompressing it, to learn its gas
 	coinWeight      = 20      // for each denom, because adding a coin sorts all the others
@@ -183,7 +184,11 @@ func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth
 	s.rest += extraWeights[field.FullName()]
 	switch field.FullName() {
 	case "cosmos.authz.v1beta1.MsgExec.msgs":
-		s.rest += authzWeight * uint64(len(value))
+		outside := s.shape
+		err := s.addMessage(field.Message(), value, depth+1)
+		// A grant's filters each parse the message again.
+		s.rest += authzWeight*uint64(len(value)) + 2*(s.shape-outside)
+		return err
 	case "cosmos.base.v1beta1.Coin.denom":
 		s.addCoin(string(value))
 	case "ibc.applications.transfer.v1.MsgTransfer.receiver":
@@ -210,6 +215,8 @@ func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth
 		s.rest += codeWeight
 	case field.ParentFile().Package() == "cosmwasm.wasm.v1" && (field.Name() == "msg" || field.Name() == "messages"):
 		s.shape += jsonWeight(value)
+	case strings.HasPrefix(string(field.Name()), "proof_"):
+		s.rest += proofWeight * uint64(len(value))
 	default:
 		s.addText(len(value))
 	}
