@@ -86,7 +86,6 @@ func checkGasLimit(ctx sdk.Context, gas, weight uint64) error {
 		return sdkerrors.ErrOutOfGas.Wrapf("the gas limit is %d, but must be at least the transaction's weight, %d", gas, weight)
 	}
 	// The SDK would take the fee, run the messages, and only then fail them. No honest proposer lets it come to this.
-	// Clients know the first words from the SDK's own error.
 	if block := ctx.BlockGasMeter(); ctx.ExecMode() == sdk.ExecModeFinalize && gas > block.GasRemaining() {
 		return sdkerrors.ErrOutOfGas.Wrapf("no block gas left: the gas limit is %d, but the block has only %d", gas, block.GasRemaining())
 	}
