@@ -1,8 +1,10 @@
 //! Turns an order's action into calls to the treasury, the pools and the payments contract.
 
-use cosmwasm_std::{to_json_binary, Addr, Coin, CosmosMsg, Deps, Uint128};
+use cosmwasm_std::{to_json_binary, Addr, Coin, CosmosMsg, Deps, HexBinary, Uint128};
 use mars_control::{assert_min_out, tokens, ControlError};
 use mars_types::gateway::{Action, ConfigResponse};
+use mars_types::payments::Invoice;
+use mars_types::swap::Hop;
 use mars_types::treasury::{self, AssetFloor, BasketTerms};
 use mars_types::{payments, swap, token, Asset, AssetUnchecked, InvalidInput, ListError};
 use serde::{Deserialize, Serialize};
@@ -34,18 +36,28 @@ impl Protocol {
 
     pub fn plan(&self, deps: Deps, paid: Coin, action: Action, deadline: u64, owner: &Addr) -> Result<Plan> {
         let is_usdm = paid.denom == self.usdm_denom;
+        // The order's own USDM must cover an invoice, because the gateway may hold other people's tokens.
+        let pay = |invoice: Invoice, signature: HexBinary, coins: Vec<Coin>| {
+            let (due, refund_to) = (invoice.usdm, Some(owner.into()));
+            let hook = payments::Cw20HookMsg::Pay { invoice, signature, route: vec![], deadline, refund_to };
+            self.send_usdm(&payments_contract(deps)?, due, &hook, coins)
+        };
         match action {
             Action::Mint { .. } if is_usdm => {
                 Err(ControlError::wrong_funds(&[paid], "a listed asset").into())
+            }
+            Action::Buy { .. } | Action::BuyAndPay { .. } if is_usdm => {
+                Err(ControlError::wrong_funds(&[paid], "a coin other than USDM").into())
             }
             Action::Sell { .. } | Action::Exit { .. } if !is_usdm => {
                 Err(ControlError::wrong_funds(&[paid], "USDM").into())
             }
             Action::Mint { min_out } => Ok(self.yielding_usdm(vec![self.mint(paid, min_out, deadline)?])),
+            Action::Buy { route, min_out } => {
+                Ok(self.yielding_usdm(vec![self.buy(deps, paid, route, min_out, deadline)?]))
+            }
             Action::Sell { route, min_out } => {
-                let last =
-                    route.last().ok_or_else(|| InvalidInput::new("route", "empty", "at least one pool"))?;
-                let (asset, denom) = self.output(deps, "route output", &last.ask)?;
+                let (asset, denom) = self.output(deps, "route output", last_asset(&route)?)?;
                 let hook = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient: None, miner: None };
                 let sale = self.send_usdm(&self.config.swap, paid.amount, &hook, vec![paid])?;
                 Ok(Plan { messages: vec![sale], asset, denom })
@@ -53,11 +65,17 @@ impl Protocol {
             Action::Exit { asset, min_out } => {
                 self.exit(deps, paid, AssetFloor { asset, least: min_out }, deadline)
             }
+            Action::Pay { invoice, signature } if is_usdm => {
+                assert_min_out(paid.amount, invoice.usdm)?;
+                Ok(self.yielding_usdm(vec![pay(invoice, signature, vec![paid])?]))
+            }
             Action::Pay { invoice, signature } => {
-                let (due, refund_to) = (invoice.usdm, Some(owner.into()));
-                let hook =
-                    payments::Cw20HookMsg::Pay { invoice, signature, route: vec![], deadline, refund_to };
-                self.pay(deps, paid, due, &hook, deadline)
+                let mint = self.mint(paid, invoice.usdm, deadline)?;
+                Ok(self.yielding_usdm(vec![mint, pay(invoice, signature, vec![])?]))
+            }
+            Action::BuyAndPay { route, invoice, signature } => {
+                let purchase = self.buy(deps, paid, route, invoice.usdm, deadline)?;
+                Ok(self.yielding_usdm(vec![purchase, pay(invoice, signature, vec![])?]))
             }
         }
     }
@@ -65,6 +83,23 @@ impl Protocol {
     fn mint(&self, paid: Coin, min_out: Uint128, deadline: u64) -> Result<CosmosMsg> {
         let mint = treasury::ExecuteMsg::Mint { min_out, deadline, recipient: None };
         Ok(tokens::execute(&self.config.treasury, &mint, vec![paid])?)
+    }
+
+    fn buy(
+        &self,
+        deps: Deps,
+        paid: Coin,
+        route: Vec<Hop>,
+        min_out: Uint128,
+        deadline: u64,
+    ) -> Result<CosmosMsg> {
+        // A minimum in any other asset would not prove that the order has brought in USDM.
+        let output = last_asset(&route)?.check(deps.api)?;
+        if output != Asset::Cw20(self.config.usdm.clone()) {
+            return Err(InvalidInput::new("route output", output, "the USDM token").into());
+        }
+        let swap = swap::ExecuteMsg::Swap { route, min_out, deadline, recipient: None, miner: None };
+        Ok(tokens::execute(&self.config.swap, &swap, vec![paid])?)
     }
 
     /// Skips all other assets. Rejecting the order instead would let a tiny deposit of one block every large exit.
@@ -79,27 +114,6 @@ impl Protocol {
         let hook = treasury::Cw20HookMsg::ClaimBasket { basket };
         let exit = self.send_usdm(&self.config.treasury, paid.amount, &hook, vec![paid])?;
         Ok(Plan { messages: vec![exit], asset, denom })
-    }
-
-    /// The order's own USDM must cover `due`, because the gateway may hold other people's tokens.
-    fn pay(
-        &self,
-        deps: Deps,
-        paid: Coin,
-        due: Uint128,
-        hook: &payments::Cw20HookMsg,
-        deadline: u64,
-    ) -> Result<Plan> {
-        let payments = PAYMENTS
-            .may_load(deps.storage)?
-            .ok_or_else(|| ListError::not_found("contract of the gateway", "payments"))?;
-        let messages = if paid.denom == self.usdm_denom {
-            assert_min_out(paid.amount, due)?;
-            vec![self.send_usdm(&payments, due, hook, vec![paid])?]
-        } else {
-            vec![self.mint(paid, due, deadline)?, self.send_usdm(&payments, due, hook, vec![])?]
-        };
-        Ok(self.yielding_usdm(messages))
     }
 
     /// The token first converts all of `coins` to tokens, and then sends `amount`.
@@ -154,4 +168,13 @@ impl Protocol {
             mars_control::query(deps.querier, &self.config.treasury, &treasury::QueryMsg::Config {})?;
         Ok(xms)
     }
+}
+
+fn last_asset(route: &[Hop]) -> Result<&AssetUnchecked> {
+    Ok(&route.last().ok_or_else(|| InvalidInput::new("route", "empty", "at least one pool"))?.ask)
+}
+
+fn payments_contract(deps: Deps) -> Result<Addr> {
+    let contract = PAYMENTS.may_load(deps.storage)?;
+    Ok(contract.ok_or_else(|| ListError::not_found("contract of the gateway", "payments"))?)
 }

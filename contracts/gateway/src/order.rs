@@ -57,7 +57,7 @@ fn execute(
     let Order { action, deadline, owner, forward } = order;
     let gateway = &env.contract.address;
     let owner = mars_control::recipient(deps.api, env, gateway, Some(owner), "the gateway")?;
-    let is_change = matches!(action, Action::Pay { .. });
+    let is_change = matches!(action, Action::Pay { .. } | Action::BuyAndPay { .. });
     if let Some(forward) = &forward {
         if is_change {
             return Err(InvalidInput::new("forward", "given", "none when paying an invoice").into());

@@ -1,4 +1,4 @@
-//! The gateway: mints, sells or exits USDM, or pays an invoice, with one bank coin. The [`Order`] comes in the
+//! The gateway: mints, buys, sells or exits USDM, or pays an invoice, with one bank coin. The [`Order`] comes in the
 //! [`Memo`] of an inbound ICS-20 transfer, or in [`ExecuteMsg::Order`].
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
@@ -96,6 +96,21 @@ pub enum Action {
     /// Pays an invoice with the transferred USDM, or with USDM minted against the transferred asset. The owner
     /// receives the change in USDM, and any refund from the merchant. The order cannot have a `forward`.
     Pay {
+        invoice: Invoice,
+        /// 64-byte invoice signature from one of the merchant's keys.
+        signature: HexBinary,
+    },
+    /// Buys USDM on Mars Swap with the transferred coin.
+    Buy {
+        /// Swap route. It must end in the USDM token.
+        route: Vec<Hop>,
+        /// Minimum USDM to receive, in uusdm.
+        min_out: Uint128,
+    },
+    /// Like `pay`, but first swaps all of the transferred coin for USDM. The swap must yield the invoice's amount.
+    BuyAndPay {
+        /// Swap route. It must end in the USDM token.
+        route: Vec<Hop>,
         invoice: Invoice,
         /// 64-byte invoice signature from one of the merchant's keys.
         signature: HexBinary,

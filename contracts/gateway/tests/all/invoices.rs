@@ -11,17 +11,17 @@ use mars_types::RefusalCode::{
 
 use crate::{assert_only_strays, opened, usdc, usdm, ONE};
 
-const DUE: u128 = 100 * ONE;
+pub const DUE: u128 = 100 * ONE;
 
 /// The keeper has a shop.
-fn with_shop() -> Mars {
+pub fn with_shop() -> Mars {
     let mut mars = opened();
     let open = ExecuteMsg::OpenMerchant { name: "Cafe".into(), payout: None, keys: vec![mars.till_key()] };
     mars.tell_payments(Keeper, &open).unwrap();
     mars
 }
 
-fn invoice(mars: &Mars) -> Invoice {
+pub fn invoice(mars: &Mars) -> Invoice {
     Invoice { merchant: 1, id: "A-1".into(), usdm: DUE.into(), expiry: mars.now() }
 }
 

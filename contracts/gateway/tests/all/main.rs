@@ -59,3 +59,4 @@ mod forged_packets;
 mod invoices;
 mod orders;
 mod outboxes;
+mod purchases;

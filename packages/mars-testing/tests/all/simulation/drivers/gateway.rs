@@ -5,7 +5,7 @@ use mars_testing::Actor::{Attacker, Trader};
 use mars_testing::Token::{self, Usdc};
 use mars_testing::{IBC_USDC, Mars, USDM_USDC, escrow, hop, message};
 use mars_types::gateway::{Action, ExecuteMsg, Order};
-use mars_types::outbox;
+use mars_types::{Asset, outbox};
 
 use super::super::action::Dice;
 use super::super::world::{Outcome, THOUSAND, World};
@@ -18,6 +18,8 @@ pub const GATEWAY: Driver = Driver {
         ("gateway/order/sell", 4),
         ("gateway/order/exit", 4),
         ("gateway/order/pay", 5),
+        ("gateway/order/buy", 3),
+        ("gateway/order/buy_and_pay", 4),
         ("gateway/order", 3),
         ("gateway/set_payments", 1),
         ("gateway/no_order", 2),
@@ -49,18 +51,17 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     let (gateway, outbox) = (world.mars.gateway.clone(), world.mars.outbox.clone());
     let usdm = Coin::new(dice.part(world.mars.coins_of(escrow(), "uusdm") / 2), "uusdm");
     let min_out = Uint128::one();
+    let to_usdm = vec![hop(USDM_USDC, &Asset::Cw20(world.mars.usdm.clone()))];
     match name {
         "order/mint" => {
             order(world, Coin::new(dice.part(20 * THOUSAND), IBC_USDC), Action::Mint { min_out }, dice)
         }
-        "order" => {
-            let (who, paid) = (world.user(dice), Coin::new(dice.part(THOUSAND).max(1), "uusdc"));
-            let order =
-                Order { deadline: world.deadline(dice), ..world.mars.order(who, Action::Mint { min_out }) };
-            let before = held(&world.mars, &gateway);
-            let outcome = world.mars.place_order(Trader, vec![paid], order);
-            assert_eq!(held(&world.mars, &gateway), before);
-            outcome.into()
+        "order" => order_here(world, dice.part(THOUSAND), Action::Mint { min_out }, dice),
+        "order/buy" => order_here(world, dice.part(THOUSAND), Action::Buy { route: to_usdm, min_out }, dice),
+        "order/buy_and_pay" => {
+            let (invoice, signature) = payments::invoice(world, dice);
+            let amount = invoice.usdm.u128() * dice.pick(&[99, 102, 110]).unwrap() / 100;
+            order_here(world, amount, Action::BuyAndPay { route: to_usdm, invoice, signature }, dice)
         }
         "order/pay" => {
             let (invoice, signature) = payments::invoice(world, dice);
@@ -106,6 +107,15 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         }
         other => unreachable!("not a message of the gateway or an outbox: {other}"),
     }
+}
+
+fn order_here(world: &mut World, uusdc: u128, action: Action, dice: &mut Dice) -> Outcome {
+    let (who, gateway) = (world.user(dice), world.mars.gateway.clone());
+    let order = Order { deadline: world.deadline(dice), ..world.mars.order(who, action) };
+    let before = held(&world.mars, &gateway);
+    let outcome = world.mars.place_order(Trader, vec![Coin::new(uusdc.max(1), "uusdc")], order);
+    assert_eq!(held(&world.mars, &gateway), before);
+    outcome.into()
 }
 
 /// An order leaves nothing in the gateway or the outbox, and takes nothing that was there.
