@@ -8,7 +8,7 @@ export * from "./checkout/error.js";
 export * from "./checkout/payment.js";
 export * from "./checkout/price.js";
 export * from "./checkout/rate.js";
-export * from "./csv.js";
+export { toCsv } from "./csv.js";
 export * from "./explain.js";
 export * from "./fees.js";
 export * from "./gateway.js";

@@ -40,7 +40,7 @@ function read(
 test.each(vectors.statements)("$name", async ({ period, time_zone, now, lists_refunds, ...expected }) => {
   const fault = ({ name }: Question) =>
     !lists_refunds && name === "refunds" && abci("unknown variant `refunds`");
-  const statement = await read({ period, timeZone: time_zone }, { now, fault });
+  const statement = await read({ period, timeZone: time_zone, sales: expected.sales ?? {} }, { now, fault });
   expect(statementFile(statement, "csv").text).toBe([vectors.header, ...expected.rows, ""].join("\n"));
   expect([statement.status, statement.totals.net]).toEqual([expected.status, expected.net]);
   if (expected.json) expect(statementFile(statement, "json").text).toBe(`${expected.json.join("\n")}\n`);
@@ -56,15 +56,19 @@ test("periods and time zones", async () => {
   }
 });
 
-test("a till adds what it knows, unless another amount was paid", async () => {
-  const sale = {
-    usdm: "10000000",
-    reference: "=1+1",
-    price: { currency: "MXN", amount: "172.50", rate: "17.25" },
-  };
-  const { text } = statementFile(await read({ sales: { old: sale, "tea._d": sale } }), "csv");
-  expect(text.match(/'=.*/g)).toEqual(["'=1+1,MXN,172.50,17.25", ...Array(3).fill("'=1+1,MXN,,17.25")]);
-});
+test.each(vectors.ids as [string, string, string][])(
+  "the id %j stays one cell of text",
+  async (id, csv, spreadsheet) => {
+    const sales = { [id]: { usdm: "10000000", reference: id } };
+    const statement = await read({ sales }, { payments: [{ ...vectors.payments[0], invoice: id }] });
+    const row = (cell: string) => `,1,${cell},10,0,10,0,mars1payer,2026-01-10T12:00:00Z,${cell},,,\n`;
+    expect(statementFile(statement, "csv").text).toContain(row(csv));
+    expect(statementFile(statement, "excel").text).toContain(row(spreadsheet));
+    const json = statementFile(statement, "json").text.replaceAll("\n", "");
+    expect(json).not.toMatch(/\p{Cc}/u);
+    expect(JSON.parse(json).rows[0].reference).toBe(id);
+  },
+);
 
 test.each<[string, NonNullable<Chain["fault"]>]>([
   ["keeps no past state", ({ height }) => height > 0 && abci("failed to load state")],

@@ -38,6 +38,7 @@ pub mod proposal;
 mod response;
 pub mod route;
 pub mod rpc;
+pub mod statement;
 mod substitution;
 pub mod text;
 pub mod trade;

@@ -1,7 +1,7 @@
 // A statement as a file, with the same bytes that marsd prints.
 
 import { formatUnits } from "../amount.js";
-import { toCsv } from "../csv.js";
+import { asText, escapeControls, toCsv } from "../csv.js";
 import type { Statement, StatementRow } from "./index.js";
 
 const COLUMNS = [
@@ -21,27 +21,31 @@ const COLUMNS = [
   "rate",
 ] as const;
 
-function cell(row: StatementRow, column: keyof StatementRow): string {
+/** `excel` is CSV in which an invoice id or a reference like `00123` is marked as text. */
+export type StatementFormat = "csv" | "excel" | "json";
+
+function cell(row: StatementRow, column: keyof StatementRow, format: StatementFormat): string {
   const text = String(row[column] ?? "");
+  if (format === "excel" && ["invoice", "reference"].includes(column)) return asText(text);
   return ["paid", "fee", "received", "refunded"].includes(column) ? formatUnits(BigInt(text), 6) : text;
 }
 
-const csv = ({ rows }: Statement): string =>
-  toCsv([COLUMNS, ...rows.map((row) => COLUMNS.map((column) => cell(row, column)))]);
+const csv = ({ rows }: Statement, format: StatementFormat): string =>
+  toCsv([COLUMNS, ...rows.map((row) => COLUMNS.map((column) => cell(row, column, format)))]);
 
 function json(statement: Statement): string {
   const keys = [...Object.keys(statement), ...Object.keys(statement.totals), ...COLUMNS].sort();
-  return `${JSON.stringify(statement, keys, 2)}\n`;
+  return `${JSON.stringify(statement, keys, 2).split("\n").map(escapeControls).join("\n")}\n`;
 }
 
 /** The file's name, media type and content. The name says whether the statement can still change. */
 export function statementFile(
   statement: Statement,
-  format: "csv" | "json",
+  format: StatementFormat,
 ): { name: string; type: string; text: string } {
   const { merchant, from, to, status } = statement;
-  const name = `shop-${merchant}_${from}_${to}_${status}.${format}`;
-  return format === "csv"
-    ? { name, type: "text/csv", text: csv(statement) }
-    : { name, type: "application/json", text: json(statement) };
+  const name = `shop-${merchant}_${from}_${to}_${status}`;
+  return format === "json"
+    ? { name: `${name}.json`, type: "application/json", text: json(statement) }
+    : { name: `${name}.csv`, type: "text/csv", text: csv(statement, format) };
 }

@@ -1,18 +1,13 @@
 //! `query payments statement`: a merchant's payments and refunds in a period.
 
-mod ledger;
-mod period;
-mod report;
-#[cfg(test)]
-mod tests;
+use std::collections::HashMap;
 
 use clap::Args;
 use mars_client::chain::Chain;
+use mars_client::statement::{self, Format, Period, Request, Status, Zone};
 
-use self::ledger::Ledger;
-use self::period::{Period, Zone};
-use self::report::{Report, Status};
 use crate::context::Context;
+use crate::context::names::PAYMENTS;
 use crate::failure::Outcome;
 use crate::output::figures::utc;
 use crate::output::units::token;
@@ -28,27 +23,36 @@ pub struct Statement {
     /// The shop's IANA time zone, such as America/Mexico_City
     #[arg(long, value_name = "ZONE", default_value = "UTC")]
     time_zone: Zone,
+    /// In CSV, mark invoice ids like 00123 as text, so that a spreadsheet does not change them
+    #[arg(long)]
+    excel: bool,
 }
 
 impl Statement {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let ledger = Ledger::read(context, chain, self.merchant).await?;
-        let report = Report::new(&ledger, self.period, &self.time_zone)?;
-        let Report { from, to, time_zone, status, totals, .. } = &report;
+        let Self { merchant, period, time_zone, excel } = self;
+        let network = context.network()?;
+        // A missing contract is reported even if the node is down.
+        network.contract(PAYMENTS)?;
+        context.checked_status(chain).await?;
+        let request = Request { merchant, period, time_zone, sales: HashMap::new() };
+        let found = statement::Statement::read(chain, network, &request).await?;
+        let statement::Statement { from, to, time_zone, totals, .. } = &found;
         context.say(format!(
             "{from} to {to} in {time_zone}: {} paid, {} in fees, {} refunded",
             token(context, "usdm", totals.paid)?,
             token(context, "usdm", totals.fee)?,
             token(context, "usdm", totals.refunded)?,
         ));
-        if let Some(reason) = why_not_closed(status, ledger.time) {
+        if let Some(reason) = why_not_closed(found.status, found.read_at) {
             context.warn(format!("this statement can still change, because {reason}"));
         }
-        Ok(Output::new(json_of(&report)?, report.csv()?))
+        let format = if excel { Format::Excel } else { Format::Csv };
+        Ok(Output::new(json_of(&found)?, found.text(format)))
     }
 }
 
-fn why_not_closed(status: &Status, now: u64) -> Option<String> {
+fn why_not_closed(status: Status, now: u64) -> Option<String> {
     match status {
         Status::Open => Some(format!("the period is not over at the chain's time, {}", utc(now))),
         Status::Provisional => Some("refunds have no dates until the MarsDAO upgrades the contract".into()),

@@ -5,21 +5,31 @@ use std::str::FromStr;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-#[derive(Debug, thiserror::Error)]
+use crate::Error;
+
+/// Why a statement's period or time zone cannot be read.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
 pub enum InvalidPeriod {
     #[error("{0:?} is not a period like 2026, 2026-01, 2026-01-31 or 2026-01..2026-03")]
     Format(String),
     #[error("the period ends on {to}, before it starts on {from}")]
-    Reversed { from: Date, to: Date },
+    Reversed { from: String, to: String },
     #[error("{0:?} is not a time zone like America/Mexico_City or UTC")]
     Zone(String),
 }
 
-/// The first and the last day.
+impl From<InvalidPeriod> for Error {
+    fn from(error: InvalidPeriod) -> Self {
+        Self::Usage(error.to_string())
+    }
+}
+
+/// Whole days, parsed from a year, a month, a day, or a range that includes both ends: `2026-01..2026-03`.
 #[derive(Debug, Clone, Copy)]
 pub struct Period {
-    pub from: Date,
-    pub to: Date,
+    pub(super) from: Date,
+    pub(super) to: Date,
 }
 
 impl FromStr for Period {
@@ -30,7 +40,10 @@ impl FromStr for Period {
         let (Some(Self { from, .. }), Some(Self { to, .. })) = (days_of(first), days_of(last)) else {
             return Err(InvalidPeriod::Format(text.into()));
         };
-        if to < from { Err(InvalidPeriod::Reversed { from, to }) } else { Ok(Self { from, to }) }
+        if to < from {
+            return Err(InvalidPeriod::Reversed { from: from.to_string(), to: to.to_string() });
+        }
+        Ok(Self { from, to })
     }
 }
 
@@ -52,12 +65,12 @@ fn number<T: FromStr>(text: &str, max_digits: usize) -> Option<T> {
     text.parse().ok().filter(|_| text.len() <= max_digits && !text.starts_with('+'))
 }
 
-/// An IANA time zone.
+/// A time zone, parsed from `UTC` or an IANA name like `Asia/Tokyo`.
 #[derive(Debug, Clone)]
 pub struct Zone {
     /// As typed, because libraries disagree on the canonical names.
-    pub name: String,
-    pub rules: TimeZone,
+    pub(super) name: String,
+    pub(super) rules: TimeZone,
 }
 
 impl FromStr for Zone {

@@ -3,19 +3,17 @@
 use std::collections::HashMap;
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::list::PAGE;
 use mars_types::payments::{
     MerchantResponse, PaymentResponse, PaymentsResponse, QueryMsg, RefundResponse, RefundsResponse,
 };
 
-use crate::context::names::PAYMENTS;
-use crate::context::{Context, ask};
-use crate::failure::Failure;
+use super::RowKind;
+use crate::Result;
+use crate::chain::Chain;
+use crate::list::PAGE;
 
 pub struct Ledger {
     pub chain_id: String,
-    pub merchant: u32,
     /// The lists have everything that happened before this time, in Unix seconds.
     pub time: u64,
     pub payments: Vec<PaymentResponse>,
@@ -23,16 +21,8 @@ pub struct Ledger {
     pub refunds: Option<Vec<RefundResponse>>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, serde::Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Kind {
-    Payment,
-    Refund,
-    UndatedRefund,
-}
-
 pub struct Entry<'a> {
-    pub kind: Kind,
+    pub kind: RowKind,
     /// An undated refund takes the time of its payment, so that it counts in exactly one period.
     pub time: u64,
     pub payment: &'a PaymentResponse,
@@ -43,12 +33,11 @@ impl Ledger {
     /// A node may prune a block before a long list has been read, so the queries are not pinned to one. Both
     /// lists only grow, and refunds are read last, so every dated refund that counts in a payment's `refunded`
     /// is among them.
-    pub async fn read(context: &Context, chain: &Chain, merchant: u32) -> Result<Self, Failure> {
-        let contract = &context.network()?.contract(PAYMENTS)?.address;
-        let chain_id = context.checked_status(chain).await?.chain_id;
+    pub async fn read(chain: &Chain, contract: &str, merchant: u32) -> Result<Self> {
+        let chain_id = chain.status().await?.chain_id;
         let time = chain.block_time().await?;
         // The lists of a merchant that does not exist would be empty.
-        ask::<MerchantResponse>(context, chain, PAYMENTS, &QueryMsg::Merchant { merchant }).await?;
+        chain.smart::<MerchantResponse>(contract, &QueryMsg::Merchant { merchant }).await?;
 
         let after = |last: Option<&PaymentResponse>| QueryMsg::Payments {
             merchant,
@@ -67,7 +56,7 @@ impl Ledger {
             Some(_) => Some(chain.list(contract, after, |page: RefundsResponse| page.refunds).await?),
             None => None,
         };
-        Ok(Self { chain_id, merchant, time, payments, refunds })
+        Ok(Self { chain_id, time, payments, refunds })
     }
 
     /// Payments and refunds, oldest first.
@@ -76,18 +65,18 @@ impl Ledger {
         let first_refunds: HashMap<_, _> = refunds.iter().rev().map(|each| (each.payment, each)).collect();
         let mut entries = Vec::new();
         for payment in &self.payments {
-            entries.push(Entry { kind: Kind::Payment, time: payment.time, payment, usdm: payment.usdm });
+            entries.push(Entry { kind: RowKind::Payment, time: payment.time, payment, usdm: payment.usdm });
             let first = first_refunds.get(&payment.payment);
             let usdm = first.map_or(payment.refunded, |first| first.refunded.saturating_sub(first.usdm));
             if !usdm.is_zero() {
-                entries.push(Entry { kind: Kind::UndatedRefund, time: payment.time, payment, usdm });
+                entries.push(Entry { kind: RowKind::UndatedRefund, time: payment.time, payment, usdm });
             }
         }
         let payments: HashMap<_, _> = self.payments.iter().map(|each| (each.payment, each)).collect();
         for refund in refunds {
             // It is missing if it was made while the refunds were being read.
             if let Some(&payment) = payments.get(&refund.payment) {
-                entries.push(Entry { kind: Kind::Refund, time: refund.time, payment, usdm: refund.usdm });
+                entries.push(Entry { kind: RowKind::Refund, time: refund.time, payment, usdm: refund.usdm });
             }
         }
         entries.sort_by_key(|entry| entry.time);
