@@ -6,6 +6,7 @@ export const COSMOS_EVM_KEY = "/cosmos.evm.crypto.v1.ethsecp256k1.PubKey";
 /**
  * The protobuf type of a chain's public keys if they are Ethereum-style, as on Injective. Such a chain hashes a key
  * differently, so its addresses cannot be converted to those of another chain by changing the prefix.
+ * Only Injective is supported. For another chain, the type is a guess from `extra_codecs`.
  */
 export function ethereumKeyType(file: NetworkFile): string | undefined {
   const { chain_id, slip44, key_algos = [], extra_codecs = [] } = file;

@@ -31,6 +31,8 @@ export type NetworkFile = {
     name: string;
     type_asset?: string;
     address?: string;
+    /** The unit that `symbol` stands for. Default: the largest. */
+    display?: string;
     denom_units: { denom: string; exponent: number; aliases?: string[] }[];
   }[];
   mars: {
@@ -119,7 +121,8 @@ export class Network {
       const cw20 = (asset.type_asset ?? "cw20") === "cw20" ? asset.address : undefined;
       const id = cw20 === undefined ? { native: asset.base } : { cw20 };
       const coin = cw20 !== undefined && file.mars?.coins?.[this.contractAt(cw20) ?? ""];
-      const decimals = Math.max(...asset.denom_units.map((unit) => unit.exponent));
+      const shown = asset.denom_units.find(({ denom }) => denom === asset.display);
+      const decimals = shown?.exponent ?? Math.max(...asset.denom_units.map((unit) => unit.exponent));
       return {
         id,
         key: assetKey(id),

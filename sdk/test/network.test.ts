@@ -25,3 +25,13 @@ test.each(["USDrn", "XrnS", "uusdc", "SATS", "usd", "LP", "IP", "DAI DAL"])(
     expect(added.map(({ symbol }) => symbol)).toEqual(listed.map((_, at) => `Token-token${at}`));
   },
 );
+
+test("a symbol stands for the display unit, even if another has more decimals", () => {
+  const denom_units = [
+    { denom: "unibi", exponent: 0 },
+    { denom: "nibi", exponent: 6 },
+    { denom: "attonibi", exponent: 18 },
+  ];
+  const assets = [{ base: "unibi", symbol: "NIBI", name: "Nibiru", display: "nibi", denom_units }];
+  expect(new Network({ ...file, assets }).amount("1 NIBI").amount).toBe(1_000_000n);
+});

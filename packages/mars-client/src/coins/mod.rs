@@ -19,6 +19,7 @@ use mars_types::token::{ExecuteMsg, QueryMsg};
 use serde_json::Value;
 
 pub use self::fee::Affordable;
+pub use self::price_limit::max_gas_price;
 use crate::chain::Chain;
 use crate::network::{Asset, Network};
 use crate::tx::Signer;

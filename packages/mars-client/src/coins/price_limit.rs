@@ -61,13 +61,20 @@ impl Coins<'_> {
 
     /// Converts a limit from whole coins to base units. A coin of unknown size has no limit.
     fn limit(self, coins: Decimal, denom: &str) -> Decimal {
-        match self.asset(denom).map(|asset| asset.decimals()) {
-            Some(decimals @ MIN_DECIMALS..) => {
-                (0..decimals).try_fold(coins, |limit, _| limit.checked_mul(TEN)).unwrap_or(Decimal::MAX)
-            }
-            _ => Decimal::MAX,
-        }
+        self.asset(denom).map_or(Decimal::MAX, |asset| scaled(coins, asset.decimals()))
     }
+}
+
+/// The highest gas price that clients accept for a coin with these decimals, in base units.
+pub fn max_gas_price(decimals: u32) -> Decimal {
+    scaled(MAX_PRICE, decimals)
+}
+
+fn scaled(coins: Decimal, decimals: u32) -> Decimal {
+    if decimals < MIN_DECIMALS {
+        return Decimal::MAX;
+    }
+    (0..decimals).try_fold(coins, |limit, _| limit.checked_mul(TEN)).unwrap_or(Decimal::MAX)
 }
 
 #[cfg(test)]

@@ -201,6 +201,28 @@ fn gentxs_that_would_stop_the_launch_are_refused() {
     Launch::with(json!({"operators": [MINTER]})).refuses(&GENTXS, "not among the operators");
 }
 
+fn priced(voucher: &str, gas_price: &str) -> Value {
+    json!({"fee_vouchers": [voucher], "gas_prices": {voucher: gas_price}})
+}
+
+#[test]
+fn a_high_gas_price_of_an_unknown_coin_is_a_warning() {
+    let launch = Launch::with(priced("transfer/channel-1/inj", "160000000"));
+    let warnings = launch.collect(&GENTXS, Home::result)["warnings"].to_string();
+    assert!(warnings.contains("costs 160000000 base units of transfer/channel-1/inj"), "{warnings}");
+}
+
+#[test]
+fn the_genesis_time_can_be_in_any_zone() {
+    for time in ["'2027-03-01T15:00:00+00:00'", "'2027-03-01 15:00 UTC'", "2027-03-02T00:00:00+09:00"] {
+        let launch = Launch::with(json!({"genesis_time": "TIME"}));
+        let file = toml::to_string(&launch.read("chain")).unwrap().replace("\"TIME\"", time);
+        fs::write(launch.path("chain"), file).unwrap();
+        launch.collect(&GENTXS, Home::result);
+        assert_eq!(launch.read("genesis.json")["genesis_time"], "2027-03-01T15:00:00Z", "{time}");
+    }
+}
+
 #[test]
 fn mistakes_in_the_chain_file_are_refused() {
     for (changes, reason) in [
@@ -219,6 +241,15 @@ fn mistakes_in_the_chain_file_are_refused() {
         (json!({"urgent_payers": ["'; id"]}), "not the address of an account"),
         (json!({"guardian": DEPLOYER}), "listed twice"),
         (json!({"genesis_time": "tomorrow"}), "not a time"),
+        (json!({"genesis_time": "2027-03-01T15:00:00"}), "with its zone"),
+        (priced("transfer/channel-0/uusdc", "20000"), "is 20000, and the limit is 5000"),
+        (
+            json!({
+                "test_coins": [{"denom": "sats", "symbol": "BTC", "decimals": 8, "each": 1}],
+                "gas_prices": {"sats": "500001"},
+            }),
+            "the limit is 500000",
+        ),
         (json!({"test_coins": [{"denom": "uusdm", "symbol": "FREE", "decimals": 6, "each": 1}]}), "is taken"),
     ] {
         Launch::with(changes).refuses(&GENTXS, reason);
@@ -246,14 +277,17 @@ fn the_registry_lists_each_token_once_as_a_coin() {
     let bases: Vec<&Value> = list["assets"].as_array().unwrap().iter().map(|asset| &asset["base"]).collect();
     assert_eq!(bases, ["uxms", "uusdm"]);
     assert_eq!(list["assets"][1]["description"], "A dollar");
+    assert_eq!(launch.read("registry/keplr/marsusd.json")["isTestnet"], true);
 
     launch.0.edit_network(|network| {
+        network["network_type"] = json!("mainnet");
         network["chain_id"] = json!("mars-test-7");
         network["assets"] = json!([mars_client::network::Asset::native("ibc/8E27", "USDC", 6)]);
         network["fees"]["fee_tokens"][1] = json!({"denom": "ibc/8E27", "low_gas_price": 0.02});
     });
     launch.0.result(&registry);
     let keplr = launch.read("registry/keplr/mars-test.json");
+    assert_eq!(keplr.get("isTestnet"), None);
     let symbols = |list: &str| {
         keplr[list].as_array().unwrap().iter().map(|coin| &coin["coinDenom"]).collect::<Vec<_>>()
     };

@@ -5,8 +5,9 @@ use std::path::{Path, PathBuf};
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::amount::Amount;
-use mars_client::document;
+use mars_client::coins::max_gas_price;
 use mars_client::network::{Apis, Asset};
+use mars_client::{document, moment};
 use mars_codec::{address, coin, time};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -34,6 +35,8 @@ pub struct ChainFile {
     pub chain_name: String,
     pub bech32_prefix: String,
     pub network_type: NetworkType,
+    /// Loading converts it to UTC.
+    #[serde(deserialize_with = "date_text")]
     pub genesis_time: String,
     /// The folder of the contracts.
     pub artifacts: PathBuf,
@@ -109,6 +112,20 @@ fn xms<'de, D: Deserializer<'de>>(from: D) -> Result<Uint128, D::Error> {
     Ok(Amount::parse(&String::deserialize(from)?, &[XMS.asset()]).map_err(D::Error::custom)?.value)
 }
 
+/// TOML also has dates without quotes.
+fn date_text<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
+    Ok(match toml::Value::deserialize(from)? {
+        toml::Value::String(text) => text,
+        toml::Value::Datetime(date) => date.to_string(),
+        other => other.to_string(),
+    })
+}
+
+/// Whether a voucher's path or a test coin's denom names USDC.
+fn is_usdc(coin: &str) -> bool {
+    coin.splitn(3, '/').last() == Some("uusdc")
+}
+
 fn add_new(list: &mut Vec<String>, addresses: &[String]) {
     for address in addresses {
         if !list.contains(address) {
@@ -122,6 +139,7 @@ impl ChainFile {
         let mut file: Self = document::load("chain file", path)?;
         file.artifacts = path.parent().unwrap_or(path).join(&file.artifacts);
         file.convert_addresses();
+        file.convert_time();
         add_new(&mut file.urgent_payers, file.guardian.as_slice());
         add_new(&mut file.accounts, &file.urgent_payers);
         add_new(&mut file.accounts, &file.relayers);
@@ -160,6 +178,15 @@ impl ChainFile {
         }
     }
 
+    /// A time that is in the genesis's form stays as it is, because the hash depends on its text.
+    fn convert_time(&mut self) {
+        if time::parse(&self.genesis_time).is_err()
+            && let Ok(nanos) = moment::date(self.genesis_time.trim())
+        {
+            self.genesis_time = time::rfc3339(nanos);
+        }
+    }
+
     pub fn peers(&self) -> impl Iterator<Item = &Peer> {
         self.seeds.iter().chain(&self.sentries)
     }
@@ -188,8 +215,13 @@ impl ChainFile {
 
     /// The gas price of a voucher's path or a test coin's denom. Only the value of USDC is known without the file.
     pub fn gas_price(&self, coin: &str) -> Option<Decimal> {
-        let is_usdc = coin.splitn(3, '/').last() == Some("uusdc");
-        self.gas_prices.get(coin).copied().or(is_usdc.then_some(Decimal::percent(USDM.gas_price)))
+        self.gas_prices.get(coin).copied().or(is_usdc(coin).then_some(Decimal::percent(USDM.gas_price)))
+    }
+
+    /// The decimals of a test coin or of USDC. Those of other vouchers are unknown.
+    pub fn decimals(&self, coin: &str) -> Option<u32> {
+        let test_coin = self.test_coins.iter().find(|each| each.denom == coin);
+        test_coin.map(|coin| coin.decimals.into()).or(is_usdc(coin).then_some(6))
     }
 
     /// The XMS that an address has in the genesis.
@@ -222,7 +254,10 @@ impl ChainFile {
             }
         }
         time::parse(&self.genesis_time).map(drop).map_err(|_| {
-            format!("genesis_time {:?} is not a time like 2027-03-01T15:00:00Z", self.genesis_time)
+            format!(
+                "genesis_time {:?} is not a time with its zone, like 2027-03-01T15:00:00Z",
+                self.genesis_time
+            )
         })
     }
 
@@ -299,6 +334,12 @@ impl ChainFile {
             }
             if price.is_zero() {
                 return Err(format!("the gas price of {name} is 0; it must be positive"));
+            }
+            if let Some(limit) = self.decimals(name).map(max_gas_price).filter(|limit| price > limit) {
+                return Err(format!(
+                    "the gas price of {name} is {price}, and the limit is {limit}; \
+                     gas_prices are in base units for one unit of gas, like 0.02"
+                ));
             }
         }
         Ok(())

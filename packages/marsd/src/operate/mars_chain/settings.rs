@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::Decimal;
+use mars_client::coins::max_gas_price;
 use serde_json::json;
 
 use super::file::{ChainFile, NetworkType};
@@ -77,6 +78,13 @@ pub fn warnings(file: &ChainFile) -> Vec<String> {
     let mut found: Vec<String> = unpriced
         .map(|path| format!("{path} is not in gas_prices, so the nodes will refuse it as a fee"))
         .collect();
+    for path in file.fee_vouchers.iter().filter(|path| file.decimals(path).is_none()) {
+        if let Some(price) = file.gas_price(path).filter(|price| *price > max_gas_price(6)) {
+            found.push(format!(
+                "one unit of gas costs {price} base units of {path}; clients refuse that if the coin has 6 decimals"
+            ));
+        }
+    }
     // The chain file does not say which addresses are feeders.
     let reason = if has_urgent_feeders(file) {
         "feeder.toml offers only the minimum gas price"

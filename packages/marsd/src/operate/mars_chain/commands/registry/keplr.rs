@@ -36,7 +36,7 @@ pub fn entry(network: &Network, assets: &[Asset]) -> Value {
         let asset = assets.iter().find(|asset| asset.base == token.denom)?;
         Some(Currency { gas_price_step: steps(token), ..currency(asset) })
     });
-    json!({
+    let mut entry = json!({
         "chainId": network.chain_id,
         "chainName": network.other.get("pretty_name").and_then(Value::as_str).or(network.chain_name.as_deref()),
         "chainSymbolImageUrl": format!("{IMAGES}/{}/chain.png", identifier(&network.chain_id)),
@@ -55,7 +55,12 @@ pub fn entry(network: &Network, assets: &[Asset]) -> Value {
         "feeCurrencies": fees.collect::<Vec<_>>(),
         "stakeCurrency": currency(&XMS.asset()),
         "features": ["cosmwasm"],
-    })
+    });
+    let is_testnet = network.other.get("network_type").is_some_and(|kind| kind != "mainnet");
+    if is_testnet && let Some(fields) = entry.as_object_mut() {
+        fields.insert("isTestnet".into(), true.into());
+    }
+    entry
 }
 
 fn currency(asset: &Asset) -> Currency<'_> {
