@@ -52,7 +52,7 @@ pub struct TxFlags {
     #[arg(long, value_name = "ACCOUNT")]
     pub fee_granter: Option<String>,
     /// Public note to add to the transaction
-    #[arg(long, default_value = "", hide_default_value = true, value_name = "TEXT")]
+    #[arg(long, visible_alias = "memo", default_value = "", hide_default_value = true, value_name = "TEXT")]
     pub note: String,
     /// Do not ask for confirmation
     #[arg(short, long)]

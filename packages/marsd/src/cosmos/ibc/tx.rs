@@ -29,6 +29,7 @@ pub enum Ibc {
 }
 
 #[derive(Debug, Args)]
+#[command(mut_arg("note", |note| note.alias(None)))]
 pub struct Transfer {
     /// Recipient's address on the other chain
     pub to: String,

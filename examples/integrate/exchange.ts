@@ -1,0 +1,45 @@
+// An exchange's wallet on the command line.
+
+import { mkdirSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+import { balance, formatUnits, runQuery } from "mars-sdk";
+
+import { mars, me } from "./connect.js";
+import { changesIn } from "./deposits.js";
+import { withdraw } from "./withdrawals.js";
+
+const show = (amount: bigint): string => `${formatUnits(amount, 6)} USDM`;
+
+/** Lists the changes after a block, and checks them against the balance. */
+async function scan(after: number): Promise<void> {
+  const held = balance(me.address, mars.network.asset("USDM"));
+  const latest = await runQuery(mars.rpc, held);
+  let books = (await runQuery(mars.rpc, held, after)).value;
+  for (let height = after + 1; height <= latest.height; height++) {
+    for (const { amount, memo } of await changesIn(mars, me.address, height)) {
+      const change = amount > 0n ? `received ${show(amount)}` : `spent ${show(-amount)}`;
+      console.log(`${change} with the memo ${JSON.stringify(memo)}`);
+      books += amount;
+    }
+  }
+  if (books !== latest.value) throw new Error(`The books have ${books} uusdm, the chain ${latest.value}.`);
+  console.log(`the books match the balance of ${show(books)}`);
+}
+
+async function pay([id, to, usdm, memo = ""]: string[]): Promise<void> {
+  const folder = fileURLToPath(new URL("signed", import.meta.url));
+  mkdirSync(folder, { recursive: true });
+  await withdraw({ mars, sender: me, folder }, { id, to, usdm, memo });
+  console.log(`withdrawal ${id} is paid`);
+}
+
+const [, , command, ...values] = process.argv;
+if (command === "scan" && /^[1-9]\d*$/.test(values.join(" "))) {
+  await scan(Number(values[0]));
+} else if (command === "withdraw" && [3, 4].includes(values.length)) {
+  await pay(values);
+} else {
+  console.error("usage: exchange.js scan AFTER_BLOCK | withdraw ID ADDRESS USDM [MEMO]");
+  process.exitCode = 2;
+}
