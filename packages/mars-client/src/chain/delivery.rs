@@ -318,7 +318,7 @@ impl Chain {
         let height = self.executed_height().await?.max(listed);
         let Some(Validity { sender, sequence, last_block, .. }) = pending.validity.clone() else {
             let Some(unpaid) = &pending.unpaid else { return self.search(pending, height).await };
-            return Box::pin(self.paid_listing(&unpaid.tx, unpaid.height)).await;
+            return Box::pin(self.paid_listing(unpaid)).await;
         };
         if self.is_used(&sender, sequence, height).await? {
             for txhash in &pending.replaced {

@@ -4,6 +4,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::json;
 
+use super::unpaid::last_block;
 use super::{Chain, Included};
 use crate::response::{BlockTxs, TxResponse, TxResults};
 use crate::transport::{Call, Verdict};
@@ -29,10 +30,13 @@ impl Chain {
             Some(found) if !found.used_its_sequence() => found,
             found => return Ok(found),
         };
-        match self.settled(&unpaid.tx, unpaid.height, unpaid.describe_unpaid()).await {
-            Err(Error::NotIncluded { .. }) => Ok(Some(unpaid)),
-            found => found.map(Some),
-        }
+        let reason = match self.paid_listing(&unpaid).await {
+            settled @ (Ok(Some(_)) | Err(Error::Lookalike { .. })) => return settled,
+            Err(Error::NotIncluded { .. }) => return Ok(Some(unpaid)),
+            Ok(None) => unpaid.describe_unpaid(),
+            Err(error) => format!("{}; {error}", unpaid.describe_unpaid()),
+        };
+        Err(Error::Unconfirmed { txhash: tx::hash(&unpaid.tx), reason, last_block: last_block(&unpaid.tx) })
     }
 
     async fn listing(&self, txhash: &str) -> Result<Option<Included>> {

@@ -51,29 +51,18 @@ impl Included {
 }
 
 impl Chain {
-    /// Like [`Chain::paid_listing`], but an unknown outcome is always `Unconfirmed`, and names the `refusal`.
-    pub(super) async fn settled(&self, bytes: &[u8], listed: u64, refusal: String) -> Result<Included> {
-        let reason = match self.paid_listing(bytes, listed).await {
-            Ok(Some(found)) => return Ok(found),
-            Err(error @ (Error::NotIncluded { .. } | Error::Lookalike { .. })) => return Err(error),
-            Ok(None) => refusal,
-            Err(error) => format!("{refusal}; {error}"),
-        };
-        Err(Error::Unconfirmed { txhash: tx::hash(bytes), reason, last_block: last_block(bytes) })
-    }
-
-    /// The listing of `bytes` that used their sequence. None if they can still be included. `listed` is the block
-    /// that has them without a fee, or 0.
+    /// The listing of the `unpaid` transaction that used its sequence. None if it can still be included.
     ///
     /// # Errors
-    /// `NotIncluded` or `Lookalike` if they never can be. Any other error leaves the outcome unknown.
-    pub(super) async fn paid_listing(&self, bytes: &[u8], listed: u64) -> Result<Option<Included>> {
+    /// `NotIncluded` or `Lookalike` if it never can be. Any other error leaves the outcome unknown.
+    pub(super) async fn paid_listing(&self, unpaid: &Included) -> Result<Option<Included>> {
+        let bytes = unpaid.tx.as_slice();
         let never = |reason| Err(Error::NotIncluded { txhash: tx::hash(bytes), reason });
         let Some(SignerInfo { public_key, sequence, .. }) = signers(bytes).into_iter().next() else {
             return never("it has no signer".into());
         };
         let key = public_key.filter(|_| !is_unordered(bytes));
-        let mut height = listed;
+        let mut height = unpaid.height;
         if let Some(sender) = self.address_of(key.as_ref()).await {
             let latest = self.executed_height().await?.max(height);
             if !self.is_used(&sender, sequence, latest).await? {
