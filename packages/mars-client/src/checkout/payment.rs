@@ -4,14 +4,14 @@ use cosmrs::Any;
 use cosmwasm_std::Uint128;
 use mars_types::payments::Cw20HookMsg;
 use mars_types::swap::Hop;
-use mars_types::treasury::{MintReceipt, MintRequirement, QueryMsg};
+use mars_types::treasury::MintReceipt;
 use mars_types::{AssetUnchecked, Simulation};
 
 use crate::chain::Chain;
 use crate::invoice::SignedInvoice;
 use crate::network::Network;
-use crate::route::Goal;
-use crate::trade::{Order, quote_swap};
+use crate::trade::payment::Sources;
+use crate::trade::{Order, Quote, Way};
 use crate::{Result, message};
 
 /// Where the USDM for an invoice comes from.
@@ -25,6 +25,13 @@ pub enum Funding {
     Swap(Vec<Hop>),
 }
 
+impl Funding {
+    /// For a quote of [`compare_payments`](crate::trade::compare_payments).
+    pub fn of(quote: &Quote) -> Self {
+        if quote.offer.way == Way::Mint { Self::Mint } else { Self::Swap(quote.offer.route.clone()) }
+    }
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct Payment {
     pub funding: Funding,
@@ -36,24 +43,16 @@ pub struct Payment {
 }
 
 /// The smallest mint of `usdm`, unless a swap costs less. A refused mint is returned only if there is no swap either. As
-/// in a trade, XMS is only swapped.
+/// in a trade, XMS is only swapped. It checks no price, unlike [`compare_payments`](crate::trade::compare_payments).
 pub async fn cheaper_mint(
     chain: &Chain,
     network: &Network,
     asset: &AssetUnchecked,
     usdm: Uint128,
 ) -> Result<Option<Simulation<MintReceipt>>> {
-    let token = |name| network.contract(name).map(|contract| AssetUnchecked::cw20(&contract.address));
-    if [token("usdm")?, token("xms")?].contains(asset) {
-        return Ok(None);
-    }
-    let query = QueryMsg::RequiredForMint { asset: asset.clone(), usdm };
-    let MintRequirement { amount, simulation } =
-        chain.smart(&network.contract("treasury")?.address, &query).await?;
-    let swap = quote_swap(chain, network, asset, &token("usdm")?, Goal::Buy(usdm.u128())).await?;
-    let swap = swap.and_then(|swap| swap.simulation.receipt);
-    let is_cheaper = swap.is_none_or(|swap| simulation.receipt.is_some() && amount <= swap.offer.amount);
-    Ok(is_cheaper.then_some(simulation))
+    let Sources { mint, swap } = Sources::smallest(chain, network, asset, usdm).await?;
+    let Some(swap) = swap.and_then(|swap| swap.simulation.receipt) else { return Ok(mint) };
+    Ok(mint.filter(|mint| mint.receipt.as_ref().is_some_and(|mint| mint.amount <= swap.offer.amount)))
 }
 
 impl Payment {

@@ -1,9 +1,14 @@
 //! Compares the pools with the treasury, and finds the way to trade that pays most.
 //!
 //! [`trade`] quotes every way, [`Comparison::best`] takes the best unless its price is poor, and
-//! [`Order::execute`] makes the message.
+//! [`Order::execute`] makes the message. Gateway orders and payments of invoices have comparisons of their own, from
+//! which [`Comparison::within`] chooses by the same rule.
 
+mod gateway;
+mod limit;
+mod offer;
 mod order;
+pub(crate) mod payment;
 mod pools;
 mod slippage;
 mod treasury;
@@ -12,24 +17,25 @@ mod value;
 use std::fmt;
 
 use cosmwasm_std::{Addr, Uint128};
-use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, RefusalCode, Simulation};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
+pub use self::gateway::{
+    compare_gateway_payments, compare_orders, gateway_buys, order_action, payment_action,
+};
+pub use self::limit::{Declined, Limits, MAX_LOSS, Purpose, WARN_LOSS};
+pub use self::offer::{Coverage, Deal, Offer};
 pub use self::order::Order;
+pub use self::payment::{compare_payments, with_margin};
 pub use self::pools::{SwapQuote, provide_impact, quote_swap, withdraw_impact};
 pub use self::slippage::{Shortfall, floors};
-pub use self::value::{Offer, Quote, Warning, rank};
+pub use self::value::{Quote, Warning, rank};
 use crate::amount::Amount;
 use crate::chain::Chain;
 use crate::network::{self, Network};
 use crate::route::Goal;
 pub use crate::value::Prices;
 use crate::{Error, Result};
-
-/// The loss beyond which a trade gets a warning, in basis points.
-pub const WARN_LOSS: i64 = 100;
-/// The loss beyond which a trade needs the user's consent, in basis points. [`Comparison::loss_limit`] can be lower.
-pub const MAX_LOSS: i64 = 500;
 
 /// A way to turn one asset into another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -80,65 +86,25 @@ pub struct Comparison {
     /// The best first.
     pub quotes: Vec<Quote>,
     pub unavailable: Vec<Unavailable>,
-}
-
-/// Why no quote was chosen.
-#[derive(Debug, thiserror::Error)]
-pub enum Declined {
-    /// Both figures are in basis points.
-    #[error("the trade can lose {loss} basis points, and the maximum is {max_loss}")]
-    PoorPrice { loss: i64, max_loss: i64 },
-    #[error("{0}")]
-    Refused(Box<Refusal>),
-    #[error("no way leads to the wanted asset for this amount")]
-    NoWay,
+    /// For orders of the gateway: the same trade without it.
+    #[serde(skip)]
+    direct: Option<Box<Comparison>>,
 }
 
 impl Comparison {
-    /// The best quote, unless it loses more than [`Self::loss_limit`].
-    pub fn best(&self) -> Result<&Quote, Declined> {
-        self.choose(None, self.loss_limit())
+    fn new(quotes: Vec<Quote>, unavailable: Vec<Unavailable>) -> Self {
+        Self { quotes, unavailable, direct: None }
     }
 
-    /// The default limit on the loss of the best quote. It is 1% for a swap while the treasury refuses, because waiting
-    /// is cheaper, and while [the exit is in doubt](Self::is_exit_in_doubt).
-    pub fn loss_limit(&self) -> i64 {
-        let Some(swap) = self.quotes.first().filter(|best| best.offer.way == Way::Swap) else {
-            return MAX_LOSS;
-        };
-        let refusal = self.treasury_refusal().and_then(|it| it.refusal.as_ref());
-        // Whoever gets a fair price for a depegged coin should not wait.
-        let is_fair = swap.distance.is_some_and(|distance| distance <= WARN_LOSS);
-        let should_wait = refusal.is_some_and(|it| it.code != RefusalCode::BelowStableGate || !is_fair);
-        if should_wait || self.is_exit_in_doubt() { WARN_LOSS } else { MAX_LOSS }
+    /// The ways to make the same trade without the gateway.
+    pub fn on_this_chain(&self) -> &Self {
+        self.direct.as_deref().unwrap_or(self)
     }
+}
 
-    /// Whether an exit pays assets whose last reports the contracts do not use, and which may be false.
-    pub fn is_exit_in_doubt(&self) -> bool {
-        self.quotes.iter().any(|quote| !quote.stale.is_empty() || !quote.held.is_empty())
-    }
-
-    /// The treasury's way that would normally take this trade, if it refuses for now.
-    pub fn treasury_refusal(&self) -> Option<&Unavailable> {
-        let is_temporary = |it: &Refusal| !matches!(it.code, RefusalCode::NotListed | RefusalCode::TooSmall);
-        self.unavailable
-            .iter()
-            .find(|each| each.way != Way::Swap && each.refusal.as_ref().is_some_and(is_temporary))
-    }
-
-    /// The quote of `way`, or else the best, unless it loses more than `max_loss` basis points.
-    pub fn choose(&self, way: Option<Way>, max_loss: i64) -> Result<&Quote, Declined> {
-        match self.quotes.iter().find(|quote| way.map_or(!quote.other_assets, |way| quote.offer.way == way)) {
-            Some(quote) if quote.loss() > max_loss => {
-                Err(Declined::PoorPrice { loss: quote.loss(), max_loss })
-            }
-            Some(quote) => Ok(quote),
-            None => {
-                let mut asked = self.unavailable.iter().filter(|each| way.is_none_or(|way| each.way == way));
-                let refusal = asked.find_map(|each| each.refusal.clone());
-                Err(refusal.map_or(Declined::NoWay, |refusal| Declined::Refused(Box::new(refusal))))
-            }
-        }
+impl From<Quote> for Comparison {
+    fn from(only: Quote) -> Self {
+        Self::new(vec![only], vec![])
     }
 }
 
@@ -172,23 +138,39 @@ pub async fn compare(
     // The treasury comes first, and so wins a tie: no other trader can move its price.
     let mut results = treasury::offers(chain, network, pays, wanted).await?;
     results.push(swap.map_or_else(|| Err(Unavailable::new(Way::Swap, None)), SwapQuote::offer));
-    let offers: Vec<Offer> = results.iter().flatten().cloned().collect();
-    let amounts = offers.iter().flat_map(|offer| &offer.gets).chain([pays]);
-    let assets: Vec<Asset> = amounts.map(|each| each.asset.clone()).collect();
-    let prices = Prices::query(chain, network, &assets).await?;
+    let mut offers: Vec<Offer> = results.iter().flatten().cloned().collect();
+    let prices = survey(chain, network, pays, &mut offers).await?;
     let mut unavailable: Vec<_> = results.into_iter().filter_map(Result::err).map(|it| *it).collect();
     for each in &mut unavailable {
         each.fits = treasury::fit(chain, network, &prices, pays, wanted, each).await?;
     }
-    Ok(Comparison { quotes: rank(&prices, pays, wanted, offers), unavailable })
+    Ok(Comparison::new(rank(&prices, pays, wanted, offers), unavailable))
 }
 
-/// Values a simulated mint or exit.
-pub async fn appraise(chain: &Chain, network: &Network, pays: &AssetAmount, offer: Offer) -> Result<Quote> {
-    let assets: Vec<Asset> = offer.gets.iter().chain([pays]).map(|each| each.asset.clone()).collect();
-    let prices = Prices::query(chain, network, &assets).await?;
-    let wanted = offer.gets.first().unwrap_or(pays).asset.clone();
-    Ok(Quote::of(&prices, pays, &wanted, offer))
+/// Finds the loss and the warnings of one simulated trade.
+pub async fn appraise(
+    chain: &Chain,
+    network: &Network,
+    pays: &AssetAmount,
+    mut offer: Offer,
+) -> Result<Quote> {
+    let prices = survey(chain, network, pays, std::slice::from_mut(&mut offer)).await?;
+    Ok(Deal { pays: pays.clone(), offer }.at(&prices))
+}
+
+/// Reads the prices of all assets of some offers, and gives a mint its coverage.
+async fn survey(
+    chain: &Chain,
+    network: &Network,
+    pays: &AssetAmount,
+    offers: &mut [Offer],
+) -> Result<Prices> {
+    for mint in offers.iter_mut().filter(|offer| offer.way == Way::Mint && offer.coverage.is_none()) {
+        // Coverage only leads to a warning, so a failure to read it must not stop a mint.
+        mint.coverage = treasury::coverage(chain, network).await.unwrap_or(Some(Coverage::Unknown(vec![])));
+    }
+    let assets: Vec<Asset> = offers.iter().flat_map(Offer::assets).chain([&pays.asset]).cloned().collect();
+    Prices::query(chain, network, &assets).await
 }
 
 fn offered<R>(

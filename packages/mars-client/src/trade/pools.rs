@@ -5,7 +5,7 @@ use mars_types::swap::{Hop, HopReceipt, PoolResponse, QueryMsg, SwapReceipt};
 use mars_types::{AssetUnchecked, Simulation};
 use serde::Serialize;
 
-use super::{Attempt, Offer, Way, offered};
+use super::{Attempt, Deal, Offer, Way, offered};
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::route::{self, Goal};
@@ -25,6 +25,11 @@ pub struct SwapQuote {
 }
 
 impl SwapQuote {
+    /// None if the contract refuses the swap.
+    pub fn deal(&self) -> Option<Deal> {
+        Some(Deal { pays: self.simulation.receipt.as_ref()?.offer.clone(), offer: self.offer().ok()? })
+    }
+
     pub(super) fn offer(&self) -> Attempt {
         let offer = offered(Way::Swap, self.simulation.clone(), |receipt| vec![receipt.ask])?;
         Ok(Offer { route: self.route.clone(), impact: self.price_impact.map(points), ..offer })

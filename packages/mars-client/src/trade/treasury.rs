@@ -1,13 +1,16 @@
 //! The treasury's ways to trade, and how much of a refused trade fits within its limits.
 
 use cosmwasm_std::Uint128;
-use mars_types::treasury::{BasketReceipt, BasketTerms, MintReceipt, QueryMsg, RedeemReceipt};
+use mars_types::treasury::{
+    BasketReceipt, BasketTerms, MintReceipt, QueryMsg, RedeemReceipt, SolvencyResponse,
+};
 use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 
-use super::{Attempt, Offer, Prices, Unavailable, Way, offered, token};
+use super::{Attempt, Coverage, Offer, Prices, Unavailable, Way, offered, token};
 use crate::Result;
 use crate::chain::Chain;
 use crate::network::Network;
+use crate::value::Reserves;
 
 /// A deadline that never passes: the end of the year 9999.
 const NEVER: u64 = 253_402_300_799;
@@ -46,6 +49,15 @@ pub async fn offers(
         results.push(offer.ok_or_else(|| Unavailable::new(Way::Exit, refusal)));
     }
     Ok(results)
+}
+
+/// None while there is no USDM to cover.
+pub async fn coverage(chain: &Chain, network: &Network) -> Result<Option<Coverage>> {
+    let chain = chain.pinned().await?;
+    let solvency: SolvencyResponse =
+        chain.smart(&network.contract("treasury")?.address, &QueryMsg::Solvency {}).await?;
+    let Reserves { unpriced, coverage, .. } = Reserves::query(&chain, network, solvency.usdm_supply).await?;
+    Ok(if unpriced.is_empty() { coverage.map(Coverage::Known) } else { Some(Coverage::Unknown(unpriced)) })
 }
 
 /// The part of `pays` that a refusing way still takes, confirmed by a simulation.

@@ -16,8 +16,6 @@ pub const SLIPPAGE: Percent = Percent(Decimal::permille(5));
 const MAX_SLIPPAGE: Percent = Percent(Decimal::percent(20));
 /// Default maximum price impact.
 pub const MAX_IMPACT: Percent = Percent(Decimal::percent(5));
-/// Default maximum loss of an exit that forfeits assets.
-pub const MAX_FORFEIT: Percent = Percent(Decimal::permille(5));
 
 impl Percent {
     /// From a fraction of 1.
@@ -33,13 +31,6 @@ impl Percent {
     /// In basis points, rounded down.
     pub fn points(self) -> i64 {
         Uint128::new(10_000).mul_floor(self.0).u128().try_into().unwrap_or(i64::MAX)
-    }
-
-    /// In whole percent, rounded up.
-    pub fn rounded_up(self) -> Uint128 {
-        self.0
-            .checked_mul(Decimal::percent(10_000))
-            .map_or(Uint128::new(100), |percent| percent.to_uint_ceil())
     }
 
     /// `expected` reduced by this percentage, rounded down.

@@ -1,5 +1,6 @@
 use clap::Args;
 use mars_client::moment::Moment;
+use mars_client::trade::{self, Purpose};
 
 use super::percent::{MAX_IMPACT, Percent, SLIPPAGE, slippage};
 use crate::submit::flags::TxArgs;
@@ -30,7 +31,41 @@ pub struct Terms {
     pub tx: TxArgs,
 }
 
-/// Limit on how much a trade may move prices.
+/// Limit on the loss of a mint, an exit or a redemption.
+#[derive(Debug, Args)]
+pub struct LossArgs {
+    /// Maximum loss against the oracle's prices, in percent [default: any, with a warning above 1]
+    #[arg(long, value_name = "PERCENT")]
+    pub max_loss: Option<Percent>,
+}
+
+impl LossArgs {
+    pub fn limits(&self) -> trade::Limits {
+        PriceArgs { max_impact: None, max_loss: self.max_loss }.limits(Purpose::Direct)
+    }
+}
+
+/// Limits on the price of a trade that may swap.
+#[derive(Debug, Args)]
+pub struct PriceArgs {
+    /// Maximum price impact to accept, in percent [default: 5]
+    #[arg(long, value_name = "PERCENT")]
+    max_impact: Option<Percent>,
+    /// Maximum loss against the oracle's prices or by price impact, in percent; it replaces the default limits
+    #[arg(long, value_name = "PERCENT")]
+    max_loss: Option<Percent>,
+}
+
+impl PriceArgs {
+    pub fn limits(&self, purpose: Purpose) -> trade::Limits {
+        let mut limits = trade::Limits::of(purpose);
+        limits.max_impact = self.max_impact.map(Percent::points);
+        limits.max_loss = self.max_loss.map(Percent::points);
+        limits
+    }
+}
+
+/// Limit on how much liquidity or notes may move a pool's prices.
 #[derive(Debug, Args)]
 pub struct ImpactArgs {
     /// Maximum price impact to accept, in percent

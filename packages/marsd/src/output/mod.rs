@@ -85,6 +85,15 @@ impl Output {
         Self { brief: Some(brief.into()), ..self }
     }
 
+    /// Adds a field to the JSON object.
+    #[must_use]
+    pub fn with_field(mut self, name: &str, value: Value) -> Self {
+        if let Value::Object(fields) = &mut self.json {
+            fields.insert(name.into(), value);
+        }
+        self
+    }
+
     /// Notes, if so, that a list has more entries than `--limit` allowed.
     #[must_use]
     pub fn with_more(mut self, more: bool) -> Self {

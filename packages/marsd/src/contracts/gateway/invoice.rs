@@ -1,30 +1,29 @@
 //! `marsd query gateway pay-memo`: the order that pays an invoice.
 
 use clap::Args;
-use cosmwasm_std::{Decimal, HexBinary, Uint128};
+use cosmwasm_std::{HexBinary, Uint128};
 use mars_client::Error;
-use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::checkout::Details;
 use mars_client::invoice::SignedInvoice;
 use mars_client::network::Asset;
+use mars_client::trade::{Purpose, Quote, compare_gateway_payments, payment_action, trusted};
 use mars_types::Simulation;
-use mars_types::gateway::{Action, Order};
+use mars_types::gateway::Order;
 use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
-use mars_types::treasury::{self, MintRequirement};
 use serde_json::json;
 
 use super::quote;
 use super::show::memo;
 use crate::context::assets::amount_text;
-use crate::context::names::{PAYMENTS, TREASURY};
+use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::contracts::payments::details::with_details;
 use crate::contracts::payments::shop_name;
-use crate::contracts::treasury::warn;
+use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::input::percent::{Percent, SLIPPAGE, slippage};
-use crate::input::terms::Gift;
+use crate::input::terms::{Gift, PriceArgs};
 use crate::output::Output;
 use crate::output::figures::utc;
 use crate::output::table::fields;
@@ -33,14 +32,16 @@ use crate::output::table::fields;
 pub struct PayMemo {
     /// Payment link; put it in quotes
     link: String,
-    /// Coin to transfer: USDM, or one that mints it, like USDC
+    /// Coin to transfer: USDM, or one that mints or buys it, like USDC
     asset: String,
     /// Your account on this chain; it receives the change, and any refund from the shop
     #[arg(long, value_name = "ACCOUNT")]
     owner: String,
-    /// Margin for a fall in the coin's price, in percent; none is added at exactly $1
+    /// Margin for a fall in the coin's price, in percent; a mint at exactly $1 gets none
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     slippage: Percent,
+    #[command(flatten)]
+    price: PriceArgs,
     #[command(flatten)]
     gift: Gift,
 }
@@ -52,7 +53,7 @@ impl PayMemo {
         let (signature, usdm) = (HexBinary::from(signature), quote::usdm(context)?);
         let query = QueryMsg::SimulatePay {
             invoice: invoice.clone(),
-            signature: signature.clone(),
+            signature,
             asset: (&usdm).into(),
             amount: invoice.usdm,
             route: vec![],
@@ -65,26 +66,27 @@ impl PayMemo {
         let details = Details::verify(&self.link, &signed, &shop.details.keys)?;
 
         let asset = context.asset(&self.asset)?;
-        let (amount, change) = match asset.base == usdm.base {
-            true => (invoice.usdm, Uint128::zero()),
-            false => self.deposit(context, chain, &asset, invoice.usdm).await?,
-        };
+        let quote = self.quote(context, chain, &asset, invoice.usdm).await?;
+        let (amount, change) =
+            quote.as_ref().map_or((invoice.usdm, Uint128::zero()), |Quote { pays, offer, .. }| {
+                (pays.amount, offer.amount_of(&trusted((&usdm).into())).saturating_sub(invoice.usdm))
+            });
+        let way = quote.as_ref().map(|quote| quote.offer.way);
         let (owner, deadline) = (self.gift.holder(context, &self.owner)?, invoice.expiry);
         let table = fields([
             ("shop", shop_name::shown(&shop.details.name)),
             ("payout", payout.to_string()),
             ("invoice", format!("{} for {}", invoice.id, amount_text(invoice.usdm, &usdm))),
             ("transfer", amount_text(amount, &asset)),
+            ("way", way.map_or("none needed".into(), |way| way.to_string())),
             ("change", amount_text(change, &usdm)),
             ("change and refunds to", owner.clone()),
             ("deadline", utc(deadline)),
         ]);
-        let terms = Output::new(json!({"amount": amount, "change": change, "deadline": deadline}), table);
-        memo(
-            context,
-            Order { action: Action::Pay { invoice, signature }, deadline, owner, forward: None },
-            &with_details(terms, &details),
-        )
+        let terms =
+            Output::new(json!({"amount": amount, "way": way, "change": change, "deadline": deadline}), table);
+        let order = Order { action: payment_action(&signed, quote.as_ref()), deadline, owner, forward: None };
+        memo(context, order, &with_details(price::with_loss(terms, quote.as_ref()), &details))
     }
 
     /// The link's invoice, if this network's gateway can pay it.
@@ -102,21 +104,21 @@ impl PayMemo {
         Ok(signed)
     }
 
-    /// How much of `asset` to transfer, and how much more USDM than `due` that mints.
-    async fn deposit(
+    /// The transfer of `coin` that yields `due`. USDM itself needs no quote.
+    async fn quote(
         &self,
         context: &Context,
         chain: &Chain,
-        asset: &Asset,
+        coin: &Asset,
         due: Uint128,
-    ) -> Result<(Uint128, Uint128), Failure> {
-        context.subject.pays(asset);
-        let query = treasury::QueryMsg::RequiredForMint { asset: asset.into(), usdm: due };
-        let MintRequirement { amount, simulation } = ask(context, chain, TREASURY, &query).await?;
-        let least = simulation.result().map_err(Failure::would_refuse)?;
-        warn::of_deposit(context, chain, &least).await;
-        let value = if least.price == Decimal::one() { amount } else { self.slippage.above(amount) };
-        let minted = quote::mint(context, chain, Amount { value, asset: asset.clone() }).await?.gets.value;
-        Ok((value, minted.saturating_sub(due)))
+    ) -> Result<Option<Quote>, Failure> {
+        if coin.base == quote::usdm(context)?.base {
+            return Ok(None);
+        }
+        context.subject.pays(coin);
+        let all =
+            compare_gateway_payments(chain, context.network()?, coin, due, self.slippage.fraction()).await?;
+        let goal = format!("pay this invoice with {}", coin.symbol);
+        Ok(Some(price::choose(context, &all, &self.price.limits(Purpose::Payment), &goal)?.clone()))
     }
 }

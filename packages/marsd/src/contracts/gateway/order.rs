@@ -4,15 +4,16 @@ use std::time::Duration;
 
 use clap::Args;
 use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::ibc::TRANSFER_PORT;
 use mars_client::moment::{Moment, seconds};
 use mars_client::network::Asset;
-use mars_client::trade::Way;
+use mars_client::trade::{Way, order_action};
 use mars_types::AssetUnchecked;
-use mars_types::gateway::{Action, Forward, Order};
+use mars_types::gateway::{Forward, Order};
 
-use super::quote::Quoted;
+use super::quote::{QuoteArgs, Quoted};
 use super::show::terms;
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
@@ -25,9 +26,8 @@ use crate::output::figures::utc;
 
 #[derive(Debug, Args)]
 pub struct OrderArgs {
-    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
-    #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
-    pub min_out: Option<String>,
+    #[command(flatten)]
+    quote: QuoteArgs,
     /// Slippage tolerance, in percent; the order is refunded if it is exceeded
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,
@@ -51,14 +51,16 @@ pub struct OrderArgs {
 }
 
 impl OrderArgs {
-    /// The order, and its terms for display.
+    /// The order that turns `pays` into `wanted`, and its terms for display.
     pub async fn order(
         &self,
         context: &Context,
         chain: &Chain,
         owner: &str,
-        quoted: &Quoted,
+        pays: Amount,
+        wanted: Asset,
     ) -> Result<(Order, Output), Failure> {
+        let quoted = &self.quote.quote(context, chain, pays, wanted).await?;
         let asset = AssetUnchecked::from(&quoted.gets.asset);
         if context.coins()?.denom(&asset).is_none() {
             return Err(Failure::usage(format!(
@@ -67,11 +69,7 @@ impl OrderArgs {
             )));
         }
         let min_out = self.min_out(context, quoted)?;
-        let action = match quoted.way {
-            Way::Mint => Action::Mint { min_out },
-            Way::Exit => Action::Exit { asset, min_out },
-            _ => Action::Sell { route: quoted.route.clone(), min_out },
-        };
+        let action = order_action(context.network()?, &quoted.quote, min_out)?;
         let now = context.now().await?;
         let deadline = self.deadline.after(now);
         if deadline < now {
@@ -84,24 +82,17 @@ impl OrderArgs {
         Ok((order, terms))
     }
 
-    fn min_out(
-        &self,
-        context: &Context,
-        Quoted { gets, way, lead, .. }: &Quoted,
-    ) -> Result<Uint128, Failure> {
-        let min_out = match &self.min_out {
+    fn min_out(&self, context: &Context, Quoted { gets, quote, .. }: &Quoted) -> Result<Uint128, Failure> {
+        let min_out = match &self.quote.min_out {
             Some(text) => amount_of_asset(context, text, &(&gets.asset).into())?,
-            // A sale must not slip below the exit that it beat.
-            None => {
-                self.slippage.below(gets.value).max(gets.value.saturating_sub(lead.unwrap_or(gets.value)))
-            }
+            None => quote.floors(self.slippage.fraction()).iter().map(|floor| floor.least).sum(),
         };
         if min_out > gets.value {
             context
                 .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
         }
         // The gateway rejects an exit without a minimum.
-        Ok(if *way == Way::Exit { min_out.max(Uint128::one()) } else { min_out })
+        Ok(if quote.offer.way == Way::Exit { min_out.max(Uint128::one()) } else { min_out })
     }
 
     async fn forward(
@@ -120,7 +111,7 @@ impl OrderArgs {
         };
         forward.check().map_err(|error| Failure::usage(error.to_string()))?;
         check_owner(context.network()?, owner, receiver)?;
-        // The coin of a mint can arrive over only one channel. USDM can arrive over any.
+        // An IBC coin can arrive over only one channel. USDM can arrive over any.
         let inbound = way_home(chain, &quoted.pays.asset).await;
         if let Some(channel) = self.channel.as_ref().or(inbound.as_ref()) {
             let client = chain.ibc_client(TRANSFER_PORT, channel).await?;

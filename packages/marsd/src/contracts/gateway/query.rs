@@ -1,12 +1,14 @@
 //! Quotes orders for the gateway and writes their memos.
 
 use clap::{Args, Subcommand};
+use mars_client::amount::Amount;
 use mars_client::chain::Chain;
+use mars_client::network::Asset;
 use mars_types::gateway::{OutboxResponse, QueryMsg};
 
 use super::invoice::PayMemo;
 use super::order::OrderArgs;
-use super::quote::{self, Quoted, SaleArgs};
+use super::quote::usdm;
 use super::show::{memo, outbox};
 use crate::context::assets::of_token;
 use crate::context::names::GATEWAY;
@@ -16,7 +18,7 @@ use crate::failure::Outcome;
 
 #[derive(Debug, Subcommand)]
 pub enum Gateway {
-    /// Print the memo for an inbound IBC transfer that mints USDM
+    /// Print the memo for an inbound IBC transfer that mints USDM, or buys it if that pays more
     MintMemo {
         /// Amount transferred, using this chain's name for the coin, like 100USDC
         amount: String,
@@ -29,8 +31,6 @@ pub enum Gateway {
         amount: String,
         /// Coin to receive, like USDC
         asset: String,
-        #[command(flatten)]
-        sale: SaleArgs,
         #[command(flatten)]
         memo: MemoArgs,
     },
@@ -64,12 +64,10 @@ impl Gateway {
         context.network()?.contract(GATEWAY)?;
         match self {
             Self::MintMemo { amount, memo } => {
-                memo.write(context, chain, &quote::mint(context, chain, context.amount(&amount)?).await?)
-                    .await
+                memo.write(context, chain, context.amount(&amount)?, usdm(context)?).await
             }
-            Self::SellMemo { amount, asset, sale, memo } => {
-                let (usdm, asset) = (of_token(context, &amount, "usdm")?, context.asset(&asset)?);
-                memo.write(context, chain, &sale.quote(context, chain, usdm, asset).await?).await
+            Self::SellMemo { amount, asset, memo } => {
+                memo.write(context, chain, of_token(context, &amount, "usdm")?, context.asset(&asset)?).await
             }
             Self::PayMemo(payment) => payment.run(context, chain).await,
             Self::Outbox { owner } => {
@@ -85,8 +83,8 @@ impl Gateway {
 }
 
 impl MemoArgs {
-    async fn write(&self, context: &Context, chain: &Chain, quoted: &Quoted) -> Outcome {
-        let (order, terms) = self.order.order(context, chain, &self.owner, quoted).await?;
+    async fn write(&self, context: &Context, chain: &Chain, pays: Amount, wanted: Asset) -> Outcome {
+        let (order, terms) = self.order.order(context, chain, &self.owner, pays, wanted).await?;
         memo(context, order, &terms)
     }
 }

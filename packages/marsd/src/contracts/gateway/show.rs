@@ -4,6 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::trade::Offer;
 use mars_types::events::OutboxWithdrawn;
 use mars_types::gateway::{Memo, Order, OutboxResponse};
 use serde_json::json;
@@ -12,6 +13,7 @@ use super::quote::Quoted;
 use crate::context::Context;
 use crate::context::assets::amount_text;
 use crate::context::names::GATEWAY;
+use crate::contracts::price;
 use crate::describe;
 use crate::failure::{Failure, Outcome};
 use crate::output::event::{all, listed};
@@ -21,7 +23,8 @@ use crate::output::{Output, escape_json};
 
 pub fn terms(context: &Context, order: &Order, quoted: &Quoted, min_out: Uint128) -> Output {
     let Order { deadline, owner, forward, .. } = order;
-    let Quoted { pays, gets, way, forfeits, .. } = quoted;
+    let Quoted { pays, gets, quote } = quoted;
+    let Offer { way, forfeits, .. } = &quote.offer;
     let mut rows = vec![
         ("transfer", amount_text(pays.value, &pays.asset)),
         ("way", way.to_string()),
@@ -38,7 +41,7 @@ pub fn terms(context: &Context, order: &Order, quoted: &Quoted, min_out: Uint128
         None => rows.push(("recipient", owner.clone())),
     }
     let json = json!({"way": way, "expected": gets.value, "min_out": min_out, "forfeits": forfeits, "deadline": deadline});
-    Output::new(json, fields(rows))
+    price::with_loss(Output::new(json, fields(rows)), Some(quote))
 }
 
 /// Adds the receiver and the memo below the terms, whose table would break their lines.

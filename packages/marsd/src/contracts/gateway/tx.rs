@@ -4,9 +4,7 @@ use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
 use mars_types::{events, outbox};
 
 use super::order::OrderArgs;
-use super::quote::{self, SaleArgs};
 use super::show::withdrawn;
-use crate::context::assets::of_token;
 use crate::context::names::GATEWAY;
 use crate::context::{Context, ask};
 use crate::contracts::standard::roles::Ownership;
@@ -19,7 +17,7 @@ use crate::submit::{Draft, coin, execute, submit};
 
 #[derive(Debug, Subcommand)]
 pub enum Gateway {
-    /// Mint, sell or exit USDM, and send the proceeds to another chain in the same transaction
+    /// Mint, buy, sell or exit USDM, and send the proceeds to another chain in the same transaction
     Order(Box<PlaceOrder>),
     /// Pay out the refunds in an account's outbox
     Withdraw {
@@ -50,6 +48,8 @@ pub enum Gateway {
 #[command(
     mut_arg("forward", |forward| forward.requires("channel")),
     mut_arg("channel", |channel| channel.help("Channel on this chain to forward over")),
+    // Somebody who forwards to an exchange could take --memo for --forward-memo.
+    mut_arg("note", |note| note.alias(None)),
     mut_arg("deadline", |deadline| deadline.default_value_if("generate_only", "true", "1d"))
 )]
 pub struct PlaceOrder {
@@ -60,8 +60,6 @@ pub struct PlaceOrder {
     /// Account that receives the output, or the refund if forwarding fails [default: the sender]
     #[arg(long, value_name = "ACCOUNT")]
     owner: Option<String>,
-    #[command(flatten)]
-    sale: SaleArgs,
     #[command(flatten)]
     order: OrderArgs,
     #[command(flatten)]
@@ -91,13 +89,10 @@ impl PlaceOrder {
         let gateway = &context.network()?.contract(GATEWAY)?.address;
         let (sender, chain, asset) =
             (self.tx.sender(context)?, context.chain()?, context.asset(&self.asset)?);
-        let quoted = match asset.base == quote::usdm(context)?.base {
-            true => quote::mint(context, &chain, context.amount(amount)?).await?,
-            false => self.sale.quote(context, &chain, of_token(context, amount, "usdm")?, asset).await?,
-        };
+        let pays = context.amount(amount)?;
         let owner = self.owner.as_deref().unwrap_or(sender.as_ref());
-        let (order, terms) = self.order.order(context, &chain, owner, &quoted).await?;
-        let funds = vec![coin(context, &quoted.pays)?];
+        let (order, terms) = self.order.order(context, &chain, owner, pays.clone(), asset).await?;
+        let funds = vec![coin(context, &pays)?];
         let messages = vec![message::execute(sender.as_ref(), gateway, &ExecuteMsg::Order(order), funds)?];
         Ok(Draft { messages, expected: Some(terms), receipt: Box::new(show_moved::<events::GatewayOrder>) })
     }

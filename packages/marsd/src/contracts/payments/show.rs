@@ -77,3 +77,12 @@ pub fn payment_expected(
         "usdm": invoice.usdm, "asset": asset, "cost": cost, "max_cost": max, "way": way});
     Ok(Output::new(json, table))
 }
+
+/// The receipt of a payment. The contract sees only the USDM of one that mints first, so this adds the mint.
+pub fn paid(context: &Context, tx: &Included) -> Option<Output> {
+    let paid = event::show_income::<events::Paid>(context, tx)?;
+    let Some(mint) = event::first::<events::Mint>(tx) else { return Some(paid) };
+    let (usdm, deposit) = (mint.token(context, "usdm", "usdm"), mint.amount(context, "amount", "asset"));
+    let text = format!("{}\nminted {usdm} with {deposit}", paid.text().trim_end());
+    Some(Output::new(paid.json().clone(), text).with_field("mint", mint.into_json()))
+}

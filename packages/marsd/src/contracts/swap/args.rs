@@ -4,7 +4,7 @@ use mars_types::Bps;
 use mars_types::swap::{Fee, Switch};
 
 use crate::contracts::standard::roles::Roles;
-use crate::input::terms::{ImpactArgs, Limits, Terms};
+use crate::input::terms::{ImpactArgs, Limits, PriceArgs, Terms};
 use crate::submit::flags::TxArgs;
 
 #[derive(Debug, Subcommand)]
@@ -182,7 +182,7 @@ pub struct Sell {
     #[arg(long, value_name = "ACCOUNT")]
     pub miner: Option<String>,
     #[command(flatten)]
-    pub impact: ImpactArgs,
+    pub price: PriceArgs,
     #[command(flatten)]
     pub terms: Terms,
 }
@@ -200,7 +200,7 @@ pub struct Buy {
     #[arg(long, value_name = "ACCOUNT")]
     pub miner: Option<String>,
     #[command(flatten)]
-    pub impact: ImpactArgs,
+    pub price: PriceArgs,
     #[command(flatten)]
     pub terms: Terms,
 }

@@ -13,6 +13,7 @@ use mars_types::{AssetAmount, AssetUnchecked};
 use crate::context::Context;
 use crate::context::names::SWAP;
 use crate::context::subject::Subject;
+use crate::contracts::price::declined::high_impact;
 use crate::contracts::trade::advise;
 use crate::failure::Failure;
 use crate::input::percent::Percent;
@@ -21,7 +22,7 @@ pub async fn pools(context: &Context, chain: &Chain) -> Result<Vec<PoolResponse>
     Ok(list::pools(chain, &context.network()?.contract(SWAP)?.address).await?)
 }
 
-/// Finds the best route, simulates the swap, and warns if its price is poor.
+/// Finds the best route, simulates the swap, and says if the treasury pays more.
 pub async fn quote(
     context: &Context,
     chain: &Chain,
@@ -56,22 +57,14 @@ pub async fn quote(
     })
 }
 
-/// Prints the price impact, and fails if it is above the maximum.
+/// For liquidity and notes, which the oracle does not price: prints the price impact, and fails if it is above the maximum.
 pub fn check_impact(context: &Context, impact: Option<Decimal>, max: Percent) -> Result<(), Failure> {
     let Some(impact) = impact.map(Percent::of) else {
         context.say("price impact unknown: a pool has no price yet");
         return Ok(());
     };
     if impact > max {
-        return Err(Failure::Guarded {
-            message: format!(
-                "the price impact of {impact} % is above the maximum of {max} %: the trade is too large for the pools"
-            ),
-            hint: format!(
-                "trade smaller amounts, or accept the impact with --max-impact {}",
-                impact.rounded_up()
-            ),
-        });
+        return Err(high_impact(impact.points(), max.points()));
     }
     let text = format!("price impact: {impact} %");
     if impact.points() > WARN_LOSS {

@@ -11,6 +11,7 @@ use super::pools::{pools, quote};
 use super::show::{observed, pool_fields, pool_row, swap_receipt};
 use crate::context::names::SWAP;
 use crate::context::{Context, ask};
+use crate::contracts::price;
 use crate::contracts::standard::answers::{pauses, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
@@ -82,13 +83,13 @@ impl Swap {
                 let (amount, ask_for) = (context.amount(&amount)?, context.asset_id(&asset)?);
                 let goal = Goal::Sell(amount.value.u128());
                 let offer = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?)
+                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?).await
             }
             Self::SimulateBuy { amount, asset } => {
                 let (amount, offer) = (context.amount(&amount)?, context.asset_id(&asset)?);
                 let goal = Goal::Buy(amount.value.u128());
                 let ask_for = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?)
+                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?).await
             }
             Self::Observe { pool } => {
                 let query = QueryMsg::Observe { pools: vec![pool], windows: WINDOWS.to_vec() };
@@ -115,8 +116,9 @@ impl Swap {
 }
 
 /// Shows a quote. A refusal is a valid result here, not an error.
-fn quote_output(context: &Context, quote: &SwapQuote) -> Outcome {
-    simulated_as(json_of(quote)?, &quote.simulation, |receipt| {
+async fn quote_output(context: &Context, quote: &SwapQuote) -> Outcome {
+    let output = simulated_as(json_of(quote)?, &quote.simulation, |receipt| {
         Ok(swap_receipt(context, receipt, quote.price_impact))
-    })
+    })?;
+    price::report(context, quote.deal(), output).await
 }

@@ -35,11 +35,8 @@ pub fn swap_expected(
     receipt: &SwapReceipt,
     impact: Option<Decimal>,
 ) -> Result<Output, Failure> {
-    let mut json = json_of(receipt)?;
-    if let Some(object) = json.as_object_mut() {
-        object.insert("price_impact".into(), json_of(&impact)?);
-    }
-    Ok(Output::new(json, swap_receipt(context, receipt, impact)))
+    Ok(Output::new(json_of(receipt)?, swap_receipt(context, receipt, impact))
+        .with_field("price_impact", json_of(&impact)?))
 }
 
 pub fn provide_receipt(receipt: &ProvideReceipt) -> Table {

@@ -1,16 +1,22 @@
 //! Sells and buys assets.
 
 use mars_client::route::Goal;
+use mars_client::trade::{Purpose, SwapQuote, WARN_LOSS};
 use mars_types::AssetUnchecked;
+use mars_types::swap::SwapReceipt;
 
 use super::args::{Buy, Sell};
-use super::pools::{check_impact, quote};
+use super::pools::quote;
 use super::show::{swap_expected, swapped};
 use super::tx::receipt_or_refusal;
 use crate::account::balance::Funds;
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
+use crate::contracts::price;
+use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
+use crate::input::terms::PriceArgs;
+use crate::output::Output;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
 
@@ -26,14 +32,12 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
         args.min_out.as_deref().map(|text| amount_of_asset(context, text, &ask_for)).transpose()?;
     let (offer, chain) = (AssetUnchecked::from(&amount.asset), context.chain()?);
     let quote = quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128())).await?;
-    let receipt = receipt_or_refusal(quote.simulation)?;
-    check_impact(context, quote.price_impact, args.impact.max_impact)?;
+    let (receipt, expected) = checked(context, &quote, &args.price).await?;
     let terms = &args.terms;
     let min_out = requested.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
     let mut order = terms.order(context).await?;
     order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
     let message = order.sell(&offer, amount.value, quote.route, min_out)?;
-    let expected = swap_expected(context, &receipt, quote.price_impact)?;
     Ok(Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) })
 }
 
@@ -45,8 +49,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let chain = context.chain()?;
     let goal = Goal::Buy(target.value.u128());
     let quote = quote(context, &chain, &offer, &AssetUnchecked::from(&target.asset), goal).await?;
-    let receipt = receipt_or_refusal(quote.simulation)?;
-    check_impact(context, quote.price_impact, args.impact.max_impact)?;
+    let (receipt, expected) = checked(context, &quote, &args.price).await?;
     let terms = &args.terms;
     let cost = receipt.offer.amount;
     let max = requested.unwrap_or_else(|| terms.limits.slippage.above(cost));
@@ -54,7 +57,23 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let mut order = terms.order(context).await?;
     order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
     let message = order.buy(&offer, value, quote.route, target.value)?;
-    let expected = swap_expected(context, &receipt, quote.price_impact)?;
     let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) };
     submit(context, chain, &terms.tx, draft).await
+}
+
+/// The swap's receipt and its preview, if its price is within the limits.
+async fn checked(
+    context: &Context,
+    swap: &SwapQuote,
+    args: &PriceArgs,
+) -> Result<(SwapReceipt, Output), Failure> {
+    let receipt = receipt_or_refusal(swap.simulation.clone())?;
+    let deal = swap.deal().ok_or_else(|| Failure::internal("the swap has no result"))?;
+    let quote = price::check(context, deal, args.limits(Purpose::Direct)).await?;
+    // A larger impact is among the warnings.
+    if quote.offer.impact <= Some(WARN_LOSS) {
+        context.say(format!("price impact: {}", points(quote.offer.impact)));
+    }
+    let expected = swap_expected(context, &receipt, swap.price_impact)?;
+    Ok((receipt, price::with_loss(expected, Some(&quote))))
 }

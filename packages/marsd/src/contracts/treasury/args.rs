@@ -7,7 +7,7 @@ use mars_types::Bps;
 use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};
 
 use crate::contracts::standard::roles::Roles;
-use crate::input::terms::{Gift, Terms};
+use crate::input::terms::{Gift, LossArgs, Terms};
 use crate::submit::flags::TxArgs;
 
 #[derive(Debug, Subcommand)]
@@ -18,8 +18,8 @@ pub enum Treasury {
     Redeem {
         #[command(flatten)]
         trade: Trade,
-        /// Queue any amount that cannot be paid immediately
-        #[arg(long)]
+        /// Queue any amount that cannot be paid immediately; no limit applies to its later price
+        #[arg(long, conflicts_with = "max_loss")]
         queue: bool,
     },
     /// Settle queued redemptions, oldest first
@@ -267,6 +267,8 @@ pub struct Trade {
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_out: Option<String>,
     #[command(flatten)]
+    pub loss: LossArgs,
+    #[command(flatten)]
     pub terms: Terms,
 }
 
@@ -396,6 +398,8 @@ pub struct BasketArgs {
     /// Forfeit your share of an asset that cannot be transferred
     #[arg(long, value_name = "ASSET")]
     pub skip: Vec<String>,
+    #[command(flatten)]
+    pub loss: LossArgs,
     #[command(flatten)]
     pub terms: Terms,
 }

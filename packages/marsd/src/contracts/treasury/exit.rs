@@ -1,16 +1,17 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
-use mars_client::trade::{Order, Shortfall, floors};
+use mars_client::trade::{Deal, Order, Quote, Shortfall, floors};
 use mars_types::Simulation;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, QueryMsg};
 
 use super::args::{BasketArgs, ClaimBasket, Exit};
-use super::call::{expected, send, simulate};
-use super::exit_quote::{ExpectedExit, appraise, basket_receipt, claimed, expected_exit};
+use super::call::{send, simulate};
+use super::exit_quote::{ExpectedExit, basket_receipt, claimed, expected_exit};
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
+use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::submit::flags::TxArgs;
@@ -27,7 +28,7 @@ async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draf
     let (basket, receipt) = args.basket.simulate(context, None, Some(usdm)).await?;
     let expected = match receipt {
         Some(receipt) => {
-            let quote = appraise(context, &receipt, !basket.skip.is_empty()).await?;
+            let quote = args.basket.check(context, &basket, &receipt).await?;
             let exit = ExpectedExit::query(context, receipt, quote).await?;
             Some(Output::new(json_of(&exit)?, expected_exit(context, &exit)?))
         }
@@ -42,10 +43,16 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
         None => None,
     };
     let (basket, receipt) = args.basket.simulate(context, args.claim, amount).await?;
-    if let Some(receipt) = &receipt {
-        appraise(context, receipt, !basket.skip.is_empty()).await?;
-    }
-    let expected = expected(receipt.as_ref(), |receipt| basket_receipt(context, receipt))?;
+    let expected = match &receipt {
+        Some(receipt) => {
+            let quote = args.basket.check(context, &basket, receipt).await?;
+            Some(price::with_loss(
+                Output::new(json_of(receipt)?, basket_receipt(context, receipt)?),
+                Some(&quote),
+            ))
+        }
+        None => None,
+    };
     let tx = &args.basket.terms.tx;
     match args.claim {
         Some(id) => {
@@ -74,6 +81,15 @@ fn draft_claim(
 }
 
 impl BasketArgs {
+    async fn check(
+        &self,
+        context: &Context,
+        terms: &BasketTerms,
+        receipt: &BasketReceipt,
+    ) -> Result<Quote, Failure> {
+        price::check(context, Deal::exit(context.network()?, terms, receipt)?, self.loss.limits()).await
+    }
+
     /// Simulates the claim. Returns its terms and the expected receipt, from which minimums are derived
     /// unless they are given.
     async fn simulate(
@@ -94,8 +110,8 @@ impl BasketArgs {
         let skip = self.skip.iter().map(|asset| context.asset_id(asset)).collect::<Result<_, _>>()?;
         let mut basket = BasketTerms { min_out, skip, deadline, recipient: self.terms.recipient(context)? };
         let query = QueryMsg::SimulateClaimBasket { id, amount, basket: basket.clone() };
-        let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() {
-            // Even with a fixed gas limit, or nothing would limit the slippage.
+        let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() || self.loss.max_loss.is_some() {
+            // Even with a fixed gas limit, or nothing would limit the slippage or the loss.
             let simulation: Simulation<_> = ask(context, &context.chain()?, TREASURY, &query).await?;
             Some(simulation.result().map_err(Failure::would_refuse)?)
         } else {

@@ -2,15 +2,14 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
-use mars_client::trade::{self, Offer, Quote, Warning};
+use mars_client::trade::{Quote, Warning};
 use mars_types::treasury::{BasketReceipt, ExitWindowResponse, QueryMsg};
-use mars_types::{Asset, AssetAmount, Bps, events};
+use mars_types::{Asset, Bps, events};
 use serde::Serialize;
 
 use super::reserve_limits;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
-use crate::contracts::loss;
 use crate::failure::Failure;
 use crate::output::figures::{percent, usd};
 use crate::output::table::{Table, fields};
@@ -36,19 +35,6 @@ pub struct ExpectedExit {
     /// The basis points by which `worth` is below $1 per USDM.
     pub loss: Option<i64>,
     pub warnings: Vec<Warning>,
-}
-
-/// Values an exit and prints its warnings. It `skips` assets if the holder forgoes some.
-pub async fn appraise(context: &Context, receipt: &BasketReceipt, skips: bool) -> Result<Quote, Failure> {
-    let network = context.network()?;
-    let pays = AssetAmount { asset: trade::token(network, "usdm")?, amount: receipt.usdm };
-    let mut quote =
-        trade::appraise(&context.chain()?, network, &pays, Offer::exit(network, receipt)?).await?;
-    if skips {
-        quote.mark_partial();
-    }
-    loss::warn(context, &quote);
-    Ok(quote)
 }
 
 impl ExpectedExit {

@@ -1,12 +1,14 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::list::PAGE;
+use mars_client::trade::Deal;
 use mars_types::treasury::{
     AssetsResponse, ClaimEntry, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt,
     MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt,
     ReserveLimitsResponse,
 };
 use mars_types::{AssetUnchecked, Simulation};
+use serde_json::Value;
 
 use super::exit_quote::exit_window;
 use super::positions::positions;
@@ -16,7 +18,8 @@ use super::{queue, reserve_limits};
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
-use crate::contracts::standard::answers::simulated;
+use crate::contracts::price;
+use crate::contracts::standard::answers::{simulated, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Limit;
@@ -107,20 +110,23 @@ impl Treasury {
                 let query =
                     QueryMsg::SimulateMint { asset, amount: amount.value, min_out: None, deadline: None };
                 let answer: Simulation<MintReceipt> = ask(context, chain, TREASURY, &query).await?;
-                simulated(&answer, |receipt| mint_receipt(context, receipt))
+                mint_quote(context, json_of(&answer)?, &answer).await
             }
             Self::RequiredForMint { amount, asset } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
                 let query = QueryMsg::RequiredForMint { asset: context.asset_id(&asset)?, usdm };
                 let answer: MintRequirement = ask(context, chain, TREASURY, &query).await?;
-                let shown = simulated(&answer.simulation, |receipt| mint_receipt(context, receipt))?;
-                Ok(Output::new(json_of(&answer)?, shown.text()))
+                mint_quote(context, json_of(&answer)?, &answer.simulation).await
             }
             Self::SimulateRedeem { amount, queue } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
                 let query = QueryMsg::SimulateRedeem { usdm, queue, min_out: None, deadline: None };
                 let answer: Simulation<RedeemReceipt> = ask(context, chain, TREASURY, &query).await?;
-                simulated(&answer, |receipt| redeem_receipt(context, receipt))
+                let network = context.network()?;
+                let deal =
+                    answer.receipt.as_ref().map(|receipt| Deal::redemption(network, receipt)).transpose()?;
+                price::report(context, deal, simulated(&answer, |receipt| redeem_receipt(context, receipt))?)
+                    .await
             }
             Self::Queue => {
                 let answer: Queue = ask(context, chain, TREASURY, &QueryMsg::Queue {}).await?;
@@ -161,4 +167,10 @@ impl Treasury {
             Self::Contract(query) => query.run(context, chain, TREASURY).await,
         }
     }
+}
+
+async fn mint_quote(context: &Context, json: Value, mint: &Simulation<MintReceipt>) -> Outcome {
+    let network = context.network()?;
+    let deal = mint.receipt.as_ref().map(|receipt| Deal::mint(network, receipt)).transpose()?;
+    price::report(context, deal, simulated_as(json, mint, |receipt| mint_receipt(context, receipt))?).await
 }

@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::network::Asset;
+use mars_client::trade::Deal;
 use mars_client::{Any, message};
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Refusal, RefusalCode, Simulation};
@@ -13,6 +14,7 @@ use super::warn;
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
+use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::units::token;
 use crate::output::{Output, json_of};
@@ -42,12 +44,15 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         trade.show_message(context, &mint);
         return Err(Failure::would_refuse(refusal));
     }
-    if let Some(receipt) = &simulation.receipt {
-        warn::of_deposit(context, &context.chain()?, receipt).await;
-        warn::of_mint(context, &context.chain()?).await;
-    }
     let expected = match &simulation.receipt {
-        Some(receipt) => Some(Output::new(json_of(receipt)?, mint_receipt(context, receipt)?)),
+        Some(receipt) => {
+            let quote =
+                price::check(context, Deal::mint(context.network()?, receipt)?, trade.loss.limits()).await?;
+            Some(price::with_loss(
+                Output::new(json_of(receipt)?, mint_receipt(context, receipt)?),
+                Some(&quote),
+            ))
+        }
         None => None,
     };
     Ok(Draft { messages: vec![mint], expected, receipt: Box::new(minted) })
@@ -92,8 +97,14 @@ async fn draft_redemption(
     }
     let expected = match &simulation.receipt {
         Some(receipt) => {
+            let quote =
+                price::check(context, Deal::redemption(context.network()?, receipt)?, trade.loss.limits())
+                    .await?;
             warn::of_claim(context, receipt).await;
-            Some(Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?))
+            Some(price::with_loss(
+                Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?),
+                Some(&quote),
+            ))
         }
         None => None,
     };
@@ -111,7 +122,7 @@ impl Trade {
         context: &Context,
         query: &QueryMsg,
     ) -> Result<Simulation<T>, Failure> {
-        if self.min_out.is_some() && !self.terms.tx.flags.simulates() {
+        if self.min_out.is_some() && self.loss.max_loss.is_none() && !self.terms.tx.flags.simulates() {
             return Ok(Simulation { receipt: None, refusal: None });
         }
         ask(context, &context.chain()?, TREASURY, query).await

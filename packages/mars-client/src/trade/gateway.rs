@@ -1,0 +1,128 @@
+//! Quotes orders for the gateway. All assets are those of the gateway's chain.
+
+use cosmwasm_std::{Decimal, Uint128};
+use mars_types::gateway::Action;
+use mars_types::{AssetAmount, AssetUnchecked};
+
+use super::payment::{Sources, mint_with_margin, plus_slippage};
+use super::{Comparison, Offer, Quote, SwapQuote, Way, quote_swap, rank, survey, token, trade, trusted};
+use crate::amount::Amount;
+use crate::chain::Chain;
+use crate::invoice::SignedInvoice;
+use crate::network::{self, Network};
+use crate::route::Goal;
+use crate::{Error, Result};
+
+/// The releases that added the orders to exit, and to buy USDM.
+const EXITS_SINCE: [u32; 3] = [0, 18, 0];
+const BUYS_SINCE: [u32; 3] = [0, 19, 0];
+
+/// Whether the network's gateway can buy USDM in a pool.
+pub async fn gateway_buys(chain: &Chain, network: &Network) -> Result<bool> {
+    is_at_least(chain, network, BUYS_SINCE).await
+}
+
+async fn is_at_least(chain: &Chain, network: &Network, release: [u32; 3]) -> Result<bool> {
+    Ok(!chain.predates(&network.contract("gateway")?.address, release).await?)
+}
+
+/// Compares a mint of USDM with its purchase, or an exit with a sale, as far as the network's gateway has these orders.
+/// With `only`, it quotes that way alone.
+pub async fn compare_orders(
+    chain: &Chain,
+    network: &Network,
+    pays: &Amount,
+    wanted: &network::Asset,
+    only: Option<Way>,
+) -> Result<Comparison> {
+    let paid = AssetAmount { asset: trusted((&pays.asset).into()), amount: pays.value };
+    let (usdm, output) = (token(network, "usdm")?, trusted(wanted.into()));
+    // The treasury comes first, and so wins a tie: no other trader can move its price.
+    let ways = if output == usdm {
+        check_coin(&pays.asset)?;
+        [Some(Way::Mint), gateway_buys(chain, network).await?.then_some(Way::Swap)]
+    } else if paid.asset == usdm {
+        [is_at_least(chain, network, EXITS_SINCE).await?.then_some(Way::Exit), Some(Way::Swap)]
+    } else {
+        return Err(Error::Usage(format!("the gateway trades only USDM, not {pays} for {}", wanted.symbol)));
+    };
+    let ways: Vec<Way> =
+        ways.into_iter().flatten().filter(|way| only.is_none_or(|only| *way == only)).collect();
+
+    let direct = trade(chain, network, pays, wanted).await?;
+    let delivered = |Quote { offer, .. }: &Quote| {
+        let (gets, forfeits) = offer.gets.iter().cloned().partition(|each| each.asset == output);
+        // The slippage of a whole basket does not apply to its XMS alone.
+        Offer { gets, forfeits, shortfall: None, ..offer.clone() }
+    };
+    let mut offers: Vec<Offer> =
+        ways.iter().flat_map(|way| direct.candidates(Some(*way))).map(delivered).collect();
+    offers.retain(|offer| !offer.amount_of(&output).is_zero());
+    let prices = survey(chain, network, &paid, &mut offers).await?;
+    Ok(Comparison {
+        quotes: rank(&prices, &paid, &output, offers),
+        unavailable: direct.unavailable.iter().filter(|each| ways.contains(&each.way)).cloned().collect(),
+        direct: Some(Box::new(direct)),
+    })
+}
+
+/// The action for a quote of [`compare_orders`]. [`Quote::floors`] gives the usual `min_out`.
+pub fn order_action(network: &Network, quote: &Quote, min_out: Uint128) -> Result<Action> {
+    let Offer { way, gets, route, .. } = quote.offer.clone();
+    match (way, gets.as_slice()) {
+        (Way::Mint, _) => Ok(Action::Mint { min_out }),
+        (Way::Swap, _) if quote.pays.asset == token(network, "usdm")? => Ok(Action::Sell { route, min_out }),
+        (Way::Swap, _) => Ok(Action::Buy { route, min_out }),
+        (Way::Exit, [only]) => Ok(Action::Exit { asset: only.asset.clone().into(), min_out }),
+        _ => Err(Error::Usage(format!("the gateway cannot {way} as this quote does"))),
+    }
+}
+
+/// Quotes the transfers of a coin that pay an invoice of `due` uusdm, the smaller first. An order spends all that it is
+/// sent, so each quote includes its margin for `slippage`. The USDM beyond `due` is the buyer's change.
+pub async fn compare_gateway_payments(
+    chain: &Chain,
+    network: &Network,
+    coin: &network::Asset,
+    due: Uint128,
+    slippage: Decimal,
+) -> Result<Comparison> {
+    check_coin(coin)?;
+    let asset = AssetUnchecked::from(coin);
+    let Sources { mut mint, mut swap } = Sources::smallest(chain, network, &asset, due).await?;
+    if let Some(least) = mint.as_mut().and_then(|mint| mint.receipt.as_mut())
+        && let Some(more) =
+            mint_with_margin(chain, network, &asset, plus_slippage(least.amount, slippage)).await?
+    {
+        *least = more;
+    }
+    if !gateway_buys(chain, network).await? {
+        swap = None;
+    } else if let Some(least) = swap.as_ref().and_then(SwapQuote::deal) {
+        let sent = Goal::Sell(plus_slippage(least.pays.amount, slippage).u128());
+        swap = quote_swap(chain, network, &asset, &token(network, "usdm")?.into(), sent).await?;
+        // Without a margin, rounding can leave the swap short of the invoice.
+        swap =
+            swap.filter(|it| it.simulation.receipt.as_ref().is_none_or(|receipt| receipt.ask.amount >= due));
+    }
+    Sources { mint, swap }.compare(chain, network).await
+}
+
+/// The action that pays an invoice: by a quote of [`compare_gateway_payments`], or with USDM if there is none.
+pub fn payment_action(signed: &SignedInvoice, quote: Option<&Quote>) -> Action {
+    let (invoice, signature) = (signed.invoice.clone(), signed.signature.clone().into());
+    match quote.filter(|quote| quote.offer.way == Way::Swap) {
+        Some(swap) => Action::BuyAndPay { route: swap.offer.route.clone(), invoice, signature },
+        None => Action::Pay { invoice, signature },
+    }
+}
+
+/// The treasury and the pools know XMS as a token, so even its coin cannot pay for USDM.
+fn check_coin(asset: &network::Asset) -> Result<()> {
+    match asset.cw20_address() {
+        Some(_) => {
+            Err(Error::Usage(format!("the gateway gets USDM with IBC coins, not with {}", asset.symbol)))
+        }
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,250 @@
+//! The limits on a trade's price, and the choice of a way within them.
+
+use mars_types::{Refusal, RefusalCode};
+
+use super::{Comparison, Quote, Unavailable, Way};
+
+/// The loss beyond which a trade gets a warning, in basis points.
+pub const WARN_LOSS: i64 = 100;
+/// The loss beyond which a trade needs the user's consent, in basis points. [`Comparison::loss_limit`] can be lower.
+pub const MAX_LOSS: i64 = 500;
+/// The default limit on the loss of an exit that forfeits assets, in basis points.
+const MAX_FORFEIT: i64 = 50;
+
+/// What the user asked for, which decides the default limits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    /// The best trade on this chain.
+    Trade,
+    /// An order for the gateway, other than a payment.
+    Order,
+    /// The payment of an invoice, here or through the gateway.
+    Payment,
+    /// A swap, mint, exit or redemption, by the command of that name.
+    Direct,
+}
+
+/// What the user accepts. Figures are in basis points.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct Limits {
+    pub purpose: Purpose,
+    /// Allows only this way.
+    pub way: Option<Way>,
+    /// Limits every way, and replaces all defaults.
+    pub max_loss: Option<i64>,
+    /// Limits a swap's price impact. Without `max_loss`, it also raises the default limit on loss, and replaces that of
+    /// a mint or of an exit that forfeits assets.
+    pub max_impact: Option<i64>,
+    /// Set if the user has named the least amount to receive, which replaces the default limit on loss.
+    pub has_minimum: bool,
+}
+
+/// Why no quote was chosen. Figures are in basis points.
+#[derive(Debug, thiserror::Error)]
+pub enum Declined {
+    #[error("the trade can lose {loss} basis points, and the maximum is {max_loss}")]
+    PoorPrice { loss: i64, max_loss: i64 },
+    #[error("{0}")]
+    Refused(Box<Refusal>),
+    #[error("no way leads to the wanted asset for this amount")]
+    NoWay,
+    #[error("the price impact is {impact} basis points, and the maximum is {max_impact}")]
+    Impact { impact: i64, max_impact: i64 },
+}
+
+impl Limits {
+    /// The defaults.
+    pub fn of(purpose: Purpose) -> Self {
+        Self { purpose, way: None, max_loss: None, max_impact: None, has_minimum: false }
+    }
+
+    /// The table of defaults. None accepts any loss.
+    fn default_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
+        let chose_swap = quote.offer.way == Way::Swap && self.way.is_none();
+        let awaited = all.way_to_wait_for(quote);
+        match self.purpose {
+            Purpose::Direct => None,
+            Purpose::Order if quote.offer.way == Way::Mint => None,
+            _ if !quote.offer.forfeits.is_empty() => Some(MAX_FORFEIT),
+            Purpose::Trade | Purpose::Order if chose_swap && all.is_exit_in_doubt() => Some(WARN_LOSS),
+            Purpose::Trade if chose_swap && awaited.is_some() => Some(WARN_LOSS),
+            Purpose::Order if chose_swap && awaited == Some(Way::Mint) => Some(WARN_LOSS),
+            Purpose::Trade | Purpose::Order | Purpose::Payment => Some(MAX_LOSS),
+        }
+    }
+
+    fn on_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
+        let default = self.default_loss(all, quote).filter(|_| !self.has_minimum);
+        self.max_loss.or(match self.max_impact {
+            Some(max) if quote.offer.way == Way::Mint || !quote.offer.forfeits.is_empty() => Some(max),
+            Some(max) => default.map(|default| default.max(max)),
+            None => default,
+        })
+    }
+
+    fn on_impact(&self) -> Option<i64> {
+        self.max_impact.or((self.purpose != Purpose::Trade && self.max_loss.is_none()).then_some(MAX_LOSS))
+    }
+
+    fn check(&self, all: &Comparison, quote: &Quote) -> Result<(), Declined> {
+        if let Some((impact, max_impact)) = quote.offer.impact.zip(self.on_impact())
+            && impact > max_impact
+        {
+            return Err(Declined::Impact { impact, max_impact });
+        }
+        match self.on_loss(all, quote) {
+            Some(max_loss) if quote.loss() > max_loss => {
+                Err(Declined::PoorPrice { loss: quote.loss(), max_loss })
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+impl Comparison {
+    /// The best quote that passes its limits. If none does, the error is about the best.
+    pub fn within(&self, limits: &Limits) -> Result<&Quote, Declined> {
+        let mut declined = None;
+        for quote in self.candidates(limits.way) {
+            match limits.check(self, quote) {
+                Ok(()) => return Ok(quote),
+                Err(reason) => declined = declined.or(Some(reason)),
+            }
+        }
+        let mut asked = self.unavailable.iter().filter(|each| limits.way.is_none_or(|way| each.way == way));
+        let refused = asked.find_map(|each| Some(Declined::Refused(Box::new(each.refusal.clone()?))));
+        Err(declined.or(refused).unwrap_or(Declined::NoWay))
+    }
+
+    /// The quote of `way`, or else all that mainly pay the wanted asset, the best first.
+    pub fn candidates(&self, way: Option<Way>) -> impl Iterator<Item = &Quote> {
+        self.quotes.iter().filter(move |quote| way.map_or(!quote.other_assets, |way| quote.offer.way == way))
+    }
+
+    /// The best quote within the default limits of a trade.
+    pub fn best(&self) -> Result<&Quote, Declined> {
+        self.within(&Limits::of(Purpose::Trade))
+    }
+
+    /// The quote of `way`, or else the best, that loses at most `max_loss` basis points.
+    pub fn choose(&self, way: Option<Way>, max_loss: i64) -> Result<&Quote, Declined> {
+        self.within(&Limits { way, max_loss: Some(max_loss), ..Limits::of(Purpose::Trade) })
+    }
+
+    /// A trade's default limit on the loss of the first quote. It is 1% for a swap while the treasury refuses, because
+    /// waiting is cheaper, and while [the exit is in doubt](Self::is_exit_in_doubt).
+    pub fn loss_limit(&self) -> i64 {
+        self.quotes
+            .first()
+            .and_then(|best| Limits::of(Purpose::Trade).on_loss(self, best))
+            .unwrap_or(MAX_LOSS)
+    }
+
+    /// Whether an exit may be worth more than it seems, because one of its assets has no current price.
+    pub fn is_exit_in_doubt(&self) -> bool {
+        let mut exits = self.on_this_chain().candidates(Some(Way::Exit));
+        exits.any(|exit| !(exit.stale.is_empty() && exit.held.is_empty() && exit.unpriced.is_empty()))
+    }
+
+    /// The treasury's way that would normally take this trade, if it refuses for now.
+    pub fn treasury_refusal(&self) -> Option<&Unavailable> {
+        let is_temporary = |it: &Refusal| !matches!(it.code, RefusalCode::NotListed | RefusalCode::TooSmall);
+        self.unavailable
+            .iter()
+            .find(|each| each.way != Way::Swap && each.refusal.as_ref().is_some_and(is_temporary))
+    }
+
+    fn way_to_wait_for(&self, swap: &Quote) -> Option<Way> {
+        let refused = self.treasury_refusal()?;
+        // Whoever gets a fair price for a depegged coin should not wait.
+        let is_fair = swap.distance.is_some_and(|distance| distance <= WARN_LOSS);
+        (refused.refusal.as_ref()?.code != RefusalCode::BelowStableGate || !is_fair).then_some(refused.way)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use mars_types::{Asset, AssetAmount};
+    use serde_json::{Value, json};
+
+    use super::*;
+    use crate::trade::{Coverage, Offer, Prices, rank};
+    use crate::vectors::{cases, field};
+
+    fn way(name: &Value) -> Option<Way> {
+        [Way::Mint, Way::Exit, Way::Redeem, Way::Swap].into_iter().find(|way| json!(way) == *name)
+    }
+
+    fn comparison(case: &Value) -> Comparison {
+        let amount = |(denom, amount)| AssetAmount { asset: Asset::Native(denom), amount };
+        let coverage =
+            case["coverage"].as_str().map(|it| it.parse().map_or(Coverage::Unknown(vec![]), Coverage::Known));
+        let offers = case["offers"].as_array().unwrap().iter().map(|offer| {
+            let amounts = |name| {
+                field::<Option<BTreeMap<_, _>>>(offer, name).into_iter().flatten().map(amount).collect()
+            };
+            let way = way(&offer["way"]).unwrap();
+            Offer {
+                impact: field(offer, "impact"),
+                forfeits: amounts("forfeits"),
+                coverage: coverage.clone().filter(|_| way == Way::Mint),
+                lacks_xms: way == Way::Exit && offer["gets"]["xms"].is_null(),
+                ..Offer::new(way, amounts("gets"))
+            }
+        });
+        let (pays, wanted) = (amount(field(case, "pays")), Asset::Native(field(case, "wants")));
+        let refused = field::<Option<_>>(case, "treasury")
+            .map(|code| *Unavailable::new(Way::Mint, Some(Refusal::new(code, "", "", ""))));
+        Comparison::new(
+            rank(&Prices::of_case(case), &pays, &wanted, offers.collect()),
+            refused.into_iter().collect(),
+        )
+    }
+
+    #[test]
+    fn shared_vectors() {
+        for case in cases("ways", "choices") {
+            let all = comparison(&case);
+            let ranked: Vec<_> =
+                all.quotes.iter().map(|it| (it.offer.way, it.gets_value, it.distance)).collect();
+            assert_eq!(json!(ranked), case["ranked"], "{case}");
+            assert_eq!(json!(all.quotes[0].lead), case["lead"], "{case}");
+            assert_eq!(json!(all.quotes[0].warnings), case["warnings"], "{case}");
+            let limits = Limits {
+                way: way(&case["way"]),
+                max_loss: field(&case, "max_loss"),
+                ..Limits::of(Purpose::Trade)
+            };
+            let taken = all.within(&limits).ok().map(|quote| quote.offer.way);
+            assert_eq!(json!(taken), case["takes"], "{case}");
+            let max_loss = limits.on_loss(&all, &all.quotes[0]).unwrap();
+            let helps = all.quotes.iter().any(|quote| quote.smaller_helps(max_loss));
+            assert_eq!(json!(taken.is_none().then_some(helps)), case["smaller_helps"], "{case}");
+        }
+    }
+
+    /// Only `marsd` has limits on price impact.
+    #[test]
+    fn a_limit_on_impact_allows_only_as_much_loss_as_it_names() {
+        let all = comparison(&json!({
+            "prices": {"usdm": [6, "1"], "usdc": [6, "1"]}, "pays": ["usdm", "100"], "wants": "usdc",
+            "offers": [{"way": "swap", "gets": {"usdc": "80"}, "impact": 600}],
+        }));
+        for (max_impact, max_loss, has_minimum, expected) in [
+            (None, None, false, "Err(Impact { impact: 600, max_impact: 500 })"),
+            (None, None, true, "Err(Impact { impact: 600, max_impact: 500 })"),
+            (Some(700), None, false, "Err(PoorPrice { loss: 2000, max_loss: 700 })"),
+            (Some(700), None, true, "Ok(2000)"),
+            (Some(2_000), None, false, "Ok(2000)"),
+            (None, Some(2_000), false, "Ok(2000)"),
+            (Some(599), Some(2_000), false, "Err(Impact { impact: 600, max_impact: 599 })"),
+            (Some(9_000), Some(1_999), true, "Err(PoorPrice { loss: 2000, max_loss: 1999 })"),
+        ] {
+            let limits = Limits { max_impact, max_loss, has_minimum, ..Limits::of(Purpose::Order) };
+            assert_eq!(format!("{:?}", all.within(&limits).map(Quote::loss)), expected, "{limits:?}");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Says why a trade does not go through, and what would.
+
+use mars_client::trade::{Comparison, Declined, Limits, Purpose, Unavailable, Way};
+
+use super::show::{amounts, dollars, points};
+use crate::context::Context;
+use crate::context::assets::amount_text;
+use crate::failure::Failure;
+use crate::failure::refusal::refusal_text_about;
+
+pub(super) fn explain(
+    context: &Context,
+    reason: Declined,
+    all: &Comparison,
+    limits: &Limits,
+    goal: &str,
+) -> Failure {
+    let mut options = if limits.purpose == Purpose::Direct { vec![] } else { alternatives(context, all) };
+    let advice = (!options.is_empty()).then(|| options.join(", or "));
+    match reason {
+        Declined::Refused(refusal) => Failure::WouldRefuse { refusal, advice },
+        Declined::NoWay => {
+            let advice = advice.map(|advice| format!("; you can {advice}")).unwrap_or_default();
+            Failure::usage(match limits.way {
+                Some(way) => format!("--way {way} cannot {goal}{advice}"),
+                None => format!("neither the pools nor the treasury can {goal}{advice}"),
+            })
+        }
+        Declined::Impact { impact, max_impact } => high_impact(impact, max_impact),
+        Declined::PoorPrice { loss, max_loss } => {
+            let refused = all.treasury_refusal();
+            if limits.purpose == Purpose::Payment {
+                options.push("pay with another asset".into());
+            } else if refused.is_none_or(|it| it.fits.is_none())
+                && all.candidates(limits.way).any(|it| it.smaller_helps(max_loss))
+            {
+                options.push("try a smaller amount".into());
+            }
+            options.push(format!("accept the loss with --max-loss {}", whole_percent(loss)));
+            let refusal = refused.and_then(|it| {
+                Some(format!("; the treasury {} [{}]", cannot(context, it), it.refusal.as_ref()?.code))
+            });
+            let cause = refusal.or_else(|| doubt(all)).unwrap_or_default();
+            let [loss, max_loss] = [loss, max_loss].map(|figure| points(Some(figure)));
+            Failure::Guarded {
+                message: format!("the trade can lose {loss}, more than the maximum of {max_loss}{cause}"),
+                hint: options.join(", or "),
+            }
+        }
+    }
+}
+
+/// Both figures are in basis points, rounded down.
+pub fn high_impact(impact: i64, max: i64) -> Failure {
+    Failure::Guarded {
+        message: format!(
+            "the price impact of {} is above the maximum of {}: the trade is too large for the pools",
+            points(Some(impact)),
+            points(Some(max))
+        ),
+        hint: format!(
+            "trade smaller amounts, or accept the impact with --max-impact {}",
+            whole_percent(impact.saturating_add(1))
+        ),
+    }
+}
+
+pub fn cannot(context: &Context, Unavailable { way, refusal, .. }: &Unavailable) -> String {
+    let why = refusal.as_ref().map_or("no route can fill this amount".into(), |refusal| {
+        refusal_text_about(refusal, &context.subject)
+    });
+    format!("cannot {way}: {}", context.with_symbols(&why))
+}
+
+fn whole_percent(points: i64) -> u64 {
+    points.unsigned_abs().div_ceil(100).min(100)
+}
+
+/// What the treasury offers in place of the trade.
+fn alternatives(context: &Context, all: &Comparison) -> Vec<String> {
+    let fits = all.unavailable.iter().find_map(|each| each.fits).zip(context.subject.paid());
+    let fits = fits.map(|(amount, asset)| {
+        format!("trade {} now, which the treasury still takes", amount_text(amount, &asset))
+    });
+    let exit = all.on_this_chain().candidates(Some(Way::Exit));
+    let exit =
+        exit.map(|exit| format!("get {} with marsd tx treasury exit", amounts(context, &exit.offer.gets)));
+    fits.into_iter().chain(exit).collect()
+}
+
+/// Why a swap may lose less than usual, if the exit is the reason.
+fn doubt(all: &Comparison) -> Option<String> {
+    let exit = all.on_this_chain().candidates(Some(Way::Exit)).next().filter(|_| all.is_exit_in_doubt())?;
+    let worth = dollars(Some(exit.gets_value?));
+    Some(format!("; an exit is worth {worth} at the last reports, but more if those are wrong or missing"))
+}
