@@ -3,7 +3,7 @@
 import type { AssetAmount } from "./amount.js";
 import { ethereumKeyType } from "./keys.js";
 import type { Call } from "./message.js";
-import type { Network, NetworkFile } from "./network.js";
+import { type Asset, assetKey, type Network, type NetworkFile } from "./network.js";
 import { lossAt } from "./recipient.js";
 import type { Route } from "./routes.js";
 import type { Action, Forward, Memo, Order } from "./schema/memo.js";
@@ -47,12 +47,26 @@ function checkForward({ receiver, timeout, memo }: Forward): void {
   if (timeout != null) assertWithin("forward.timeout (seconds)", timeout, 1, 7 * 86_400);
 }
 
-function checkAction(action: Action): void {
-  if ("pay" in action) return;
-  const { min_out } = "mint" in action ? action.mint : "sell" in action ? action.sell : action.exit;
-  assertWithin("minOut", min_out, "exit" in action ? 1 : 0, 2n ** 128n - 1n);
-  if ("sell" in action && action.sell.route.length === 0) {
-    throw new RangeError("route must have at least one pool");
+function checkAction(network: Network, action: Action): void {
+  const checkMinimum = ({ min_out }: { min_out: string }, least = 0) =>
+    assertWithin("minOut", min_out, least, 2n ** 128n - 1n);
+  if ("mint" in action) checkMinimum(action.mint);
+  else if ("exit" in action) checkMinimum(action.exit, 1);
+  else if ("sell" in action) {
+    checkMinimum(action.sell);
+    checkRoute(action.sell.route);
+  } else if ("buy" in action) {
+    checkMinimum(action.buy);
+    checkRoute(action.buy.route, network.asset("USDM"));
+  } else if ("buy_and_pay" in action) checkRoute(action.buy_and_pay.route, network.asset("USDM"));
+  else if (!("pay" in action)) throw new RangeError(`the gateway has no action "${Object.keys(action)}"`);
+}
+
+function checkRoute(route: Route, end?: Asset): void {
+  const last = route.at(-1);
+  if (last === undefined) throw new RangeError("route must have at least one pool");
+  if (end && assetKey(last.ask) !== end.key) {
+    throw new RangeError(`route must end in the ${end.symbol} token, not in ${assetKey(last.ask)}`);
   }
 }
 
@@ -79,10 +93,11 @@ function checked(network: Network, { action, deadline, owner, forward }: Order):
   if (!network.isAddress(owner) || lossAt(network, owner) !== undefined) {
     throw new RangeError(`${owner} is not an account on ${network.file.chain_id}`);
   }
-  checkAction(action);
+  checkAction(network, action);
   assertWithin("deadline (Unix seconds)", deadline, 1, MAX_DEADLINE);
   if (!forward) return { action, deadline, owner };
-  if ("pay" in action) throw new RangeError("an order that pays an invoice cannot have a forward");
+  if ("pay" in action || "buy_and_pay" in action)
+    throw new RangeError("an order that pays an invoice cannot have a forward");
   checkForward(forward);
   if (isReencoded(network, owner, forward.receiver)) {
     throw new RangeError(

@@ -1,6 +1,6 @@
 import { type AssetAmount, showAmount } from "./amount.js";
 import { balance } from "./balance.js";
-import { payCall, stakeCall, type Trade, unstakeCall, voteCall } from "./calls.js";
+import { payCall, stakeCall, unstakeCall, voteCall } from "./calls.js";
 import { type InvoiceDetails, invoiceDetails } from "./checkout/details.js";
 import { quotePayment } from "./checkout/payment.js";
 import { feeReserve, gasPrices } from "./fees.js";
@@ -13,23 +13,18 @@ import { lossAt } from "./recipient.js";
 import { Refused } from "./refusal.js";
 import { Rpc } from "./rpc.js";
 import type { Choice } from "./schema/governance.js";
+import { acceptAlone, maxLossOf, PoorPrice, withAlternatives } from "./trade/accept.js";
 import {
-  type Comparison,
-  lossLimit,
-  lossOf,
-  MAX_LOSS,
-  PoorPrice,
+  type Appraisal,
+  type AppraisedComparison,
+  chooseWay,
+  compareWays,
   quoteSwap,
-  quoteTrade,
   type TradeQuote,
   type Warning,
-  warningsOf,
 } from "./trade/index.js";
-import { withAlternatives } from "./trade/loss.js";
-import { valued } from "./trade/value.js";
-import { exit, mint, NoRoute, type Offer, redeem, toleranceOf, type Way } from "./trade/ways.js";
+import { exit, mint, NoRoute, redemption, redemptionDeal, toleranceOf, type Way } from "./trade/ways.js";
 import { type Backing, queryBacking } from "./value/backing.js";
-import { oraclePrices } from "./value/prices.js";
 import { queryReserveLimits, type ReserveLimits } from "./value/reserve.js";
 
 /** An amount with its asset, or as text: `"12.5 USDM"`. */
@@ -53,17 +48,17 @@ export type Quote = {
 /** A quote with its dollar values, and what to tell the user before sending it. */
 export type ValuedQuote = TradeQuote & { warnings: Warning[] };
 
+/** What `mint`, `exit`, `redeem` and `swap` return. It is both a `Quote` and a `ValuedQuote`. */
+export type AppraisedQuote = TradeQuote & Appraisal & Pick<Quote, "details">;
+
 export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
   tolerance?: bigint;
+  /** The largest `loss` to accept, in basis points; beyond it, the quote throws `PoorPrice`. Only `trade` has a default. */
+  maxLoss?: bigint;
 };
 
 export type TradeOptions = QuoteOptions & {
-  /**
-   * The largest loss to accept, as `lossOf` gives it, in basis points. Default: 500, which is 5%, or 100 for a swap
-   * while the treasury refuses or an exit's prices are not current, unless `way` asks for it.
-   */
-  maxLoss?: bigint;
   /** Takes this way instead of the best. */
   way?: Way;
 };
@@ -121,61 +116,75 @@ export class Mars {
 
   /**
    * Sells an amount for the asset `symbol` in the way that pays most: a swap, a mint, an exit or a redemption. An exit
-   * can pay other assets too. Throws `PoorPrice` beyond `maxLoss`.
+   * can pay other assets too. It skips a way that loses more than `maxLoss`, and throws `PoorPrice` if all do. The
+   * default is 5%, or 1% for a swap while the treasury refuses or an exit's prices are in doubt, unless `way` names it.
    */
   async trade(
     amount: Amount,
     symbol: string,
     options: TradeOptions = {},
-  ): Promise<ValuedQuote & Omit<Comparison, "best">> {
+  ): Promise<AppraisedQuote & Omit<AppraisedComparison, "best">> {
     const { way } = options;
     const request = { ...this.sale(amount, options), get: this.network.asset(symbol) };
-    const comparison = await quoteTrade(this, this.network, request);
-    const { best, quotes, unavailable } = comparison;
-    const quote = way === undefined ? best : quotes.find((each) => each.way === way);
-    if (quote === undefined) {
+    const { market, ...comparison } = await compareWays(this, this.network, request);
+    const { unavailable } = comparison;
+    const choice = chooseWay(comparison, { purpose: "trade", maxLoss: request.maxLoss, way });
+    if (choice === undefined) {
       const { refusal } = unavailable.find((each) => each.refusal && each.way === (way ?? each.way)) ?? {};
       if (refusal) throw withAlternatives(new Refused(refusal), comparison);
       if ((way ?? "swap") === "swap")
         throw withAlternatives(new NoRoute(request.pay, request.get), comparison);
       throw new RangeError(`"${way}" does not turn ${request.pay.symbol} into ${symbol}.`);
     }
-    const { maxLoss = way === undefined ? lossLimit(comparison, quote) : MAX_LOSS } = options;
-    if (!(lossOf(quote) <= maxLoss))
-      throw withAlternatives(new PoorPrice(quote, maxLoss, comparison), comparison);
-    return { ...quote, quotes, unavailable, warnings: warningsOf(quote) };
+    const { quote, limit, passes } = choice;
+    if (!passes) throw withAlternatives(new PoorPrice(quote, limit, comparison), comparison);
+    return { ...quote, ...comparison };
   }
 
   /** Mints USDM with an asset that the treasury accepts. */
-  async mint(amount: Amount, options: QuoteOptions = {}): Promise<ValuedQuote> {
-    return this.appraise(await mint(this, this.network, this.sale(amount, options)));
+  async mint(amount: Amount, options: QuoteOptions = {}): Promise<AppraisedQuote> {
+    const sale = this.sale(amount, options);
+    return acceptAlone(this, this.network, await mint(this, this.network, sale), sale.maxLoss);
   }
 
-  /** Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. */
-  async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<Quote> {
-    return redeem(this, this.network, this.sale(usdm, options, "USDM"), options.queue);
+  /**
+   * Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. The values and the loss
+   * are then those of the part that is paid now or, if there is none, of the whole at today's redemption price.
+   */
+  async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<AppraisedQuote> {
+    const { queue = false } = options;
+    const sale = this.sale(usdm, options, "USDM");
+    if (queue && sale.maxLoss !== undefined) {
+      throw new RangeError(
+        "maxLoss cannot be combined with queue, because no minimum protects a queued claim.",
+      );
+    }
+    const { offer, receipt } = await redemption(this, this.network, sale, queue);
+    const part = { ...offer, ...redemptionDeal(this.network, receipt) };
+    return { ...(await acceptAlone(this, this.network, part, sale.maxLoss)), ...offer, otherAssets: false };
   }
 
-  /** Exchanges USDM for a share of the treasury's assets. It accepts any loss, so show its `warnings`. */
-  async exit(usdm: Amount, options: QuoteOptions = {}): Promise<ValuedQuote> {
-    return this.appraise(await exit(this, this.network, this.sale(usdm, options, "USDM")));
+  /** Exchanges USDM for a share of the treasury's assets. */
+  async exit(usdm: Amount, options: QuoteOptions = {}): Promise<AppraisedQuote> {
+    const sale = this.sale(usdm, options, "USDM");
+    return acceptAlone(this, this.network, await exit(this, this.network, sale), sale.maxLoss);
   }
 
-  /** Sells an exact amount for the asset `symbol`, by the best route through the pools and at any price. */
-  async swap(
-    amount: Amount,
-    symbol: string,
-    options: QuoteOptions = {},
-  ): Promise<Quote & Pick<Trade, "route">> {
+  /** Sells an exact amount for the asset `symbol`, by the best route through the pools. */
+  async swap(amount: Amount, symbol: string, options: QuoteOptions = {}): Promise<AppraisedQuote> {
     return quoteSwap(this, this.network, { ...this.sale(amount, options), get: this.network.asset(symbol) });
   }
 
   /**
    * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
-   * and a swap. `gets` has a mint's change. It accepts any loss, so show its `warnings`. Throws `CheckoutError` if the link's details were tampered with.
+   * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
    */
-  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
+  async payInvoice(
+    link: string,
+    options: QuoteOptions & { with?: string } = {},
+  ): Promise<Omit<Quote, "warnings"> & Appraisal & { way?: Way }> {
     const { network } = this;
+    const limits = { ...options, maxLoss: maxLossOf(options) };
     const signed = parseLink(link);
     if (signed?.chainId !== network.file.chain_id || signed.contract !== network.address("payments")) {
       throw new RangeError(`This is not a payment link for this deployment on ${network.file.chain_id}.`);
@@ -183,12 +192,12 @@ export class Mars {
     const details = await invoiceDetails(this, network, signed);
     const asset = network.asset(options.with ?? "USDM");
     if (asset !== network.asset("USDM")) {
-      const { change, ...quote } = await quotePayment(this, network, signed, asset, options);
-      return { ...quote, gets: change.amount > 0n ? [change] : [], details, warnings: warningsOf(quote) };
+      const { change, ...quote } = await quotePayment(this, network, signed, asset, limits);
+      return { ...quote, gets: change.amount > 0n ? [change] : [], details };
     }
     const amount = BigInt(signed.invoice.usdm);
     const calls: Calls = (deadline) => [payCall(network, asset, signed, { route: [], amount }, deadline)];
-    return { pays: { asset, amount }, gets: [], calls, details };
+    return { pays: { asset, amount }, gets: [], calls, details, loss: 0n, warnings: [] };
   }
 
   /** Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost. */
@@ -213,16 +222,6 @@ export class Mars {
     return [voteCall(this.network, proposal, choice)];
   }
 
-  private async appraise(offer: Offer): Promise<ValuedQuote> {
-    const assets = [offer.pays, ...offer.gets].map(({ asset }) => asset);
-    const quote = valued(
-      await oraclePrices(this, this.network, assets),
-      (offer.gets[0] ?? offer.pays).asset,
-      offer,
-    );
-    return { ...quote, warnings: warningsOf(quote) };
-  }
-
   private read(amount: Amount, symbol?: string): AssetAmount {
     const sum = typeof amount === "string" ? this.network.amount(amount) : amount;
     if (sum.amount <= 0n || (symbol !== undefined && sum.asset.key !== this.network.asset(symbol).key)) {
@@ -233,6 +232,6 @@ export class Mars {
 
   private sale(sold: Amount, options: QuoteOptions, symbol?: string) {
     const { asset, amount } = this.read(sold, symbol);
-    return { pay: asset, amount, tolerance: toleranceOf(options) };
+    return { pay: asset, amount, tolerance: toleranceOf(options), maxLoss: maxLossOf(options) };
   }
 }

@@ -53,6 +53,9 @@ export const contractVersion = (contract: string): Query<string> => ({
   shownAs: { contract, message: { raw: "contract_info" } },
 });
 
+export const isAtLeast = (version: string, release: string): boolean =>
+  version.localeCompare(release, "en", { numeric: true }) >= 0;
+
 /** All coins of an account, by denom. */
 export function bankBalances(address: string): Query<Map<string, bigint>> {
   const page = (before: Map<string, bigint>, key?: Uint8Array): Query<Map<string, bigint>> => ({

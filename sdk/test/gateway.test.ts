@@ -1,4 +1,5 @@
 import {
+  type GatewayAction,
   type GatewayOrder,
   gatewayCall,
   gatewayFeatures,
@@ -86,6 +87,24 @@ test("an owner with the bytes of a hexadecimal receiver is rejected", () => {
 test("only a gateway that lacks the query counts as too old to exit", async () => {
   const features = (log: string) =>
     gatewayFeatures({ query: () => Promise.reject(new NodeError(log)) }, network);
-  await expect(features("unknown variant `payments`")).resolves.toEqual({ exit: false, pay: false });
+  await expect(features("unknown variant `payments`")).resolves.toEqual({
+    exit: false,
+    pay: false,
+    buy: false,
+  });
   await expect(features("out of gas")).rejects.toThrow("out of gas");
+});
+
+const to = (symbol: string) => [{ pool: 1, ask: network.asset(symbol).id }];
+const bill = { invoice: { merchant: 1, id: "a", usdm: "1000", expiry: 1 }, signature: "00" };
+
+test.each<[string, GatewayAction]>([
+  ["minOut", { buy: { route: to("USDM"), min_out: "-1" } }],
+  ["at least one pool", { buy: { route: [], min_out: "1" } }],
+  ["end in the USDM token", { buy: { route: to("XMS"), min_out: "1" } }],
+  ["end in the USDM token", { buy_and_pay: { route: to("BTC"), ...bill } }],
+  ["cannot have a forward", { buy_and_pay: { route: to("USDM"), ...bill } }],
+])("a malformed purchase is rejected: %s", (reason, action) => {
+  const purchase = { action, deadline: 1, owner: address(20), forward: { receiver: "a" } };
+  expect(() => gatewayOrder(network, purchase)).toThrow(reason);
 });

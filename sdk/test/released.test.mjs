@@ -52,6 +52,7 @@ test.each([
   ["mars-sdk Mars.now.parameter 1: now required", "dist/mars.d.ts", "now()", "now(height: number)"],
   ["mars-sdk Mars.stake.parameter 1: can no longer be string", "dist/mars.d.ts", " | string;", ";"],
   ["mars-sdk Mars.mint.parameter 2.tolerance: now required", "dist/mars.d.ts", "tolerance?", "tolerance"],
+  ["mars-sdk Mars.swap.result.route: removed", "dist/mars.d.ts", "Pick<Trade", "Omit<Trade"],
   ["mars-sdk Quote.pays: now optional", "dist/mars.d.ts", "pays:", "pays?:"],
   ["mars-sdk Quote.pays: removed", "dist/mars.d.ts", "pays:", "fee: bigint } & { paid:"],
   ["mars-sdk Quote.calls: can now be null", "dist/mars.d.ts", "calls: Calls", "calls: Calls | null"],

@@ -3,29 +3,33 @@ import { expect, test } from "vitest";
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
 import {
   basketTerms,
-  lossLimit,
-  lossOf,
+  chooseWay,
   PoorPrice,
   type Refusal,
   smallerHelps,
   type TradeQuote,
   type Way,
-  warningsOf,
 } from "../src/index.js";
+import { appraise } from "../src/trade/appraise.js";
 import { withinLimit } from "../src/trade/fit.js";
 import { rank, valued } from "../src/trade/value.js";
 import { network } from "./network.js";
 import { amount, asset, pricesOf } from "./vectors.js";
 
 test.each(vectors.choices)("$name", (vector) => {
-  const { pays, wants, offers, ranked, takes, lead, treasury } = vector;
-  const offered = offers.map(({ way, gets, impact }) => ({
+  const { pays, wants, offers, ranked, takes, lead, treasury, coverage = "10000", max_loss } = vector;
+  const offered = offers.map(({ way, gets, impact, ...offer }) => ({
     way: way as Way,
     pays: amount(pays),
     gets: Object.entries(gets).map(amount),
+    forfeits: Object.entries<string>(("forfeits" in offer && offer.forfeits) || {}).map(amount),
     impact: BigInt(impact),
   }));
-  const quotes = rank(pricesOf(vector), asset(wants), offered);
+  const quotes = appraise(
+    { prices: pricesOf(vector), coverage: coverage === "unknown" ? coverage : BigInt(coverage) },
+    asset(wants),
+    offered,
+  );
   const figures = quotes.map(({ way, getsValue, distance }) => [
     way,
     getsValue?.toString(),
@@ -33,11 +37,13 @@ test.each(vectors.choices)("$name", (vector) => {
   ]);
   expect(JSON.stringify(figures)).toBe(JSON.stringify(ranked));
   expect(quotes[0]?.lead?.toString()).toBe(lead);
-  const best = quotes.find((each) => !each.otherAssets);
   const unavailable = treasury ? [{ way: "mint" as const, refusal: { code: treasury } as Refusal }] : [];
-  const limit = best && lossLimit({ quotes, unavailable }, best);
-  expect(best && limit && lossOf(best) <= limit ? best.way : null).toBe(takes);
-  expect(quotes.map(warningsOf)[0]).toEqual(vector.warnings);
+  const maxLoss = max_loss === undefined ? undefined : BigInt(max_loss);
+  const { quote, limit, passes } =
+    chooseWay({ quotes, unavailable }, { purpose: "trade", maxLoss, way: vector.way as Way | undefined }) ??
+    {};
+  expect(passes ? quote?.way : null).toBe(takes);
+  expect(quotes[0]?.warnings).toEqual(vector.warnings);
   expect(takes ? undefined : smallerHelps({ quotes, unavailable }, limit)).toBe(vector.smaller_helps);
 });
 

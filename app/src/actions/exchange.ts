@@ -1,6 +1,6 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
-import type { TradeRequest, Way } from "mars-sdk";
+import type { Deal, TradeRequest, Way } from "mars-sdk";
 import {
   type Asset,
   type AssetAmount,
@@ -12,7 +12,6 @@ import {
   type Refusal,
   type Simulation,
 } from "mars-sdk";
-import type { BasketReceipt } from "mars-sdk/schema/treasury";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -54,8 +53,10 @@ export type Terms = {
   facts: Fact[];
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
-  /** The treasury's simulation, if this is an exit. */
-  exit?: BasketReceipt;
+  /** For the treasury's own simulation: what the package is to appraise. */
+  deal?: Deal;
+  /** The way of an order for the gateway. Rehearsing a transfer cannot show that this way has closed. */
+  order?: Way | undefined;
   /** What is received can grow with every block, which is no reason for another review. */
   accrues?: boolean;
   /** Shown above the button; a severe one must be confirmed first, for its `losses`. */
@@ -78,12 +79,14 @@ export type Preview = {
   refusal?: Refusal | undefined;
   /** Set where the user can choose among several. */
   way?: Way;
-  /** It pays the most of them. */
+  /** The package chooses it. */
   best?: boolean;
   /** The payment that the treasury still takes, if it refuses this one. */
   fits?: AssetAmount;
   /** Pools connect the assets, but hold too little. */
   tooLarge?: boolean;
+  /** How to get around the refusal, with a link to the first step. */
+  detour?: { text: string; label: string; href: string };
 };
 
 /** A trade that the package quotes, and how its quotes become previews. */

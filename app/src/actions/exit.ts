@@ -1,8 +1,8 @@
 import {
   ANY_BASKET,
-  type AssetAmount,
   basketTerms,
   type Call,
+  type Deal,
   exitCall,
   exitMinimums,
   mapQuery,
@@ -19,8 +19,12 @@ import { formatAmount, formatRounded } from "./preview";
 /** Slippage tolerance of a queued claim that exits, in basis points. */
 const CLAIM_TOLERANCE = 50n;
 
-const paidAmounts = (network: Network, { paid }: BasketReceipt): AssetAmount[] =>
-  paid.map((each) => readAmount(network, each));
+const dealOf = (network: Network, { usdm, paid }: BasketReceipt): Deal => ({
+  way: "exit",
+  pays: { asset: network.asset("USDM"), amount: BigInt(usdm) },
+  gets: paid.map((each) => readAmount(network, each)),
+  impact: 0n,
+});
 
 const minimumFact = (network: Network, receipt: BasketReceipt, tolerance: bigint): Fact => ({
   name: t("Minimum received"),
@@ -38,11 +42,11 @@ export function exit(network: Network): Exchange {
       const message = { simulate_claim_basket: { amount: amount.toString(), basket: ANY_BASKET } };
       return [
         preview(network.query("treasury", message), (receipt) => {
-          const paid = paidAmounts(network, receipt);
+          const deal = dealOf(network, receipt);
           return {
             pays: [{ asset: usdm, amount }],
-            gets: paid,
-            exit: receipt,
+            gets: deal.gets,
+            deal,
             label: t("Exit {amount}", { amount: formatRounded({ asset: usdm, amount }) }),
             facts: [minimumFact(network, receipt, tolerance)],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
@@ -59,7 +63,7 @@ export const exitClaim = (network: Network, id: number) =>
     network.query("treasury", { simulate_claim_basket: { id, basket: ANY_BASKET } }),
     ({ receipt }) => {
       if (!receipt) return undefined;
-      const paid = paidAmounts(network, receipt);
+      const deal = dealOf(network, receipt);
       const call = (deadline: number): Call => ({
         contract: network.address("treasury"),
         msg: {
@@ -69,7 +73,7 @@ export const exitClaim = (network: Network, id: number) =>
           },
         },
       });
-      return { receipt, paid, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
+      return { deal, paid: deal.gets, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
     },
   );
 

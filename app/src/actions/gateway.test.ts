@@ -6,6 +6,7 @@ import { labelOf, localOf } from "../money/located";
 import { file, withCoins } from "../test/network";
 import { voucher } from "./channels";
 import { acrossChains, orderCalls } from "./gateway";
+import { isRequoted } from "./requote";
 
 const end = (number: number) => ({ port: "transfer", channel: `channel-${number}` });
 const [impostor, real] = [
@@ -36,7 +37,15 @@ const typed = (pay: Asset, get: Asset) =>
 function outcomeFor(pay: Asset, get: Asset, given: Partial<GatewayQuote>, direct?: object) {
   const gets = [{ asset: localOf(get), amount: 990n }];
   const pays = { asset: localOf(pay), amount: 1_000n };
-  const values = { paysValue: 1_000n, getsValue: 990n, unpriced: [], stale: [], atRisk: 0n };
+  const values = {
+    paysValue: 1_000n,
+    getsValue: 990n,
+    unpriced: [],
+    stale: [],
+    atRisk: 0n,
+    warnings: [],
+    loss: given.distance ?? 0n,
+  };
   const quote = { pays, gets, minReceived: gets, route: [], forfeits: [], ...values, ...given };
   const quotes = { best: quote, quotes: [quote], unavailable: [], direct: direct && { ...quote, ...direct } };
   return acrossChains(network, { pay, get, addresses }).read(quotes, typed(pay, get))[0]?.outcome;
@@ -74,6 +83,12 @@ test("a mint from another chain is one transfer there", () => {
       memo: memoOf({ action: mint.action, deadline: 2_400, owner }),
     },
   ]);
+});
+
+test("an order is reviewed again if its way changes, even at the same price", () => {
+  const by = (way: "mint" | "swap") => outcomeFor(farUsdc, usdm, { way }) ?? expect.unreachable();
+  expect(isRequoted(by("mint"), by("mint"))).toBe(false);
+  expect(isRequoted(by("mint"), by("swap"))).toBe(true);
 });
 
 test("an exit is forwarded, whichever chain has the USDM", () => {

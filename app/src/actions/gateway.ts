@@ -5,38 +5,35 @@ import {
   type AssetAmount,
   type CoinTransfer,
   type GatewayAction,
-  type GatewayComparison,
   type GatewayQuote,
+  type GatewayWays,
   gatewayCall,
   gatewayFeatures,
   gatewayOrder,
-  lossLimit,
-  lossOf,
   type Message,
   type Network,
   quoteGateway,
   type TradeQuote,
+  type Way,
 } from "mars-sdk";
 import { chainName } from "../chain/name";
 import { listOf, t } from "../i18n";
-import { type Foreign, isForeign, labelOf, localOf } from "../money/located";
+import { formatPlain } from "../money/amount";
+import { type Foreign, isForeign, labelOf, linkName, localOf } from "../money/located";
 import { RELAY_TIME } from "./channels";
 import type { Fact, Outcome, Trading } from "./exchange";
-import { formatAmount, formatRounded } from "./preview";
+import { formatRounded } from "./preview";
 import { joinWarnings } from "./price-limits";
-import { outcomeOf, requestOf } from "./trade";
+import { outcomeOf, previewsOf, requestOf } from "./trade";
 
 /** The wallet's own word for its addresses: on this chain, and on the chain of the asset to get. */
 export type Addresses = { owner: string; receiver: string };
 
 /** At least one of the assets is foreign. Without `addresses`, there is a quote but nothing to sign. */
-export type Crossing = { pay: Asset; get: Asset; addresses: Addresses | undefined };
+export type Crossing = { pay: Asset; get: Asset; addresses: Addresses | undefined; way?: Way | undefined };
 
 /** A better price here is mentioned if it is better by one part in this many. */
 const NOTABLE = 1_000n;
-
-/** An exit that forfeits assets must be confirmed if it loses more basis points than this. */
-const MAX_FORFEIT = 50n;
 
 const denomOf = ({ id, coin }: Asset): string | undefined => ("native" in id ? id.native : coin);
 
@@ -111,21 +108,38 @@ const plainTransfer = ({ pay, get, addresses }: Crossing, foreign: Foreign): Quo
   },
 });
 
-function throughGateway(network: Network, { pay, get, addresses }: Crossing): Quoting<GatewayComparison> {
-  const [sold, bought] = [localOf(pay), localOf(get)];
-  const mints = bought.symbol === "USDM" && "native" in sold.id;
-  const sells = sold.symbol === "USDM" && bought.symbol !== "USDM" && denomOf(bought) !== undefined;
-  const twoSteps = () =>
-    new Error(
-      t("This takes two steps. First get {between} on {chain}, and then trade that for {wanted}.", {
-        between: (isForeign(pay) ? sold : bought).symbol,
-        chain: chainName(network),
-        wanted: labelOf(get),
-      }),
-    );
+/** A link to the form that transfers a foreign coin to this chain. */
+export const bringHere = (
+  network: Network,
+  asset: Asset,
+  amount?: bigint,
+): { label: string; href: string } => ({
+  label: t("Bring {symbol} to {chain}", { symbol: asset.symbol, chain: chainName(network) }),
+  href: `/mint?${new URLSearchParams({
+    pay: (amount ? formatPlain(amount, asset.decimals) : "") + linkName(asset),
+    get: linkName(localOf(asset)),
+  })}`,
+});
 
-  const outcome = (quote: GatewayQuote, direct: TradeQuote | undefined, limit: bigint): Outcome => {
-    const { facts, warning, ...rest } = outcomeOf(network, { ...quote, calls: [] }, "pay", limit);
+function throughGateway(network: Network, { pay, get, addresses, way }: Crossing): Quoting<GatewayWays> {
+  const [sold, bought] = [localOf(pay), localOf(get)];
+  const buys = bought.symbol === "USDM" && "native" in sold.id;
+  const sells = sold.symbol === "USDM" && bought.symbol !== "USDM" && denomOf(bought) !== undefined;
+  const twoSteps = t(
+    "This takes two steps. First get {between} on {chain}, and then trade that for {wanted}.",
+    {
+      between: (isForeign(pay) ? sold : bought).symbol,
+      chain: chainName(network),
+      wanted: labelOf(get),
+    },
+  );
+
+  const outcome = (
+    quote: GatewayQuote,
+    direct: TradeQuote | undefined,
+    warning: Outcome["warning"],
+  ): Outcome => {
+    const { facts, ...rest } = outcomeOf(network, { ...quote, calls: [] }, "pay");
     const paid = { asset: pay, amount: quote.pays.amount };
     return {
       ...rest,
@@ -133,7 +147,8 @@ function throughGateway(network: Network, { pay, get, addresses }: Crossing): Qu
       gets: quote.gets.map(({ amount }) => ({ asset: get, amount })),
       // The form would ask the other chain for the sources.
       facts: [...facts.map(({ source, ...fact }) => fact), ...deliveryFacts(addresses)],
-      warning: [forfeitWarning(quote), warning, betterHere(network, quote, direct)].reduce(joinWarnings),
+      order: quote.way,
+      warning: joinWarnings(warning, betterHere(network, quote, direct)),
       calls: addresses
         ? orderCalls(network, paid, quote.action, addresses.owner, {
             asset: get,
@@ -145,32 +160,22 @@ function throughGateway(network: Network, { pay, get, addresses }: Crossing): Qu
 
   return {
     async quote(chain, _, request) {
-      if (!mints && !sells) throw twoSteps();
+      if (!buys && !sells) throw new Error(twoSteps);
       // A gateway before 0.18.0 takes orders only from other chains.
-      if (!isForeign(pay) && !(await gatewayFeatures(chain, network)).exit) throw twoSteps();
+      if (!isForeign(pay) && !(await gatewayFeatures(chain, network)).exit) throw new Error(twoSteps);
       const found = await quoteGateway(chain, network, request);
-      if (!found.best && found.direct && !mints) throw twoSteps();
+      if (!found.best && found.direct && !buys) throw new Error(twoSteps);
       return found;
     },
-    read: ({ best, quotes, unavailable, direct }) => [
-      ...quotes.map((quote) => ({
-        way: quote.way,
-        best: quote.way === best?.way,
-        outcome: outcome(quote, direct, lossLimit({ quotes, unavailable }, quote)),
-      })),
-      ...unavailable,
-    ],
-  };
-}
-
-function forfeitWarning(quote: GatewayQuote): Outcome["warning"] {
-  if (quote.forfeits.length === 0) return undefined;
-  const amount = listOf(quote.forfeits.map(formatAmount));
-  const forfeit = lossOf(quote);
-  return {
-    text: t("This exit pays only one asset, so you forfeit {amount}.", { amount }),
-    severe: forfeit > MAX_FORFEIT,
-    losses: { forfeit },
+    read(ways) {
+      const { best, direct, unavailable } = ways;
+      if (best || !direct) return previewsOf(ways, way, (quote, warning) => outcome(quote, direct, warning));
+      // A gateway before 0.19.0 can mint USDM, but not buy it.
+      const first = isForeign(pay)
+        ? bringHere(network, pay, direct.pays.amount)
+        : { label: t("Get USDM"), href: `/mint?${new URLSearchParams({ pay: linkName(pay), get: "USDM" })}` };
+      return unavailable.map((each) => ({ ...each, detour: { text: twoSteps, ...first } }));
+    },
   };
 }
 

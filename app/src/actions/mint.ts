@@ -14,10 +14,12 @@ export function mint(network: Network, assets: Asset[]): Exchange {
     const amount = BigInt(receipt.amount);
     const out = BigInt(receipt.usdm);
     const fee = BigInt(receipt.fee);
+    const gets = [{ asset: usdm, amount: out }];
     const floor = minOut(out, typed.tolerance);
     return {
       pays: [{ asset, amount }],
-      gets: [{ asset: usdm, amount: out }],
+      gets,
+      deal: { way: "mint", pays: { asset, amount }, gets, impact: 0n },
       facts: [
         {
           name: t("Price of {symbol}", { symbol: asset.symbol }),

@@ -1,10 +1,11 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
-import { type Asset, MAX_LOSS, WARN_LOSS, warningsOf } from "mars-sdk";
+import { type Appraised, type Asset, type Coverage, MAX_LOSS, needsConsent, WARN_LOSS } from "mars-sdk";
 import { listOf, t } from "../i18n";
 import { formatDollars, max, min, percent } from "../money/amount";
 import { formatTyped, parseTyped } from "../money/typed";
 import type { Outcome } from "./exchange";
+import { formatAmount } from "./preview";
 
 /** In basis points. */
 const NOTABLE_RATE_CHANGE = 100n;
@@ -16,13 +17,13 @@ export const DEFAULT_TOLERANCE = formatTyped(50n, 2);
 
 const symbolsOf = (assets: Asset[] = []) => listOf(assets.map(({ symbol }) => symbol));
 
-/** The warning for a trade that yields `got` instead of a small trade's `fair`. A loss above `limit` needs consent. */
-export function impactWarning(fair: bigint, got: bigint, limit = MAX_LOSS): Outcome["warning"] {
+/** The warning for a trade that yields `got` instead of a small trade's `fair`. */
+export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
   const impact = fair > got ? ((fair - got) * 10_000n) / fair : 0n;
   if (impact <= WARN_LOSS) return undefined;
   return {
     text: t("Price impact {percent}. The pool is small for this amount.", { percent: percent(impact) }),
-    severe: impact > limit,
+    severe: impact > MAX_LOSS,
     losses: { impact },
   };
 }
@@ -31,12 +32,7 @@ export function impactWarning(fair: bigint, got: bigint, limit = MAX_LOSS): Outc
  * The warning for paying `paid` to get `got`, both in millionths of a dollar.
  * If `got` leaves out `unpriced` assets, the difference is only the most that could be lost.
  */
-export function valueWarning(
-  paid: bigint,
-  got: bigint,
-  unpriced: Asset[] = [],
-  limit = MAX_LOSS,
-): Outcome["warning"] {
+export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []): Outcome["warning"] {
   const loss = paid > got ? ((paid - got) * 10_000n) / paid : 0n;
   if (loss <= WARN_LOSS && unpriced.length === 0) return undefined;
   return {
@@ -55,35 +51,65 @@ export function valueWarning(
             paid: formatDollars(paid),
             got: formatDollars(got),
           }),
-    severe: loss > limit,
+    severe: loss > MAX_LOSS,
     losses: unpriced.length > 0 ? { unpriced: loss } : { oracle: loss },
   };
 }
 
-/** Why a quote may be worth less than shown, or why an exit loses. None of this needs consent. */
-export function caveats(quote: Parameters<typeof warningsOf>[0]): Outcome["warning"] {
-  const found = warningsOf(quote);
+export const uncoveredText = (coverage: Coverage): string =>
+  typeof coverage === "bigint"
+    ? t(
+        "At the last reported prices, the treasury's assets cover only {percent} of USDM, so an exit may return less than you pay.",
+        { percent: percent(coverage) },
+      )
+    : t("The value of the treasury's assets is unknown, so an exit may return less than you pay.");
+
+/** Puts the package's appraisal into words. The package also decides whether it needs consent. */
+export function quoteWarning(quote: Appraised, limit?: bigint): Outcome["warning"] {
+  const { paysValue, getsValue = 0n, impact = 0n, forfeits = [], loss } = quote;
+  const warning = [
+    forfeits.length > 0
+      ? {
+          text: t("This exit pays only one asset, so you forfeit {amount}.", {
+            amount: listOf(forfeits.map(formatAmount)),
+          }),
+          severe: false,
+          losses: { forfeit: loss },
+        }
+      : undefined,
+    paysValue ? valueWarning(paysValue, getsValue, quote.unpriced) : undefined,
+    quote.lead === undefined ? impactWarning(10_000n, 10_000n - impact) : undefined,
+    caveats(quote),
+  ].reduce(joinWarnings);
+  return warning && { ...warning, severe: needsConsent(quote, limit) };
+}
+
+/** Why a quote may be worse than shown, or why an exit loses. */
+function caveats(quote: Appraised): Outcome["warning"] {
+  const found = quote.warnings;
   const assumed = quote.stale.filter(({ key }) => quote.fixed?.some((each) => each.key === key));
   const outdated = quote.stale.filter((asset) => !assumed.includes(asset));
   const text = [
-    quote.paysValue === undefined &&
+    found.includes("unpriced") &&
+      !quote.paysValue &&
       t("The oracle has no price for {symbol}, so check this rate yourself.", {
-        symbol: quote.pays.asset.symbol,
+        symbol: symbolsOf(quote.paysValue === undefined ? [quote.pays.asset] : quote.unpriced),
       }),
     outdated.length > 0 &&
-      t("The price of {assets} is not current, so this exit may be worth less than shown.", {
+      t("The price of {assets} is not current, so the dollar values shown may be wrong.", {
         assets: symbolsOf(outdated),
       }),
     assumed.length > 0 &&
-      t("The price of {assets} is only assumed, so this exit may be worth less than shown.", {
+      t("The price of {assets} is only assumed, so the dollar values shown may be wrong.", {
         assets: symbolsOf(assumed),
       }),
     found.includes("held") &&
       t(
-        "The treasury's price of {assets} is still catching up with the market. An exit may pay more once it has.",
+        "The treasury's price of {assets} is still catching up with the market. The quote may change once it has.",
         { assets: symbolsOf(quote.held) },
       ),
     found.includes("xms_withheld") && t("This exit includes no XMS for the shortfall."),
+    found.includes("uncovered") && uncoveredText(quote.coverage),
   ]
     .filter(Boolean)
     .join(" ");

@@ -1,4 +1,4 @@
-import { minOut, type Network, redeemCall } from "mars-sdk";
+import { minOut, type Network, redeemCall, redemptionDeal } from "mars-sdk";
 import type { EpochResponse, RedeemReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
 import { format, formatExact, formatPrice, parseDecimal } from "../money/amount";
@@ -26,6 +26,7 @@ export function redeem(network: Network): Exchange {
     return {
       pays: [{ asset: usdm, amount: typed.amount }],
       gets: [{ asset: xms, amount: out }],
+      deal: redemptionDeal(network, receipt),
       facts,
       ...(waits > 0n && { label: waiting(now, waits), waits: [{ asset: usdm, amount: waits }] }),
       calls: (deadline) => [redeemCall(network, typed.amount, receipt, { ...typed, deadline, queue })],

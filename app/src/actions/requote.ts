@@ -28,5 +28,7 @@ export function isRequoted(shown: Terms, current: Terms): boolean {
   });
   const graver = shown.warning ? !isCovered(current.warning, shown.warning) : current.warning !== undefined;
   const hasNewLoss = kindsOfLoss(current).some((kind) => !kindsOfLoss(shown).includes(kind));
-  return moved || assetsOf(shown) !== assetsOf(current) || graver || hasNewLoss;
+  return (
+    moved || shown.order !== current.order || assetsOf(shown) !== assetsOf(current) || graver || hasNewLoss
+  );
 }

@@ -1,8 +1,10 @@
-import type { TradeQuote, Way } from "mars-sdk";
+import { type Appraisal, lossOf, type TradeQuote, type Way, warningsOf } from "mars-sdk";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
+import { choosePayment } from "./payment-choice";
+import { quoteWarning } from "./price-limits";
 import { isCovered } from "./requote";
-import { outcomeOf, trade } from "./trade";
+import { outcomeOf, previewsOf, trade } from "./trade";
 
 const pays = { asset: network.asset("BTC"), amount: 1_000_000n };
 const gets = [{ asset: network.asset("USDM"), amount: 300_000_000n }];
@@ -23,7 +25,18 @@ const quote: TradeQuote = {
   impact: 0n,
   otherAssets: false,
 };
-const outcome = (change: Partial<TradeQuote>) => outcomeOf(network, { ...quote, ...change }, "pay");
+type Change = Partial<TradeQuote & Appraisal>;
+
+function appraised(change: Change): TradeQuote & Appraisal {
+  const changed = { ...quote, ...change };
+  return { ...changed, loss: lossOf(changed), warnings: warningsOf(changed) };
+}
+const losing = (distance: bigint, change: Change = {}) =>
+  appraised({ paysValue: 10_000n, getsValue: 10_000n - distance, distance, ...change });
+const outcome = (change: Change) => ({
+  ...outcomeOf(network, appraised(change), "pay"),
+  warning: quoteWarning(appraised(change)),
+});
 
 test("the quote's own values decide whether a loss needs consent", () => {
   expect(outcome({}).warning).toMatchObject({ severe: true, losses: { oracle: 5_000n } });
@@ -60,7 +73,7 @@ test.each<[bigint, boolean, Way | undefined, boolean | undefined]>([
 ])(
   "a loss of %s bp, with the mint refused: %s, by %s, needs consent: %s",
   (distance, refused, way, severe) => {
-    const best = { ...quote, paysValue: 10_000n, getsValue: 10_000n - distance, distance };
+    const best = losing(distance);
     const unavailable = refused ? [{ way: "mint", refusal: { code: "mint_limit" } }] : [];
     const typed = {
       side: "pay",
@@ -77,6 +90,31 @@ test.each<[bigint, boolean, Way | undefined, boolean | undefined]>([
   },
 );
 
+test("the best way that passes its limit is taken, and names the one that it passes over", () => {
+  const quotes = [losing(300n), losing(400n, { way: "exit", stale: [pays.asset] })];
+  const [swap, exit] = previewsOf({ quotes, unavailable: [] }, undefined, (each, warning) => ({
+    ...outcomeOf(network, each, "pay"),
+    warning,
+  }));
+  expect([swap?.best, exit?.best]).toEqual([false, true]);
+  expect(exit?.outcome?.warning).toMatchObject({
+    text: expect.stringContaining("“Swap in the pools” has a better price"),
+    severe: false,
+  });
+});
+
+test("a payment needs consent above 5%, even while minting is closed", () => {
+  const refusal = { code: "paused", message: "", value: "", limit: "" } as const;
+  const isSevere = (loss: bigint) =>
+    choosePayment({ quotes: [losing(loss)], unavailable: [{ way: "mint", refusal }] }).warning?.severe;
+  expect([500n, 501n].map(isSevere)).toEqual([false, true]);
+});
+
+test("a mint warns of a low or unknown coverage", () => {
+  expect(quoteWarning(losing(0n, { way: "mint", coverage: 9_675n }))?.text).toContain("cover only 96.75");
+  expect(quoteWarning(losing(0n, { way: "mint", coverage: "unknown" }))?.text).toContain("is unknown");
+});
+
 test("the button rounds, and the limit that is signed does not", () => {
   const long = network.amount("292629.858828USDM");
   const { label, facts } = outcomeOf(network, { ...quote, pays: long, maxPaid: long }, "get");
@@ -85,7 +123,11 @@ test("the button rounds, and the limit that is signed does not", () => {
 });
 
 test("proceeds without any price need consent", () => {
-  const { warning } = outcome({ getsValue: undefined, unpriced: [network.asset("USDC")] });
+  const { warning } = outcome({
+    getsValue: undefined,
+    distance: undefined,
+    unpriced: [network.asset("USDC")],
+  });
   expect(warning).toMatchObject({ severe: true, losses: { unpriced: 10_000n } });
 });
 

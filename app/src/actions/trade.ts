@@ -1,15 +1,26 @@
 // Getting, selling and swapping USDM. The package compares the ways; this puts its quotes into words.
 
-import type { Asset, AssetAmount, Comparison, Network, TradeQuote, TradeRequest, Way } from "mars-sdk";
-import { assetKey, lossLimit, MAX_LOSS, mapQuery, quoteTrade } from "mars-sdk";
+import type {
+  Appraisal,
+  Appraised,
+  Asset,
+  AssetAmount,
+  Network,
+  Policy,
+  TradeQuote,
+  TradeRequest,
+  Way,
+  Ways,
+} from "mars-sdk";
+import { assetKey, chooseWay, compareWays, lossLimit, mapQuery } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
-import type { Exchange, Fact, Input, Outcome } from "./exchange";
+import type { Exchange, Fact, Input, Outcome, Preview } from "./exchange";
 import { exit } from "./exit";
 import { mint } from "./mint";
 import { formatAmount, formatRounded } from "./preview";
-import { caveats, impactWarning, joinWarnings, valueWarning } from "./price-limits";
+import { joinWarnings, quoteWarning } from "./price-limits";
 import { redeem } from "./redeem";
 
 export const WAY_NAMES: Record<Way, string> = {
@@ -45,27 +56,16 @@ export function trade(
     async capped(whole, chain) {
       if (whole.get.symbol !== "USDM") return false;
       if (way !== undefined) return way === "mint";
-      const { best } = await quoteTrade(chain, network, requestOf(whole)).catch(() => ({ best: undefined }));
-      return best === undefined || outcomeOf(network, best, "pay").warning !== undefined;
+      const ways = await compareWays(chain, network, requestOf(whole)).catch(() => undefined);
+      return ways?.quotes[0]?.warnings.some((each) => each === "loss" || each === "unpriced") ?? true;
     },
     choice,
     trade: {
       name: "trade",
-      quote: quoteTrade,
+      quote: compareWays,
       request: (typed) => ({ ...requestOf(typed), ...(miner && { miner }) }),
-      read: ({ best, quotes, unavailable }: Comparison, { side }) => [
-        ...quotes.map((quote) => ({
-          way: quote.way,
-          best: quote.way === best?.way,
-          outcome: outcomeOf(
-            network,
-            quote,
-            side,
-            way ? MAX_LOSS : lossLimit({ quotes, unavailable }, quote),
-          ),
-        })),
-        ...unavailable,
-      ],
+      read: (ways: Ways<TradeQuote & Appraisal>, { side }) =>
+        previewsOf(ways, way, (quote, warning) => ({ ...outcomeOf(network, quote, side), warning })),
     },
     // The treasury is also asked directly: the package never queues, Max needs the mint limit, and an exit must not
     // depend on pools or prices.
@@ -84,14 +84,38 @@ export function trade(
   };
 }
 
-/** `side` is the amount that was entered. A loss above `limit` needs consent. */
+/** The warning of one of the ways. If the package chooses it over a better one, it says so. */
+export function warningAmong(ways: Ways<Appraised>, quote: Appraised, policy: Policy): Outcome["warning"] {
+  const warning = quoteWarning(quote, lossLimit(ways, quote, policy));
+  const [first = quote] = ways.quotes;
+  if (policy.way || first === quote || chooseWay(ways, policy)?.quote !== quote) return warning;
+  const text = t("“{way}” has a better price, but exceeds its own loss limit.", {
+    way: WAY_NAMES[first.way],
+  });
+  return joinWarnings(warning, { text, severe: false });
+}
+
+/** `way` is the user's own choice. */
+export const previewsOf = <Q extends Appraised>(
+  ways: Ways<Q>,
+  way: Way | undefined,
+  describe: (quote: Q, warning: Outcome["warning"]) => Outcome,
+): Preview[] => [
+  ...ways.quotes.map((quote) => ({
+    way: quote.way,
+    best: quote === chooseWay(ways, { purpose: "trade" })?.quote,
+    outcome: describe(quote, warningAmong(ways, quote, { purpose: "trade", way })),
+  })),
+  ...ways.unavailable,
+];
+
+/** `side` is the amount that was entered. The warning depends on the other ways: see `warningAmong`. */
 export function outcomeOf(
   network: Network,
   quote: TradeQuote,
   side: Input["side"],
-  limit = MAX_LOSS,
-): Outcome {
-  const { way, pays, gets, route, calls, paysValue, getsValue = 0n, unpriced, impact = 0n } = quote;
+): Omit<Outcome, "warning"> {
+  const { way, pays, gets, route, calls, paysValue, getsValue = 0n, unpriced } = quote;
   const [got, another] = gets;
   const facts: Fact[] = [];
   if (got && !another) {
@@ -107,8 +131,7 @@ export function outcomeOf(
         .map(({ symbol }) => symbol)
         .join(" → "),
     });
-  const valued = paysValue !== undefined;
-  if (valued && unpriced.length === 0 && paysValue >= getsValue)
+  if (paysValue !== undefined && unpriced.length === 0 && paysValue >= getsValue)
     facts.push({
       name: way === "exit" ? t("Fee and shortfall") : t("Fees and spread"),
       value: formatDollars(paysValue - getsValue),
@@ -122,13 +145,7 @@ export function outcomeOf(
     pays: [pays],
     gets,
     facts,
-    valued,
-    warning: [
-      valued ? valueWarning(paysValue, getsValue, unpriced, limit) : undefined,
-      // Its impact does not count against a swap that beats the treasury.
-      quote.lead === undefined ? impactWarning(10_000n, 10_000n - impact, limit) : undefined,
-      caveats(quote),
-    ].reduce(joinWarnings),
+    valued: true,
     label:
       way === "exit"
         ? t("Exit {amount}", { amount: formatRounded(pays) })

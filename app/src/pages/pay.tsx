@@ -7,13 +7,10 @@ import {
   gatewayFeatures,
   type InvoiceDetails,
   type Network,
-  NoRoute,
   type PaymentQuote,
   parseLink,
   payCall,
-  quotePayment,
-  type Refusal,
-  Refused,
+  paymentWays,
   type SignedInvoice,
 } from "mars-sdk";
 import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
@@ -24,6 +21,7 @@ import { explain } from "../actions/explain";
 import { detailFacts } from "../actions/invoice-details";
 import { lossWarning } from "../actions/loss";
 import { invoiceAmount, invoicePlace } from "../actions/pay-invoice";
+import { choosePayment, type PaymentChoice } from "../actions/payment-choice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import { settles } from "../actions/till";
@@ -253,18 +251,6 @@ function Checkout({
   );
 }
 
-type Quoted = { quote?: PaymentQuote; refusal?: Refusal; noRoute?: boolean };
-
-async function quoteOrRefusal(quoting: Promise<PaymentQuote>): Promise<Quoted> {
-  try {
-    return { quote: await quoting };
-  } catch (error) {
-    if (error instanceof Refused) return { refusal: error.refusal };
-    if (error instanceof NoRoute) return { noRoute: true };
-    throw error;
-  }
-}
-
 function paymentOutcome(network: Network, quote: PaymentQuote): Outcome {
   const outcome = outcomeOf(network, quote, "get");
   if (quote.way !== "mint") return outcome;
@@ -282,12 +268,12 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
   const slippage = readTolerance(tolerance);
   const amount = BigInt(signed.invoice.usdm);
-  const quoted = useQuote<Quoted>(
+  const quoted = useQuote<PaymentChoice<PaymentQuote>>(
     [signed, asset.key, slippage.points],
     asset === usdm
       ? undefined
       : (chain) =>
-          quoteOrRefusal(quotePayment(chain, network, signed, asset, { tolerance: slippage.points })),
+          paymentWays(chain, network, signed, asset, { tolerance: slippage.points }).then(choosePayment),
   );
   // The last quote stays while the next one loads, but it must not outlast a change of asset.
   const quote = quoted.value?.quote?.pays.asset.key === asset.key ? quoted.value.quote : undefined;
@@ -299,11 +285,11 @@ function Form({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
       simulate_pay: { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] },
     }),
   );
-  const trade = quote && paymentOutcome(network, quote);
+  const trade = quote && { ...paymentOutcome(network, quote), warning: quoted.value?.warning };
   const expected = (quote?.pays ?? cost)?.amount;
   const stale = (cost !== undefined && verdict.value === undefined) || quoted.stale === true;
   const failure = verdict.error ?? quoted.error;
-  const unpayable = quoted.value?.noRoute && !quoted.stale;
+  const unpayable = quoted.value && !quoted.value.quote && !quoted.value.refusal && !quoted.stale;
   const [agreed, agree] = useConsent(trade?.warning);
   const had = useAnswer(account && balance(account.address, asset)).value;
   const calls =

@@ -7,13 +7,17 @@ import type { SignedInvoice } from "../invoice.js";
 import { type Message, pay as payContract } from "../message.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
-import { Refused, receiptOf } from "../refusal.js";
+import { type Refusal, Refused, receiptOf } from "../refusal.js";
+import { accept, marketUnder, maxLossOf } from "../trade/accept.js";
+import { type Appraisal, appraiseAlone } from "../trade/appraise.js";
+import type { Ways } from "../trade/choose.js";
+import { compareWays, type TradeQuote, type Unavailable } from "../trade/compare.js";
 import { assertCoin, gatewayFeatures } from "../trade/gateway.js";
-import { quoteTrade, type TradeQuote } from "../trade/index.js";
-import { NoRoute, type TradeRequest, toleranceOf } from "../trade/ways.js";
+import { amountOf } from "../trade/value.js";
+import { NoRoute, type Offer, swap, type TradeRequest, toleranceOf, type Way } from "../trade/ways.js";
 import { type InvoiceDetails, invoiceDetails } from "./details.js";
 
-type Options = Pick<TradeRequest, "tolerance">;
+type Options = Pick<TradeRequest, "tolerance" | "maxLoss">;
 
 type Cost = {
   pays: AssetAmount;
@@ -26,6 +30,26 @@ export type PaymentQuote = Omit<TradeQuote, "calls"> & Cost & { calls: (deadline
 
 export type GatewayPayment = Cost & { action: GatewayAction; details: InvoiceDetails };
 
+/** The mint or swap with which the gateway gets the USDM. */
+export type GatewayPurchase = GatewayPayment & Omit<TradeQuote, "calls"> & Appraisal;
+
+type Purchase = Omit<Offer, "calls"> & Cost;
+
+/** Spends all of `pays` on `got` uusdm, of which the invoice takes `due`. */
+function spending(
+  network: Network,
+  pays: AssetAmount,
+  got: bigint,
+  due: bigint,
+): Omit<Purchase, "way" | "route" | "impact"> {
+  const usdm = (amount: bigint) => ({ asset: network.asset("USDM"), amount });
+  return { pays, maxPaid: pays, gets: [usdm(got)], minReceived: [usdm(due)], change: usdm(got - due) };
+}
+
+/** The mint wins a tie. */
+const cheapestFirst = <T extends Pick<Offer, "way" | "pays">>(offers: T[]): T[] =>
+  [...offers].sort((a, b) => Number(a.pays.amount - b.pays.amount) || (a.way === "mint" ? -1 : 1));
+
 /** A mint takes all that it is sent. The tolerance is added unless the treasury values the asset at exactly $1. */
 async function deposit(
   chain: Querier,
@@ -33,7 +57,7 @@ async function deposit(
   pay: Asset,
   usdm: string,
   options: Options,
-): Promise<Cost> {
+): Promise<Purchase> {
   const asset = pay.id;
   const { simulation } = await chain.query(network.query("treasury", { required_for_mint: { asset, usdm } }));
   let receipt = receiptOf(simulation);
@@ -43,15 +67,86 @@ async function deposit(
     receipt =
       (await chain.query(network.query("treasury", { simulate_mint: { asset, amount } }))).receipt ?? receipt;
   }
+  const pays = { asset: pay, amount: BigInt(receipt.amount) };
   return {
-    pays: { asset: pay, amount: BigInt(receipt.amount) },
-    change: { asset: network.asset("USDM"), amount: BigInt(receipt.usdm) - BigInt(usdm) },
+    way: "mint",
+    route: [],
+    impact: 0n,
+    ...spending(network, pays, BigInt(receipt.usdm), BigInt(usdm)),
   };
 }
 
+/** The gateway swaps all that it is sent: the cost of the invoice plus the tolerance. */
+async function swapWithMargin(
+  chain: Querier,
+  network: Network,
+  pay: Asset,
+  due: bigint,
+  options: Options,
+): Promise<Purchase> {
+  const get = network.asset("USDM");
+  const cost = await swap(chain, network, { pay, get, amount: due, exact: "get" });
+  const amount = maxIn(cost.pays.amount, toleranceOf(options));
+  const { way, route, impact, pays, gets } = await swap(chain, network, { pay, get, amount });
+  // A block between the two simulations may have moved the pool.
+  if (amountOf(get, gets) < due) throw new NoRoute(pay, get);
+  return { way, route, impact, ...spending(network, pays, amountOf(get, gets), due) };
+}
+
+/** Why there is no way to pay. A swap's refusal comes before the mint's. */
+export const paymentRefusal = ({ unavailable }: Ways<unknown>): Refusal | undefined =>
+  unavailable.flatMap(({ refusal }) => refusal ?? []).at(-1);
+
+function unpayable(network: Network, pay: Asset, ways: Ways<unknown>): never {
+  const refusal = paymentRefusal(ways);
+  throw refusal ? new Refused(refusal) : new NoRoute(pay, network.asset("USDM"));
+}
+
+/** The ways among which `quotePayment` chooses, by their cost without a margin. */
+export async function paymentWays(
+  chain: Querier,
+  network: Network,
+  signed: SignedInvoice,
+  pay: Asset,
+  options: Pick<Options, "tolerance"> = {},
+): Promise<Ways<PaymentQuote & Appraisal>> {
+  const [usdm, due, tolerance] = [network.asset("USDM"), BigInt(signed.invoice.usdm), toleranceOf(options)];
+  const { quotes, unavailable, market } = await compareWays(chain, network, {
+    pay,
+    get: usdm,
+    amount: due,
+    exact: "get",
+  });
+  const byMint = async () => {
+    const mint = await deposit(chain, network, pay, signed.invoice.usdm, options);
+    const calls = (deadline: number) => [
+      payContract(network.address("treasury"), mint.pays, { mint: { min_out: `${due}`, deadline } }),
+      payCall(network, usdm, signed, { route: [], amount: due }, deadline),
+    ];
+    return { ...mint, calls };
+  };
+  const bySwap = ({ way, route, impact, pays }: Offer) => {
+    // Unlike a trade, a swap that barely beats the treasury keeps its whole tolerance: the buyer is waiting at a till.
+    const amount = maxIn(pays.amount, tolerance);
+    const calls = (deadline: number) => [payCall(network, pay, signed, { route, amount }, deadline)];
+    return {
+      way,
+      route,
+      impact,
+      ...spending(network, pays, due, due),
+      maxPaid: { asset: pay, amount },
+      calls,
+    };
+  };
+  const offers = await Promise.all(
+    cheapestFirst(quotes).map((each) => (each.way === "mint" ? byMint() : bySwap(each))),
+  );
+  return { quotes: offers.map((offer) => appraiseAlone(market, offer)), unavailable };
+}
+
 /**
- * Pays with an asset other than USDM in one transaction: by minting, unless a swap costs less. It accepts any price,
- * and does not check the invoice or its details. Throws `Refused` or `NoRoute`.
+ * Pays with an asset other than USDM in one transaction: by minting, unless a swap costs less. It does not check the
+ * invoice or its details. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond `maxLoss`.
  */
 export async function quotePayment(
   chain: Querier,
@@ -59,50 +154,78 @@ export async function quotePayment(
   signed: SignedInvoice,
   pay: Asset,
   options: Options = {},
-): Promise<PaymentQuote> {
-  const [usdm, due, tolerance] = [network.asset("USDM"), BigInt(signed.invoice.usdm), toleranceOf(options)];
-  const { quotes, unavailable } = await quoteTrade(chain, network, {
-    pay,
-    get: usdm,
-    amount: due,
-    exact: "get",
-    tolerance,
-  });
-  const [mint, swap] = ["mint", "swap"].map((way) => quotes.find((each) => each.way === way));
-  if (mint && (!swap || mint.pays.amount <= swap.pays.amount)) {
-    const { pays, change } = await deposit(chain, network, pay, signed.invoice.usdm, options);
-    return {
-      ...mint,
-      pays,
-      change,
-      gets: [{ asset: usdm, amount: due + change.amount }],
-      maxPaid: pays,
-      minReceived: [{ asset: usdm, amount: due }],
-      calls: (deadline) => [
-        payContract(network.address("treasury"), pays, { mint: { min_out: `${due}`, deadline } }),
-        payCall(network, usdm, signed, { route: [], amount: due }, deadline),
-      ],
-    };
+): Promise<PaymentQuote & Appraisal> {
+  const maxLoss = maxLossOf(options);
+  const ways = await paymentWays(chain, network, signed, pay, options);
+  return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
+}
+
+/** Throws unless the gateway can pay this invoice now. */
+async function checkInvoice(
+  chain: Querier,
+  network: Network,
+  signed: SignedInvoice,
+  pay: Asset,
+): Promise<{ details: InvoiceDetails; canBuy: boolean }> {
+  const { chainId, contract, invoice, signature } = signed;
+  assertCoin(pay);
+  if (chainId !== network.file.chain_id || contract !== network.address("payments")) {
+    throw new RangeError(`This is not an invoice for this deployment on ${network.file.chain_id}.`);
   }
-  if (!swap) {
-    const refusalOf = (wanted: string) => unavailable.find(({ way }) => way === wanted)?.refusal;
-    const refusal = refusalOf("swap") ?? refusalOf("mint");
-    throw refusal ? new Refused(refusal) : new NoRoute(pay, usdm);
+  const features = await gatewayFeatures(chain, network);
+  if (!features.pay) {
+    throw new RangeError(`The gateway on ${chainId} cannot pay invoices yet.`);
   }
-  // Unlike a trade, a swap that barely beats the treasury keeps its whole tolerance: the buyer is waiting at a till.
-  const amount = maxIn(swap.pays.amount, tolerance);
-  const { lead, ...alone } = swap;
-  return {
-    ...alone,
-    change: { asset: usdm, amount: 0n },
-    maxPaid: { asset: pay, amount },
-    calls: (deadline) => [payCall(network, pay, signed, { route: swap.route, amount }, deadline)],
-  };
+  const usdm = network.asset("USDM");
+  const simulate_pay = { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] };
+  receiptOf(await chain.query(network.query("payments", { simulate_pay })));
+  return { details: await invoiceDetails(chain, network, signed), canBuy: features.buy };
 }
 
 /**
- * What to send to the gateway to pay an invoice, in USDM or a coin that mints it. Throws `Refused` if the payment or
- * the mint would fail now, and `CheckoutError` if the link's details were tampered with.
+ * The ways among which `quoteGatewayPayment` chooses for a coin other than USDM, by the amount to transfer. If only
+ * a swap can pay and the gateway is too old for that, `direct` is what to bring to this chain instead.
+ */
+export async function gatewayPaymentWays(
+  chain: Querier,
+  network: Network,
+  signed: SignedInvoice,
+  pay: Asset,
+  options: Options = {},
+): Promise<Ways<GatewayPurchase> & { direct?: AssetAmount | undefined }> {
+  const { invoice, signature } = signed;
+  const { details, canBuy } = await checkInvoice(chain, network, signed, pay);
+  // The treasury and the pools list XMS as a token, so the gateway cannot spend its coin.
+  if ("cw20" in pay.id) throw new RangeError(`The gateway cannot mint with ${pay.symbol}, or swap it.`);
+  const unavailable: Unavailable[] = [];
+  const mint = await deposit(chain, network, pay, invoice.usdm, options).catch((error) => {
+    if (!(error instanceof Refused)) throw error;
+    unavailable.push({ way: "mint", refusal: error.refusal });
+    return undefined;
+  });
+  // Whatever is wrong with the pools, the treasury's answer stands.
+  const inPools = () =>
+    swapWithMargin(chain, network, pay, BigInt(invoice.usdm), options).catch(() => undefined);
+  if (!mint && !canBuy) return { quotes: [], unavailable, direct: (await inPools())?.pays };
+  const offers = cheapestFirst(
+    [mint, canBuy ? await inPools() : undefined].filter((each) => each !== undefined),
+  );
+  const market = await marketUnder(chain, network, offers, options.maxLoss);
+  const quotes = offers.map((offer) => ({
+    ...appraiseAlone(market, offer),
+    action:
+      offer.way === "mint"
+        ? { pay: { invoice, signature } }
+        : { buy_and_pay: { route: offer.route, invoice, signature } },
+    details,
+  }));
+  return { quotes, unavailable };
+}
+
+/**
+ * What to send to the gateway to pay an invoice: USDM, which has no `way`, or a coin that mints or buys it. Throws
+ * `Refused` if the payment would fail now, `PoorPrice` beyond `maxLoss`, and `CheckoutError` if the link's details
+ * were tampered with.
  */
 export async function quoteGatewayPayment(
   chain: Querier,
@@ -110,30 +233,20 @@ export async function quoteGatewayPayment(
   signed: SignedInvoice,
   pay: Asset,
   options: Options = {},
-): Promise<GatewayPayment> {
-  const { chainId, contract, invoice, signature } = signed;
-  assertCoin(pay);
-  if (chainId !== network.file.chain_id || contract !== network.address("payments")) {
-    throw new RangeError(`This is not an invoice for this deployment on ${network.file.chain_id}.`);
+): Promise<GatewayPayment & Appraisal & { way?: Way }> {
+  const [maxLoss, tolerance] = [maxLossOf(options), toleranceOf(options)];
+  if (pay.key !== network.asset("USDM").key) {
+    const ways = await gatewayPaymentWays(chain, network, signed, pay, { maxLoss, tolerance });
+    return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
   }
-  if (!(await gatewayFeatures(chain, network)).pay) {
-    throw new RangeError(`The gateway on ${chainId} cannot pay invoices yet.`);
-  }
-  const usdm = network.asset("USDM");
-  const simulate_pay = { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] };
-  receiptOf(await chain.query(network.query("payments", { simulate_pay })));
-  const order = {
+  const { invoice, signature } = signed;
+  const { details } = await checkInvoice(chain, network, signed, pay);
+  return {
     action: { pay: { invoice, signature } },
-    details: await invoiceDetails(chain, network, signed),
+    details,
+    pays: { asset: pay, amount: BigInt(invoice.usdm) },
+    change: { asset: pay, amount: 0n },
+    loss: 0n,
+    warnings: [],
   };
-  if (pay.key === usdm.key) {
-    return {
-      ...order,
-      pays: { asset: pay, amount: BigInt(invoice.usdm) },
-      change: { asset: usdm, amount: 0n },
-    };
-  }
-  // The treasury lists XMS as a token, so the gateway cannot mint with its coin.
-  if ("cw20" in pay.id) throw new RangeError(`The gateway cannot mint with ${pay.symbol}.`);
-  return { ...order, ...(await deposit(chain, network, pay, invoice.usdm, options)) };
 }

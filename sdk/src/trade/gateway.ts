@@ -4,10 +4,14 @@ import type { AssetAmount } from "../amount.js";
 import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
 import { type Querier, unlessUnknown } from "../node.js";
-import { oraclePrices } from "../value/prices.js";
-import { type Comparison, quoteTrade, type TradeQuote } from "./index.js";
-import { amountOf, netValue, rank } from "./value.js";
-import { swapOffer, type TradeRequest } from "./ways.js";
+import { contractVersion, isAtLeast } from "../query.js";
+import { accept, maxLossOf } from "./accept.js";
+import { type Appraisal, appraise } from "./appraise.js";
+import { chooseWay } from "./choose.js";
+import { compareWays, type TradeQuote } from "./compare.js";
+import type { Comparison } from "./index.js";
+import { amountOf, netValue } from "./value.js";
+import { swapOffer, type TradeRequest, type Way } from "./ways.js";
 
 export type GatewayQuote = Omit<TradeQuote, "calls"> & {
   action: GatewayAction;
@@ -24,15 +28,32 @@ export type GatewayComparison = {
   direct: TradeQuote | undefined;
 };
 
+/** A `GatewayComparison` whose quotes have their loss and warnings. */
+export type GatewayWays = Pick<GatewayComparison, "unavailable"> & {
+  quotes: (GatewayQuote & Appraisal)[];
+  best: (GatewayQuote & Appraisal) | undefined;
+  direct: (TradeQuote & Appraisal) | undefined;
+};
+
+/** No smart query tells this. If a `Querier` cannot read raw state, the older orders still work. */
+async function canBuy(chain: Querier, network: Network): Promise<boolean> {
+  try {
+    return isAtLeast(await chain.query(contractVersion(network.address("gateway"))), "0.19.0");
+  } catch {
+    return false;
+  }
+}
+
 /** Which newer orders the gateway accepts. One that can `exit` also accepts `gatewayCall`. */
 export async function gatewayFeatures(
   chain: Querier,
   network: Network,
-): Promise<{ exit: boolean; pay: boolean }> {
+): Promise<{ exit: boolean; pay: boolean; buy: boolean }> {
   const found = await unlessUnknown(chain.query(network.query("gateway", { payments: {} })));
   // Before 0.18.0, the gateway has neither this query nor those orders.
-  if (!found) return { exit: false, pay: false };
-  return { exit: true, pay: network.has("payments") && found.contract === network.address("payments") };
+  if (!found) return { exit: false, pay: false, buy: false };
+  const pay = network.has("payments") && found.contract === network.address("payments");
+  return { exit: true, pay, buy: await canBuy(chain, network) };
 }
 
 export function assertCoin({ id, coin, symbol }: Asset): void {
@@ -41,24 +62,33 @@ export function assertCoin({ id, coin, symbol }: Asset): void {
   }
 }
 
+/** The treasury comes first, and so wins a tie. */
+async function waysFor(chain: Querier, network: Network, { pay, get }: TradeRequest): Promise<Way[]> {
+  const usdm = network.asset("USDM").key;
+  if (pay.key === usdm) return (await gatewayFeatures(chain, network)).exit ? ["exit", "swap"] : ["swap"];
+  // The pools list XMS as a token, so the gateway cannot swap its coin.
+  return get.key === usdm && "native" in pay.id && (await canBuy(chain, network))
+    ? ["mint", "swap"]
+    : ["mint"];
+}
+
 /**
- * Quotes a mint, or compares a sale of USDM with an exit. It accepts any price: check `lossOf`, and show `forfeits`.
+ * Compares the pools with a mint or an exit. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`.
+ * Show its `warnings` and `forfeits`.
  * An order spends all that it is sent, so with `exact: "get"` its output may fall short by the tolerance.
  */
 export async function quoteGateway(
   chain: Querier,
   network: Network,
   request: TradeRequest,
-): Promise<GatewayComparison> {
+): Promise<GatewayWays> {
   const { pay, get } = request;
   [pay, get].forEach(assertCoin);
-  const sells = pay.key === network.asset("USDM").key;
-  const [here, prices, canExit] = await Promise.all([
-    quoteTrade(chain, network, request),
-    oraclePrices(chain, network, [pay, get]),
-    sells && gatewayFeatures(chain, network).then(({ exit }) => exit),
+  const maxLoss = maxLossOf(request);
+  const [here, ways] = await Promise.all([
+    compareWays(chain, network, request),
+    waysFor(chain, network, request),
   ]);
-  const ways = sells ? [...(canExit ? ["exit"] : []), "swap"] : ["mint"];
   const offers = ways
     .flatMap((way) => here.quotes.filter((each) => each.way === way && amountOf(get, each.gets) > 0n))
     .map(({ calls, lead, gets, ...quote }) => ({
@@ -66,19 +96,14 @@ export async function quoteGateway(
       gets: gets.filter(({ asset }) => asset.key === get.key),
       forfeits: gets.filter(({ asset }) => asset.key !== get.key),
     }));
-  const quotes = rank(prices, get, offers, request.exact)
-    // Without a price, the part of a basket that is delivered may be worth nothing.
-    .map((quote) => (quote.forfeits.length > 0 ? { ...quote, distance: quote.distance ?? 10_000n } : quote))
-    // The prices of the whole basket decide what an exit pays, and `lossLimit` depends on them.
-    .map((quote) => {
-      const { stale, held = [] } = offers.find(({ way }) => way === quote.way) ?? quote;
-      return { ...quote, stale, held };
-    })
-    .map((quote) => withLimits(network, request, quote));
-  const [best] = quotes;
-  const isBeaten = !best || (here.best !== undefined && beats(here.best, best));
+  const quotes = appraise(here.market, get, offers, request.exact).map((quote) =>
+    withLimits(network, request, quote),
+  );
   const unavailable = here.unavailable.filter(({ way }) => ways.includes(way));
-  return { best, quotes, unavailable, direct: isBeaten ? here.best : undefined };
+  const best = accept({ quotes, unavailable }, { maxLoss });
+  const local = chooseWay(here, { maxLoss });
+  const direct = local?.passes && (!best || beats(local.quote, best)) ? local.quote : undefined;
+  return { best, quotes, unavailable, direct };
 }
 
 /** Whether a trade has a higher net value than the gateway's order. */
@@ -90,20 +115,18 @@ function beats(trade: TradeQuote, order: GatewayQuote): boolean {
 function withLimits(
   network: Network,
   request: TradeRequest,
-  quote: Omit<GatewayQuote, "action">,
-): GatewayQuote {
+  quote: Omit<GatewayQuote, "action"> & Appraisal,
+): GatewayQuote & Appraisal {
   const { get, exact } = request;
   const { way, route, pays, gets, lead } = quote;
-  // A sale that beats the exit may slip only by its lead, which `exact: "get"` counts in USDM.
+  // A swap that beats the treasury may slip only by its lead, which `exact: "get"` counts in the paid asset.
   const maxSlip = lead !== undefined && exact === "get" ? (lead * amountOf(get, gets)) / pays.amount : lead;
   const { minReceived } = swapOffer(network, { ...request, exact: "pay" }, quote, maxSlip);
   const amount = amountOf(get, minReceived) || 1n;
   const min_out = `${amount}`;
+  const swap =
+    get.key === network.asset("USDM").key ? { buy: { route, min_out } } : { sell: { route, min_out } };
   const action =
-    way === "mint"
-      ? { mint: { min_out } }
-      : way === "exit"
-        ? { exit: { asset: get.id, min_out } }
-        : { sell: { route, min_out } };
+    way === "mint" ? { mint: { min_out } } : way === "exit" ? { exit: { asset: get.id, min_out } } : swap;
   return { ...quote, maxPaid: pays, minReceived: [{ asset: get, amount }], action };
 }

@@ -1,41 +1,18 @@
-// Compares the pools with the treasury, and finds the way to trade that pays most.
+// Quotes trades on the protocol's own chain.
 
-import type { AssetAmount } from "../amount.js";
-import { readAmount } from "../calls.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
-import { type Refusal, Refused } from "../refusal.js";
-import type { BasketReceipt } from "../schema/treasury.js";
-import { dollarValue, oraclePrices, type Prices } from "../value/prices.js";
-import { divideUp } from "./curve.js";
-import { withinLimit } from "./fit.js";
-import { amountOf, rank, type Valuation, valued } from "./value.js";
-import {
-  exit,
-  mint,
-  NoRoute,
-  type Offer,
-  redeem,
-  swap,
-  swapOffer,
-  type TradeRequest,
-  type Way,
-} from "./ways.js";
+import { accept, acceptAlone, maxLossOf } from "./accept.js";
+import type { Appraisal } from "./appraise.js";
+import { compareWays, type TradeQuote, type Unavailable } from "./compare.js";
+import { swap, type TradeRequest } from "./ways.js";
 
-export {
-  lossLimit,
-  lossOf,
-  MAX_LOSS,
-  PoorPrice,
-  smallerHelps,
-  treasuryRefusal,
-  WARN_LOSS,
-  type Warning,
-  warningsOf,
-} from "./loss.js";
-export { NoRoute, type TradeRequest, type Way } from "./ways.js";
-
-export type TradeQuote = Offer & Valuation;
+export { PoorPrice } from "./accept.js";
+export { type Appraisal, type Appraised, appraiseAlone } from "./appraise.js";
+export * from "./choose.js";
+export * from "./compare.js";
+export { isUncovered, lossOf, WARN_LOSS, type Warning, warningsOf } from "./loss.js";
+export { type Deal, NoRoute, redemptionDeal, type TradeRequest, type Way } from "./ways.js";
 
 export type Comparison = {
   /** Undefined if no way pays the wanted asset. */
@@ -45,125 +22,30 @@ export type Comparison = {
   unavailable: Unavailable[];
 };
 
-export type Unavailable = {
-  way: Way;
-  /** A swap has none if there is no route. */
-  refusal?: Refusal;
-  /** The payment that the treasury still takes, confirmed by a simulation. */
-  fits?: AssetAmount;
-  /** Set if the pools cannot fill this amount, but can fill a small one. */
-  tooLarge?: boolean;
+/** A `Comparison` whose quotes have their loss and warnings. */
+export type AppraisedComparison = {
+  best: (TradeQuote & Appraisal) | undefined;
+  quotes: (TradeQuote & Appraisal)[];
+  unavailable: Unavailable[];
 };
 
-/** A trade can exceed several limits, and each refusal names only one. */
-const FIT_ATTEMPTS = 6;
-
-/** Quotes every way that applies to a pair of assets. It accepts any price: check `lossOf` before sending. */
+/** Quotes every way that applies to a pair of assets. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`. */
 export async function quoteTrade(
   chain: Querier,
   network: Network,
   request: TradeRequest,
-): Promise<Comparison> {
-  const { pay, get, amount } = request;
-  if (pay.key === get.key) throw new RangeError(`${pay.symbol} cannot be traded for itself.`);
-  if (amount <= 0n) throw new RangeError(`The amount to trade is ${amount}; it must be positive.`);
-  const results = await Promise.all(
-    waysFor(network, request).map((way) => attempt(chain, network, request, way)),
-  );
-  const offers = results.filter((each): each is Offer => "gets" in each);
-  const assets = offers.flatMap(({ gets }) => gets.map(({ asset }) => asset));
-  const prices = await oraclePrices(chain, network, [pay, get, ...assets]);
-  const quotes = rank(prices, get, offers, request.exact);
-  const [first] = quotes;
-  // Otherwise a front-runner could lure the trade into a pool, and pay it less than the treasury.
-  if (first?.lead !== undefined) Object.assign(first, swapOffer(network, request, first, first.lead));
-  const unavailable = await Promise.all(
-    results
-      .filter((each) => !("gets" in each))
-      .map((each) => trySmaller(chain, network, request, prices, each)),
-  );
-  return { best: quotes.find((each) => !each.otherAssets), quotes, unavailable };
+): Promise<AppraisedComparison> {
+  const maxLoss = maxLossOf(request);
+  const { market, ...ways } = await compareWays(chain, network, request);
+  return { best: accept(ways, { maxLoss }), ...ways };
 }
 
-/** Quotes the best route through the pools alone. Throws `Refused` or `NoRoute`. */
+/** Quotes the best route through the pools alone. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond `maxLoss`. */
 export async function quoteSwap(
   chain: Querier,
   network: Network,
   request: TradeRequest,
-): Promise<TradeQuote> {
-  const [offer, prices] = await Promise.all([
-    swap(chain, network, request),
-    oraclePrices(chain, network, [request.pay, request.get]),
-  ]);
-  return valued(prices, request.get, offer);
-}
-
-/** Values a simulated exit. Pass the result to `warningsOf`. */
-export function valueExit(
-  prices: Prices,
-  network: Network,
-  { usdm, paid }: BasketReceipt,
-): Pick<Offer, "way" | "pays" | "gets" | "impact"> & Valuation {
-  const pays = { asset: network.asset("USDM"), amount: BigInt(usdm) };
-  const gets = paid.map((each) => readAmount(network, each));
-  return valued(prices, pays.asset, { way: "exit" as const, pays, gets, impact: 0n });
-}
-
-/** The treasury comes first, and so wins a tie: no other trader can move its price. */
-function waysFor(network: Network, { pay, get }: TradeRequest): Way[] {
-  const [usdm, xms] = [network.asset("USDM").key, network.asset("XMS").key];
-  if (pay.key === usdm) return get.key === xms ? ["redeem", "exit", "swap"] : ["exit", "swap"];
-  return get.key === usdm && pay.key !== xms ? ["mint", "swap"] : ["swap"];
-}
-
-/** Adds what a way does with a smaller amount. */
-async function trySmaller(
-  chain: Querier,
-  network: Network,
-  request: TradeRequest,
-  prices: Prices,
-  refused: Unavailable,
-): Promise<Unavailable> {
-  const { pay, get, exact } = request;
-  const at = (changes: Partial<TradeRequest>) =>
-    attempt(chain, network, { ...request, ...changes }, refused.way);
-  if (refused.way === "swap") {
-    const oneToken = 10n ** BigInt(pay.decimals);
-    const sale =
-      (exact === "get" || request.amount > oneToken) && (await at({ exact: "pay", amount: oneToken }));
-    return sale && "gets" in sale ? { ...refused, tooLarge: true } : refused;
-  }
-  let [{ amount }, { refusal }] = [request, refused];
-  for (let left = FIT_ATTEMPTS; refusal && left > 0; left--) {
-    amount = withinLimit(prices, pay, { asset: exact === "get" ? get : pay, amount }, refusal);
-    if (amount === 0n) break;
-    const result = await at({ amount });
-    if ("gets" in result)
-      return amountOf(get, result.gets) > 0n ? { ...refused, fits: result.pays } : refused;
-    refusal = result.refusal;
-  }
-  return refused;
-}
-
-const attempt = (
-  chain: Querier,
-  network: Network,
-  request: TradeRequest,
-  way: Way,
-): Promise<Offer | Unavailable> =>
-  simulate(chain, network, request, way).catch((error) => {
-    if (error instanceof Refused) return { way, refusal: error.refusal };
-    if (error instanceof NoRoute) return { way };
-    throw error;
-  });
-
-async function simulate(chain: Querier, network: Network, request: TradeRequest, way: Way): Promise<Offer> {
-  const { get, amount, exact } = request;
-  const at = (amount: bigint) => ({ mint, exit, redeem, swap })[way](chain, network, { ...request, amount });
-  if (exact !== "get" || way === "mint" || way === "swap") return at(amount);
-  // Exits and redemptions pay in proportion to the USDM, so a trial of about the right size gives their rate.
-  const worth = dollarValue(await oraclePrices(chain, network, [get]), { asset: get, amount }) ?? 0n;
-  const trial = await at(worth > 1_000_000n ? worth : 1_000_000n);
-  const got = amountOf(get, trial.gets);
-  return got === 0n ? trial : at(divideUp(trial.pays.amount * (amount + 1n), got));
+): Promise<TradeQuote & Appraisal> {
+  const maxLoss = maxLossOf(request);
+  return acceptAlone(chain, network, await swap(chain, network, request), maxLoss);
 }

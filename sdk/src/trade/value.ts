@@ -4,24 +4,24 @@ import type { AssetAmount } from "../amount.js";
 import type { Asset } from "../network.js";
 import { dollarValue, type Prices, totalValue } from "../value/prices.js";
 
-type Exchanged = { way: string; pays: AssetAmount; gets: AssetAmount[] };
+export type Exchanged = { way: string; pays: AssetAmount; gets: AssetAmount[]; forfeits?: AssetAmount[] };
 
 export type Valuation = {
   /** In µUSD. Undefined without a price. */
   paysValue: bigint | undefined;
   /** In µUSD, of the assets that have a price. Undefined if none has. */
   getsValue: bigint | undefined;
-  /** The assets that `getsValue` leaves out. */
+  /** The assets received or forfeited that have no price. */
   unpriced: Asset[];
-  /** An exit's assets whose price is late or paused. They may have crashed since. */
+  /** The assets paid, received or forfeited whose price is late or paused. They may have crashed since. */
   stale: Asset[];
-  /** An exit's assets whose price the speed limit holds back. */
+  /** Those whose price the speed limit holds back. */
   held?: Asset[];
-  /** An exit's assets whose price is assumed. A pause makes them `stale` too. */
+  /** Those whose price is assumed. A pause makes them `stale` too. */
   fixed?: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
-  /** The further basis points lost if the `stale` assets other than the wanted one are worth nothing. */
+  /** The further basis points lost if the `stale` assets received besides the wanted one are worth nothing. */
   atRisk: bigint;
   /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
   otherAssets: boolean;
@@ -32,18 +32,23 @@ export type Valuation = {
 export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
   amounts.find((each) => each.asset.key === asset.key)?.amount ?? 0n;
 
+/** The paid asset comes first. */
+export const assetsOf = ({ pays, gets, forfeits = [] }: Exchanged): Asset[] =>
+  [pays, ...gets, ...forfeits].map(({ asset }) => asset);
+
 export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer: T): T & Valuation {
   const paysValue = dollarValue(prices, offer.pays);
-  const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
-  const doubtful = offer.gets.filter(({ asset }) => offer.way === "exit" && prices.get(asset.key)?.stale);
-  const stale = doubtful.map(({ asset }) => asset);
-  const basket = offer.way === "exit" ? offer.gets.map(({ asset }) => asset) : [];
-  const held = basket.filter(({ key }) => prices.get(key)?.status === "held");
-  const fixed = basket.filter(({ key }) => prices.get(key)?.fixed);
-  const unwanted = doubtful.filter(({ asset }) => asset.key !== wanted.key);
+  const getsValue = totalValue(prices, offer.gets).value;
+  const assets = assetsOf(offer);
+  const unpriced = assets.slice(1).filter(({ key }) => !prices.has(key));
+  const stale = assets.filter(({ key }) => prices.get(key)?.stale);
+  const held = assets.filter(({ key }) => prices.get(key)?.status === "held");
+  const fixed = assets.filter(({ key }) => prices.get(key)?.fixed);
+  const unwanted = offer.gets.filter(({ asset }) => asset.key !== wanted.key && stale.includes(asset));
   const atRisk = paysValue ? ((totalValue(prices, unwanted).value ?? 0n) * 10_000n) / paysValue : 0n;
-  const distance =
-    paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
+  // Without a price, the part of a basket that is delivered may be worth nothing.
+  const worth = offer.forfeits?.length ? (getsValue ?? 0n) : getsValue;
+  const distance = paysValue && worth !== undefined ? ((paysValue - worth) * 10_000n) / paysValue : undefined;
   const amount = amountOf(wanted, offer.gets);
   const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
   const otherAssets = amount === 0n || offer.gets.some((each) => (dollarValue(prices, each) ?? 0n) > own);

@@ -1,6 +1,6 @@
 // The four ways to trade, each simulated by its contract. All throw `Refused` if the contract would reject the call.
 
-import { type AssetAmount, maxIn, minOut } from "../amount.js";
+import { type AssetAmount, maxIn, minOut, parseUnits } from "../amount.js";
 import {
   ANY_BASKET,
   exitCall,
@@ -17,6 +17,7 @@ import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
 import type { Switch } from "../schema/swap.js";
+import type { RedeemReceipt } from "../schema/treasury.js";
 import { candidates, priceImpact, type Route } from "./router.js";
 import { amountOf } from "./value.js";
 
@@ -31,6 +32,8 @@ export type TradeRequest = {
   exact?: "pay" | "get" | undefined;
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
   tolerance?: bigint | undefined;
+  /** The largest `loss` to accept, in basis points. Default: any. */
+  maxLoss?: bigint | undefined;
   /** The account that earns rewards for a swap. */
   miner?: string | undefined;
 };
@@ -48,6 +51,9 @@ export type Offer = {
   impact: bigint | undefined;
   calls: Calls;
 };
+
+/** As much of an offer as it takes to appraise it. An exit through the gateway also loses what it `forfeits`. */
+export type Deal = Pick<Offer, "way" | "pays" | "gets" | "impact"> & { forfeits?: AssetAmount[] };
 
 /** No pools connect two assets, or they cannot fill the amount. */
 export class NoRoute extends RangeError {
@@ -92,12 +98,28 @@ export async function exit(chain: Querier, network: Network, sale: Sale): Promis
   return { ...offer, minReceived: exitMinimums(network, receipt, toleranceOf(sale)) };
 }
 
-export async function redeem(chain: Querier, network: Network, sale: Sale, queue = false): Promise<Offer> {
+export const redeem = async (chain: Querier, network: Network, sale: Sale): Promise<Offer> =>
+  (await redemption(chain, network, sale, false)).offer;
+
+export async function redemption(
+  chain: Querier,
+  network: Network,
+  sale: Sale,
+  queue: boolean,
+): Promise<{ offer: Offer; receipt: RedeemReceipt }> {
   const simulate_redeem = { usdm: `${sale.amount}`, queue };
   const receipt = receiptOf(await chain.query(network.query("treasury", { simulate_redeem })));
   const gets = [{ asset: network.asset("XMS"), amount: BigInt(receipt.xms) }];
   const call = (terms: Terms) => redeemCall(network, sale.amount, receipt, { ...terms, queue });
-  return offerOf("redeem", sale, gets, call);
+  return { offer: offerOf("redeem", sale, gets, call), receipt };
+}
+
+/** Queued USDM is not lost. This is the part that is paid now, or else the whole at today's redemption price. */
+export function redemptionDeal(network: Network, { usdm, xms, queued, price }: RedeemReceipt): Deal {
+  const [paid, got] =
+    usdm === "0" && price ? [queued, (BigInt(queued) * 10n ** 18n) / parseUnits(price, 18)] : [usdm, xms];
+  const pays = { asset: network.asset("USDM"), amount: BigInt(paid) };
+  return { way: "redeem", pays, gets: [{ asset: network.asset("XMS"), amount: BigInt(got) }], impact: 0n };
 }
 
 /** Also throws `NoRoute`. */

@@ -62,6 +62,12 @@ export function backingOf(prices: LastPrices, { holdings, owed }: Reserves): Bac
   return { holdings, owed, value, unpriced, coverage, fixed, ...reliability(prices, assets) };
 }
 
+/** In basis points. It is unknown if an asset has no price, and undefined if nothing is owed. */
+export type Coverage = bigint | "unknown" | undefined;
+
+export const coverageOf = ({ coverage, unpriced }: Backing): Coverage =>
+  unpriced.length > 0 ? "unknown" : coverage;
+
 export async function queryBacking(chain: Querier, network: Network): Promise<Backing> {
   const [{ assets }, { positions }, { usdm_supply }] = await Promise.all([
     chain.query(network.query("treasury", { assets: {} })),

@@ -27,6 +27,15 @@ function intersect(types) {
   return others.length === 0 ? merged : type("intersection", [merged, ...others]);
 }
 
+/** Evaluates `Pick` or `Omit` of a struct, because programs see only the fields that are left. */
+function select(name, parts) {
+  const [from, keys] = parts.map(resolve);
+  const names = (keys.kind === "union" ? keys.parts : [keys]).map(({ kind }) => kind);
+  if (from.kind !== "struct" || !names.every((each) => each.startsWith('"'))) return type(name, parts);
+  const kept = [...from.fields].filter(([field]) => names.includes(`"${field}"`) === (name === "Pick"));
+  return { ...type("struct"), fields: new Map(kept) };
+}
+
 /** The exports by import path and name, like `mars-sdk/signing Sender`. `files` has the text of each file. */
 export function readExports(files) {
   const modules = new Map();
@@ -142,6 +151,7 @@ function read(node, named) {
       const { name, left, right } = node.typeName;
       const parts = node.typeArguments?.params.map(of);
       if (name === "Record" && parts[1].kind === "never") return { ...type("struct"), fields: new Map() };
+      if (name === "Pick" || name === "Omit") return alias(() => select(name, parts));
       const found = named(name ?? `${left.name}.${right.name}`).type;
       return parts ? type("generic", [found, ...parts]) : found;
     }

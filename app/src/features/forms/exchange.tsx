@@ -1,6 +1,7 @@
 import type { Calls, GasPrice, Way } from "mars-sdk";
 import { balance } from "mars-sdk";
 import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "react";
+import { Link } from "wouter";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
 import { amountOf, buttonLabel, formatRounded, maxPayable, usedOfLimits } from "../../actions/preview";
@@ -65,7 +66,8 @@ export function ExchangeForm({
   const { problem, pay, get, had, stale, way } = it;
   const valued = useValued(exchange.atPar ? it.outcome : undefined);
   const quote = valued ?? it.outcome;
-  const outcome = quote && { ...quote, warning: joinWarnings(quote.warning, exchange.warning) };
+  const outcome =
+    quote && !quote.valued ? { ...quote, warning: joinWarnings(quote.warning, exchange.warning) } : quote;
   const [agreed, agree] = useConsent(outcome?.warning);
   const [reviewer, setReviewer] = useState<string>();
 
@@ -95,7 +97,7 @@ export function ExchangeForm({
     exchange.choice?.choose(undefined);
     agree(false);
   };
-  const checked = exchange.atPar ? valued : outcome;
+  const checked = exchange.atPar ? valued && outcome : outcome;
   const possible = problem === undefined && exchange.missing === undefined ? checked : undefined;
   const rehearsal = useRehearsal(gate || busy(step) ? undefined : possible?.calls);
   const closed =
@@ -201,6 +203,11 @@ export function ExchangeForm({
               <GetAsset asset={pay} />
             )}
           </div>
+        )}
+        {it.detour && (
+          <p className="note">
+            {it.detour.text} <Link href={it.detour.href}>{it.detour.label}</Link>
+          </p>
         )}
         {canExit && <p className="note">{t("You can still exit: select it below.")}</p>}
         {fits && (

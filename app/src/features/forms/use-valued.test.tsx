@@ -1,4 +1,3 @@
-import type { BasketReceipt } from "mars-sdk/schema/treasury";
 import { expect, test } from "vitest";
 import type { Terms } from "../../actions/exchange";
 import { network } from "../../test/network";
@@ -8,9 +7,8 @@ import { useValued } from "./use-valued";
 
 function Exit() {
   const gets = [network.amount("6000USDC"), network.amount("0.1BTC")];
-  const paid = gets.map(({ asset, amount }) => ({ asset: asset.id, amount: `${amount}` }));
-  const exit = { usdm: "10000000000", paid } as BasketReceipt;
-  const terms = useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [], exit });
+  const deal = { way: "exit", pays: network.amount("10000USDM"), gets, impact: 0n } as const;
+  const terms = useValued<Terms>({ pays: [deal.pays], gets, facts: [], deal });
   return terms ? terms.warning?.text : "nothing to sign";
 }
 

@@ -1,8 +1,7 @@
-import { totalValue, valueExit } from "mars-sdk";
+import { appraiseAlone, totalValue } from "mars-sdk";
 import type { Outcome, Terms } from "../../actions/exchange";
-import { caveats, joinWarnings, valueWarning } from "../../actions/price-limits";
+import { joinWarnings, quoteWarning, valueWarning } from "../../actions/price-limits";
 import { dollarValue, unwrapped } from "../../money/dollars";
-import { useApp } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 
 /**
@@ -10,18 +9,19 @@ import { usePrices } from "../../state/use-prices";
  * has answered, so that nothing is signed before its warning.
  */
 export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefined): T | undefined {
-  const { network } = useApp();
   const pays = unwrapped(terms?.pays ?? []);
-  const gets = unwrapped([...(terms?.gets ?? []), ...(terms?.waits ?? [])]).filter(
-    ({ amount }) => amount > 0n,
-  );
+  const gets = terms?.deal?.gets ?? unwrapped(terms?.gets ?? []).filter(({ amount }) => amount > 0n);
   const prices = usePrices([...pays, ...gets].map(({ asset }) => asset)).value;
   if (terms === undefined || terms.valued) return terms;
   if (prices === undefined) return undefined;
+  const warned = (warning: Terms["warning"]): T => ({
+    ...terms,
+    warning: joinWarnings(warning, terms.warning),
+  });
+  if (terms.deal) return warned(quoteWarning(appraiseAlone({ prices }, terms.deal)));
+  // The package does not quote liquidity.
   const paid = dollarValue(pays, prices);
   if (paid === undefined) return terms;
   const { value: got = 0n, unpriced } = totalValue(prices, gets);
-  const doubts = terms.exit && caveats(valueExit(prices, network, terms.exit));
-  const warnings = [valueWarning(paid, got, unpriced), doubts, terms.warning];
-  return { ...terms, warning: warnings.reduce(joinWarnings) };
+  return warned(valueWarning(paid, got, unpriced));
 }

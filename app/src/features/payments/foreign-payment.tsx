@@ -2,19 +2,25 @@
 
 import {
   type Asset,
+  type AssetAmount,
   balance,
   type GatewayPayment,
+  gatewayPaymentWays,
+  type Network,
+  type Querier,
   quoteGatewayPayment,
-  type Refusal,
   Refused,
   type SignedInvoice,
+  type Way,
 } from "mars-sdk";
 import { turned } from "../../actions/channels";
-import type { Fact, Terms } from "../../actions/exchange";
+import type { Fact } from "../../actions/exchange";
 import { explain } from "../../actions/explain";
-import { orderCalls } from "../../actions/gateway";
+import { bringHere, orderCalls } from "../../actions/gateway";
 import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";
+import { choosePayment, type PaymentChoice } from "../../actions/payment-choice";
 import { formatAmount } from "../../actions/preview";
+import { WAY_NAMES } from "../../actions/trade";
 import { chainName } from "../../chain/name";
 import { type Packet, packetsIn } from "../../chain/packets";
 import { located } from "../../chain/reach";
@@ -28,7 +34,7 @@ import { ActionButton, ActionStatus } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
 import { Journey, useFate } from "../forms/journey";
 import { useQuote } from "../forms/use-trade";
-import { useValued } from "../forms/use-valued";
+import { useConsent, Warning } from "../forms/warning";
 import { useSent } from "../transfers/transfers";
 
 type Attempt = { signed: SignedInvoice; asset: Foreign };
@@ -40,6 +46,20 @@ export type PaymentProps<A> = {
   facts: Fact[];
 };
 
+type Quoted = PaymentChoice<GatewayPayment & { way?: Way }> & { direct?: AssetAmount | undefined };
+
+async function quoteOrRefusal(chain: Querier, network: Network, { signed, asset }: Attempt): Promise<Quoted> {
+  try {
+    if (asset.symbol === "USDM")
+      return { quote: await quoteGatewayPayment(chain, network, signed, asset.local) };
+    const ways = await gatewayPaymentWays(chain, network, signed, asset.local);
+    return { ...choosePayment(ways), direct: ways.direct };
+  } catch (error) {
+    if (error instanceof Refused) return { refusal: error.refusal };
+    throw error;
+  }
+}
+
 /** Runs on the asset's chain. */
 export function ForeignPayment({ signed, asset, assets, choose, facts }: PaymentProps<Foreign>) {
   const { network } = useHome();
@@ -48,20 +68,15 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
   const owner = useAddressOn(network.file, "receive").address;
   const { gate } = useAddressOn(asset.chain.file, "sign");
   const had = useAnswer(account && balance(account.address, asset)).value;
-  const { value: { quote, refusal } = {}, error } = useQuote<{ quote?: GatewayPayment; refusal?: Refusal }>(
-    [signed, asset.key],
-    (chain) =>
-      quoteGatewayPayment(chain, network, signed, asset.local).then(
-        (quote) => ({ quote }),
-        (error) => (error instanceof Refused ? { refusal: error.refusal } : Promise.reject(error)),
-      ),
+  const { value, error } = useQuote([signed, asset.key], (chain) =>
+    quoteOrRefusal(chain, network, { signed, asset }),
   );
+  const { quote, warning, refusal, direct } = value ?? {};
+  const [agreed, agree] = useConsent(warning);
   const paid = quote && { asset, amount: quote.pays.amount };
   const change = quote?.change.amount
     ? [{ ...quote.change, asset: located(network, quote.change.asset) }]
     : [];
-  const due = { asset: network.asset("USDM"), amount: BigInt(signed.invoice.usdm) };
-  const valued = useValued<Terms>(paid && { pays: [paid], gets: [due, ...change], facts: [] });
   const attempt = useAttempt({ signed, asset });
   const stage = useFate(attempt).value?.stage ?? "sent";
   if (attempt && (stage === "sent" || stage === "arrived")) return null;
@@ -76,6 +91,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         }
       : error !== undefined && { problem: t("There is no quote for this."), advice: error };
   const here = chainName(network);
+  const bring = bringHere(network, asset);
   return (
     <section className="slip">
       <AmountField
@@ -89,11 +105,23 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         <BalanceAfter asset={asset} now={had} change={paid && -paid.amount} />
       </AmountField>
       <div className="says">
-        {words && (
+        {direct && (
+          <p className="note">
+            {t(
+              "Minting is closed, so this takes two steps. Bring {amount} to {chain}, plus a little for fees. Then return to this page and pay with it.",
+              { amount: formatAmount(direct), chain: here },
+            )}{" "}
+            <a href={bring.href} target="_blank" rel="noreferrer">
+              {bring.label}
+            </a>
+          </p>
+        )}
+        {words && !direct && (
           <div className="note bad">
             <b>{words.problem}</b> {words.advice} {short && <GetAsset asset={asset} />}
           </div>
         )}
+        <Warning of={{ warning }} verb={t("Pay")} agreed={agreed} agree={agree} />
         <p className="dim">
           {t(
             "The payment usually arrives within a minute. If the invoice has expired or been paid by then, you are refunded in full on {there}.",
@@ -105,14 +133,19 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         <ActionButton
           place={invoicePlace(signed.invoice)}
           statusElsewhere
+          disabled={!agreed}
+          consented={agreed}
           calls={quote && paid && owner ? orderCalls(network, paid, quote.action, owner) : []}
           review={
-            valued && owner && !words
+            paid && owner && !words
               ? {
-                  ...valued,
+                  pays: [paid],
                   gets: change,
+                  warning,
+                  order: quote.way,
                   facts: [
                     ...facts,
+                    ...(quote.way ? [{ name: t("Route"), value: WAY_NAMES[quote.way] }] : []),
                     { name: t("Change and shop refunds go to"), value: `${owner} (${here})` },
                   ],
                 }

@@ -40,7 +40,7 @@ export default function CrossingForm({ assets, choice, search, ...pair }: Props)
     choice,
     warning,
     previews: () => [],
-    trade: acrossChains(network, { pay, get, addresses }),
+    trade: acrossChains(network, { pay, get, addresses, way: choice.way }),
   };
   const here = chainName(network);
   return (

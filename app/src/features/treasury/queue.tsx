@@ -69,7 +69,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const exit = useAnswer(exitClaim(network, claim.id)).value;
   const usdm = (amount: bigint) => ({ asset: network.asset("USDM"), amount });
   const exitTerms = useValued(
-    exit && { pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: exit.facts, exit: exit.receipt },
+    exit && { pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: exit.facts, deal: exit.deal },
   );
   const ahead = Math.max(0, claim.id - head);
   return (

@@ -1,8 +1,25 @@
-import type { Way } from "mars-sdk";
+import { coverageOf, isUncovered, type Way } from "mars-sdk";
+import type { Market } from "mars-sdk/schema/oracle";
 import type { Outcome } from "../../actions/exchange";
-import { coverageWarning, redemptionWarning } from "../../actions/warnings";
+import { uncoveredText } from "../../actions/price-limits";
+import { t } from "../../i18n";
+import { formatPrice, parseDecimal } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
 import { useBacking } from "./use-backing";
+
+/** In percent. Fees and a lagging average explain this much. */
+const MAX_PREMIUM = 102n;
+
+function redemptionWarning({ mint, twap_24h }: Pick<Market, "mint" | "twap_24h">): Outcome["warning"] {
+  if (parseDecimal(twap_24h) * 100n <= parseDecimal(mint) * MAX_PREMIUM) return undefined;
+  return {
+    text: t(
+      "XMS has fallen to {now}, but redemptions still value it higher, and the queue can take a day or longer. An exit pays the treasury's assets at once.",
+      { now: `$${formatPrice(mint)}` },
+    ),
+    severe: false,
+  };
+}
 
 /** The warning for minting or redeeming any amount now. */
 export function useTreasuryWarning(way: Way): Outcome["warning"] {
@@ -10,7 +27,10 @@ export function useTreasuryWarning(way: Way): Outcome["warning"] {
   const asset = network.asset("XMS").id;
   const market = useAnswer(way === "redeem" ? network.query("oracle", { market: { asset } }) : undefined)
     .value?.market;
-  const coverage = useBacking().value?.coverage;
+  const backing = useBacking().value;
+  const coverage = backing && coverageOf(backing);
   if (market) return redemptionWarning(market);
-  return way === "mint" && coverage !== undefined ? coverageWarning(coverage) : undefined;
+  return way === "mint" && isUncovered(coverage)
+    ? { text: uncoveredText(coverage), severe: false }
+    : undefined;
 }

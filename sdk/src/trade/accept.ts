@@ -1,0 +1,95 @@
+// Enforces a limit for a program, which cannot be asked for consent.
+
+import { type AssetAmount, formatUnits, showAmount } from "../amount.js";
+import type { Calls } from "../message.js";
+import type { Network } from "../network.js";
+import type { Querier } from "../node.js";
+import { type Appraised, appraiseAlone, type Market, readMarket } from "./appraise.js";
+import { chooseWay, type Policy, treasuryRefusal, type Ways } from "./choose.js";
+import type { TradeQuote, Unavailable } from "./compare.js";
+import { lossOf } from "./loss.js";
+import type { Deal, Offer } from "./ways.js";
+
+/** An order for the gateway has no calls. */
+type AnyQuote = Omit<TradeQuote, "calls"> & { calls?: Calls };
+type AnyComparison = { best?: AnyQuote | undefined; quotes: AnyQuote[]; unavailable: Unavailable[] };
+
+/** Checks a caller's limit. Plain JavaScript may give it as a number. */
+export function maxLossOf({ maxLoss }: Pick<Policy, "maxLoss">): bigint | undefined {
+  if (maxLoss === undefined) return undefined;
+  const points = Number(maxLoss);
+  if (points >= 0) return BigInt(Math.floor(Math.min(points, 10_000)));
+  throw new RangeError(`maxLoss is ${maxLoss}; it must be 0 or more basis points, such as 100n for 1%.`);
+}
+
+/** The best way that passes its limit, if there is any way. Throws `PoorPrice` about the best if none passes. */
+export function accept<Q extends Appraised<AnyQuote>>(ways: Ways<Q>, policy: Policy): Q | undefined {
+  const choice = chooseWay(ways, policy);
+  if (choice?.passes === false) throw new PoorPrice(choice.quote, choice.limit, ways);
+  return choice?.quote;
+}
+
+/** Without a limit to enforce, prices that cannot be read only cause warnings. */
+export const marketUnder = (
+  chain: Querier,
+  network: Network,
+  deals: Deal[],
+  maxLoss: bigint | undefined,
+): Promise<Market> =>
+  readMarket(chain, network, deals).catch((error) => {
+    if (maxLoss !== undefined) throw error;
+    return { prices: new Map(), coverage: "unknown" };
+  });
+
+/** Appraises the one way that a caller has asked for. Throws `PoorPrice` beyond `maxLoss`. */
+export async function acceptAlone(
+  chain: Querier,
+  network: Network,
+  offer: Offer,
+  maxLoss: bigint | undefined,
+): Promise<Appraised<Offer>> {
+  const quote = appraiseAlone(await marketUnder(chain, network, [offer], maxLoss), offer);
+  accept({ quotes: [quote], unavailable: [] }, { maxLoss, way: offer.way });
+  return quote;
+}
+
+const proceeds = ({ gets }: AnyQuote) => gets.map(showAmount).join(" and ");
+const exitOf = (comparison?: AnyComparison) =>
+  comparison?.quotes.find((quote): quote is TradeQuote => quote.way === "exit" && "calls" in quote);
+
+/** Extends the message of a trade's error with what the treasury offers instead. */
+export function withAlternatives(error: Error, comparison: AnyComparison): Error {
+  const [fits, exit] = [treasuryRefusal(comparison)?.fits, exitOf(comparison)];
+  if (fits) error.message += ` The treasury still takes ${showAmount(fits)}.`;
+  if (exit) error.message += ` Mars.exit accepts any loss, and pays ${proceeds(exit)}.`;
+  return error;
+}
+
+/** A trade would lose more than allowed. Nothing was sent. */
+export class PoorPrice extends Error {
+  override name = "PoorPrice";
+  /** The best way. For an order of the gateway, its `calls` are empty. */
+  readonly quote: TradeQuote;
+  /** What the treasury still takes, if it refuses the whole amount. */
+  readonly fits: AssetAmount | undefined;
+  /** What an exit pays for the same USDM. `Mars.exit` accepts any loss. */
+  readonly exit: TradeQuote | undefined;
+
+  constructor(quote: AnyQuote, maxLoss: bigint, comparison?: AnyComparison) {
+    const limit = `${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%`;
+    const { way, refusal, fits } = (comparison && treasuryRefusal(comparison)) ?? {};
+    const sentences = [
+      `${showAmount(quote.pays)} for ${proceeds(quote)} can lose ${limit}.`,
+      ...quote.stale.map(({ key, symbol }) =>
+        quote.fixed?.some((each) => each.key === key)
+          ? `The price of ${symbol} is only assumed, and has been paused.`
+          : `The price of ${symbol} is not current.`,
+      ),
+      refusal && `The treasury refuses to ${way}: ${refusal.message}.`,
+    ];
+    super(sentences.filter(Boolean).join(" "));
+    this.quote = { calls: [], ...quote };
+    this.fits = fits;
+    this.exit = exitOf(comparison);
+  }
+}

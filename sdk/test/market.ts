@@ -1,0 +1,77 @@
+// A deployment that answers from memory: a treasury with USDC, and one deep pool of USDC and USDM.
+
+import { type AssetId, Mars, type Query } from "../src/index.js";
+import { answered, withCoins } from "./network.js";
+
+export const network = withCoins();
+export const [usdc, usdm] = [network.asset("USDC"), network.asset("USDM")];
+
+/** Rates are in basis points of par. Every asset is worth $1. */
+const USUAL = {
+  treasury: 10_000n,
+  pool: 10_000n,
+  coverage: 10_000n,
+  /** The part of a redemption that is paid at once. */
+  paidNow: 10_000n,
+  canMint: true,
+  version: "0.19.0",
+  /** The names of the queries that fail. */
+  broken: [] as string[],
+};
+export type State = Partial<typeof USUAL>;
+
+type Fields = { amount: string; amount_out: string; usdm: string; asset: AssetId };
+
+function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
+  const { treasury, pool, coverage, paidNow, canMint, version } = { ...USUAL, ...state };
+  const times = (amount: string, rate: bigint) => `${(BigInt(amount) * rate) / 10_000n}`;
+  const cost = (amount: string, rate: bigint) => `${(BigInt(amount) * 10_000n + rate - 1n) / rate}`;
+  const minted = (amount: string, usdm: string) =>
+    canMint ? { receipt: { amount, usdm, price: "1" } } : { refusal: { code: "paused" } };
+  const swapped = (paid: string, got: string) => ({
+    receipt: { offer: { amount: paid }, ask: { amount: got }, hops: [] },
+  });
+  const assets = [usdc, usdm].map(({ id }) => ({ asset: id, decimals: 6 }));
+  const reserves = assets.map(() => "1000000000000");
+  return {
+    raw: () => ({ version }),
+    payments: () => ({ contract: network.address("payments") }),
+    inspect: () => ({ price: { median: "1", band: { low: "1" } }, path: [], verdicts: [] }),
+    assets: () => ({ assets: [{ asset: usdc.id, held: `${coverage}` }] }),
+    positions: () => ({ positions: [] }),
+    solvency: () => ({ usdm_supply: "10000" }),
+    pools: () => ({
+      pools: [{ pool: 1, kind: { constant_product: {} }, fee: { total: 0 }, assets, reserves }],
+    }),
+    pauses: () => ({ pauses: [] }),
+    simulate_pay: () => ({ receipt: {} }),
+    simulate_mint: ({ amount }) => minted(amount, times(amount, treasury)),
+    required_for_mint: ({ usdm }) => ({ simulation: minted(cost(usdm, treasury), usdm) }),
+    simulate_swap: ({ amount }) => swapped(amount, times(amount, pool)),
+    simulate_swap_exact_out: ({ amount_out }) => swapped(cost(amount_out, pool), amount_out),
+    simulate_claim_basket: ({ amount }) => ({
+      receipt: {
+        paid: [{ asset: usdc.id, amount: times(amount, treasury) }],
+        external_high: "1",
+        user_owned: "1",
+      },
+    }),
+    simulate_redeem({ usdm }) {
+      const [now, queued] = [times(usdm, paidNow), times(usdm, 10_000n - paidNow)];
+      return {
+        receipt: { usdm: now, xms: times(now, treasury), queued, price: `${10_000 / Number(treasury)}` },
+      };
+    },
+  };
+}
+
+export function marsWith(state: State): Mars {
+  const mars = new Mars(network.file);
+  mars.query = async <T>(query: Query<T>) => {
+    const [name = "", fields] = Object.entries(query.shownAs.message as object)[0] ?? [];
+    const answer = answersOf(state)[name];
+    if (!answer || state.broken?.includes(name)) throw new Error(`no answer to ${name}`);
+    return answered(query, answer(fields));
+  };
+  return mars;
+}
