@@ -1,0 +1,103 @@
+// A buyer whose USDC is on another chain, while late prices have closed minting.
+
+import { formatUnits, Mars } from "mars-sdk";
+import type { Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
+import { press, sees } from "./act";
+import { chainWithIssuer, pretendIssuer } from "./issuer";
+import { writeState } from "./orbit";
+import { start } from "./processes";
+import { Stage } from "./stage";
+
+let stage: Stage;
+let mars: Mars;
+const marsd = (line: string) => stage.chain.marsd(...line.split(" "));
+
+beforeAll(async () => {
+  const chain = await chainWithIssuer();
+  const [app, { app: url }] = await start<{ app: string }>(["app", "--port", "0"], chain.env);
+  stage = await Stage.of(chain, url, app);
+  mars = new Mars(await chain.network());
+  await chain.feed();
+  await chain.dev("increaseTime", { seconds: 200 });
+  await marsd("tx payments open Cafe --till voter --from staker --yes");
+  await chain.dev("setInterval", { milliseconds: 1_000 });
+});
+afterEach(async () => {
+  await stage.closePages();
+  expect(stage.faults.splice(0)).toEqual([]);
+});
+afterAll(() => stage?.end());
+
+/** `confirm` signs what is under review, places that order, and returns its action and the uusdc that it spent. */
+async function visit(
+  path: string,
+): Promise<{ page: Page; confirm(): Promise<{ action: object; paid: bigint }> }> {
+  const page = await stage.open("/network.json");
+  const signed = await pretendIssuer(page, stage.chain);
+  await page.goto(stage.url + path);
+  const confirm = async () => {
+    await press(page, "Confirm");
+    await expect.poll(() => signed.length, { timeout: 60_000 }).toBe(1);
+    const { token, receiver, memo } = signed[0] ?? expect.unreachable();
+    const [order, paid] = [JSON.parse(memo).mars, BigInt(token.amount)];
+    await marsd(
+      `tx wasm execute ${receiver} ${JSON.stringify({ order })} --amount ${formatUnits(paid, 6)}USDC --from deployer --yes`,
+    );
+    return { action: order.action, paid };
+  };
+  return { page, confirm };
+}
+
+async function visitInvoice(id: string): ReturnType<typeof visit> {
+  const link = (await marsd(`invoice 4.5USDM --merchant 1 --id ${id} --till voter --quiet`)).trim();
+  const opened = await visit(`/pay${link.slice(link.indexOf("#"))}`);
+  await opened.page.getByLabel("You pay: asset").click();
+  await opened.page.getByRole("dialog").getByText("USDC on Noble", { exact: true }).click();
+  return opened;
+}
+
+const held = async () => (await mars.balance(await stage.chain.addressOf("minter"), "USDM")).amount;
+const PURCHASE = "/mint?pay=100USDC@noble-1&get=USDM";
+
+test("one signature buys the USDM that the review shows", async () => {
+  const [{ page, confirm }, before] = [await visit(PURCHASE), await held()];
+  await press(page, "Swap 100 USDC");
+  const review = await page.getByRole("dialog").innerText();
+  const least = mars.network.amount(/Minimum received\s*(\S+ USDM)/.exec(review)?.[1] ?? "").amount;
+  expect(await confirm()).toMatchObject({ action: { buy: { min_out: `${least}` } }, paid: 100_000_000n });
+  expect(review).toContain(formatUnits((await held()) - before, 6));
+});
+
+test("one signature pays an invoice, with the cost and the change that the review shows", async () => {
+  const [{ page, confirm }, before] = [await visitInvoice("coffee"), await held()];
+  await press(page, "Pay 4.50 USDM");
+  const review = await page.getByRole("dialog").innerText();
+  expect(review).toContain("Swap in the pools");
+  const { action, paid } = await confirm();
+  expect(action).toHaveProperty("buy_and_pay");
+  const change = (await held()) - before;
+  expect(change).toBeGreaterThan(0n);
+  for (const amount of [paid, change]) expect(review).toContain(formatUnits(amount, 6));
+  await sees(page, /Paid on .* by you/);
+});
+
+test("with an older gateway, both pages offer the two steps", async () => {
+  const setVersion = (version: string) =>
+    writeState(stage.chain, mars.network.address("gateway"), ["contract_info"], {
+      contract: "gateway",
+      version,
+    });
+  await setVersion("0.18.0");
+  onTestFinished(() => setVersion("0.19.0"));
+  const firstStep = (page: Page) => page.getByRole("link", { name: /^Bring USDC to/ });
+
+  const invoice = (await visitInvoice("tea")).page;
+  await sees(invoice, /takes two steps\. Bring 4\.52\d+ USDC/);
+  expect(await firstStep(invoice).getAttribute("href")).toBe("/mint?pay=USDC%40noble-1&get=USDC");
+
+  const { page } = await visit(PURCHASE);
+  await sees(page, "This takes two steps. First get USDC");
+  await firstStep(page).click();
+  await sees(page, "Send 100 USDC");
+});
