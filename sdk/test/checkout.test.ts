@@ -1,8 +1,9 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import vectors from "../../tests/vectors/checkout.json" with { type: "json" };
 import {
   CheckoutError,
+  fetchRate,
   type InvoiceDetails,
   isCurrentRate,
   issueInvoice,
@@ -41,6 +42,27 @@ test.each(vectors.sources as [unknown, string][])("the source %j gives %s", asyn
   );
 });
 
+test.each(vectors.unusable_sources as [unknown, string][])(
+  "the source %j fails with %s",
+  (response, cause) => {
+    expect(() => readRate(response, "MXN", "rates.test")).toThrow(cause);
+  },
+);
+
+test("a source's response has a maximum size", async () => {
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const max = vectors.max_response;
+  const endless = new ReadableStream({ pull: (stream) => stream.enqueue(new Uint8Array(65_536)) });
+  for (const [body, cause] of [
+    ["[]".padEnd(max), "unsupported format"],
+    ["[]".padEnd(max + 1), `more than ${max} bytes`],
+    [endless, `more than ${max} bytes`],
+  ] as const) {
+    vi.stubGlobal("fetch", async () => new Response(body));
+    await expect(fetchRate("http://127.0.0.1/", "MXN")).rejects.toThrow(cause);
+  }
+});
+
 test("a typed rate lasts for a day", () => {
   const rate = { currency: "MXN", value: "17", time: now };
   expect([86_400, 86_401].map((age) => isCurrentRate(rate, now + age))).toEqual([true, false]);
@@ -50,10 +72,33 @@ test.each([
   ["85.500", "BRL", "85.50"],
   ["12.345", "TND", "12.345"],
   ["600.00", "JPY", "600"],
-  ["1.505", "ARS", "decimals"],
+  ["1.505", "ARS", "1.505"],
+  ["5067.3", "HUF", "5067.30"],
+  ["19.989999999999998", "EUR", "19.99"],
+  ["1e3", "EUR", "number"],
   ["1,500", "MXN", "number"],
 ])("a program's %s %s is %s", async (amount, currency, expected) => {
   expect(await outcome(() => plainPrice(amount, { currency, value: "5.4" }).amount)).toBe(expected);
+});
+
+test("a program's rate is rounded only if a link cannot carry it", () => {
+  const rates = [`${1 / 1.17}`, "0.850"].map((value) => plainPrice("100", { currency: "EUR", value }).rate);
+  expect(rates).toEqual(["0.854701", "0.850"]);
+});
+
+test.each(vectors.texts)("the buyer sees %j as %j", async (text, expected) => {
+  const see = async () => {
+    const { link } = await issueInvoice("", key, {
+      chainId: "mars-1",
+      contract: "mars1payments",
+      invoice: { merchant: 1, id: "a", usdm: "5000000", expiry: now },
+      details: { description: text, reference: text },
+    });
+    const seen = await verifyDetails(parseLink(link) ?? expect.unreachable(), [await publicKey(key)]);
+    expect(seen.reference).toBe(seen.description);
+    return seen.description ?? "";
+  };
+  expect(await outcome(see)).toBe(expected);
 });
 
 type Issued = [string, InvoiceDetails & { return_url?: string }, string];

@@ -1,6 +1,9 @@
 //! The checkout's shared vectors, which the TypeScript package must pass too.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpListener;
+
 use cosmwasm_std::HexBinary;
 use mars_client::checkout::{CheckoutError, Details, LocalPrice, Rate};
 use mars_client::invoice::SignedInvoice;
@@ -46,6 +49,49 @@ fn sources() {
     for (response, expected) in vectors::<Vec<(Value, String)>>("sources") {
         let rate = Rate::read(&response, "MXN".parse().unwrap(), vectors("now"));
         assert_eq!(outcome(rate.map(|rate| rate.value)), expected, "{response}");
+    }
+}
+
+#[test]
+fn unusable_sources() {
+    for (response, cause) in vectors::<Vec<(Value, String)>>("unusable_sources") {
+        let error = Rate::read(&response, "MXN".parse().unwrap(), vectors("now")).unwrap_err();
+        assert!(
+            matches!(&error, CheckoutError::Source(text) if text.contains(&cause)),
+            "{response}: {error}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_response_has_a_maximum_size() {
+    let max: usize = vectors("max_response");
+    for (size, cause) in [(max, "unsupported format".into()), (max + 1, format!("more than {max} bytes"))] {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        std::thread::spawn(move || {
+            let (mut stream, _) = listener.accept()?;
+            BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty);
+            write!(stream, "HTTP/1.0 200 OK\r\n\r\n[{}]", " ".repeat(size - 2))
+        });
+        let error = Rate::fetch(&url, "MXN".parse().unwrap(), 0).await.unwrap_err();
+        assert!(error.to_string().contains(&cause), "{error}");
+    }
+}
+
+#[test]
+fn texts_as_the_buyer_sees_them() {
+    for [text, expected] in vectors::<Vec<[String; 2]>>("texts") {
+        let details =
+            Details { description: Some(text.clone()), reference: Some(text), ..Details::default() };
+        let invoice = Invoice { merchant: 1, id: "a".into(), usdm: 5_000_000u128.into(), expiry: 0 };
+        let seen = details.issue(&till(), "mars-1", "mars1payments", invoice).map(|issued| {
+            let keys = [till().public().to_bytes().into()];
+            let seen = Details::verify(&issued.link(""), &issued.signed, &keys).unwrap();
+            assert_eq!(seen.description, seen.reference);
+            seen.description.unwrap_or_default()
+        });
+        assert_eq!(outcome(seen), expected);
     }
 }
 

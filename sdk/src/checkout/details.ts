@@ -22,11 +22,22 @@ export type IssuedInvoice = { link: string; invoice: Invoice; details: InvoiceDe
 type Unsigned = Pick<SignedInvoice, "chainId" | "contract" | "invoice">;
 
 /** Ends the id of an invoice with details. The chain verifies the id, so nobody can remove them unnoticed. */
-const MARK = "._d";
+export const DETAILS_MARK = "._d";
 const MAX_ID = 48;
 const SIGNATURE_BYTES = 64;
 /** Control, invisible and bidirectional characters. Persian and emoji need the joiners, so those are allowed. */
 const HIDDEN = /[\p{Cc}\p{Cs}\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff]/u;
+/** Hints for wrapping and direction, as in Thai text or a price formatted for Hebrew. An override is no mere hint. */
+const HINTS = /[\u061c\u200b\u200e\u200f\u202a-\u202c\u2060\u2066-\u2069\ufeff]/g;
+const BREAK = /[\t-\r\u0085\u2028\u2029]/;
+
+const oneLine = (text: string | undefined): string | undefined =>
+  text
+    ?.replace(HINTS, "")
+    .split(BREAK)
+    .map((part) => part.trim())
+    .filter(Boolean)
+    .join(" ");
 
 function line(field: string, typed: string | undefined, max: number): string {
   const text = (typed ?? "").replace(/^\p{White_Space}+|\p{White_Space}+$/gu, "");
@@ -69,7 +80,7 @@ function returnLink(typed: string | undefined): string {
 }
 
 /** Validates details, trims them, and leaves out the empty ones. */
-function checked(details: InvoiceDetails, { usdm }: Invoice): InvoiceDetails {
+function checked(details: InvoiceDetails, usdm: string): InvoiceDetails {
   const description = line("description", details.description, 140);
   const reference = line("reference", details.reference, 64);
   const returnUrl = returnLink(details.returnUrl);
@@ -91,6 +102,13 @@ function checked(details: InvoiceDetails, { usdm }: Invoice): InvoiceDetails {
   };
 }
 
+/** Details as an invoice of `usdm` carries them. Only the issuer tidies text: a buyer's client refuses what is hidden. */
+export const tidyDetails = (details: InvoiceDetails, usdm: string): InvoiceDetails =>
+  checked(
+    { ...details, description: oneLine(details.description), reference: oneLine(details.reference) },
+    usdm,
+  );
+
 const signedText = (unsigned: Unsigned, lines: string) =>
   `mars-details-1\n${invoiceText(unsigned)}\n${lines}`;
 
@@ -100,14 +118,14 @@ export async function issueInvoice(
   key: TillKey,
   { chainId, contract, ...request }: Unsigned & { details?: InvoiceDetails | undefined },
 ): Promise<IssuedInvoice> {
-  const details = checked(request.details ?? {}, request.invoice);
-  const mark = Object.keys(details).length > 0 ? MARK : "";
+  const details = tidyDetails(request.details ?? {}, request.invoice.usdm);
+  const mark = Object.keys(details).length > 0 ? DETAILS_MARK : "";
   const { id } = request.invoice;
   const max = MAX_ID - mark.length;
-  if (!/^[\w.-]+$/.test(id) || id.length > max || id.endsWith(MARK)) {
+  if (!/^[\w.-]+$/.test(id) || id.length > max || id.endsWith(DETAILS_MARK)) {
     throw new CheckoutError(
       "id",
-      `The invoice id ${JSON.stringify(id)} must have 1 to ${max} characters from A-Z a-z 0-9 . _ - and not end in ${MARK}.`,
+      `The invoice id ${JSON.stringify(id)} must have 1 to ${max} characters from A-Z a-z 0-9 . _ - and not end in ${DETAILS_MARK}.`,
     );
   }
   const invoice = { ...request.invoice, id: id + mark };
@@ -124,7 +142,7 @@ export async function issueInvoice(
 
 /** Whether a link has details, or should have. */
 export const hasDetails = ({ invoice, attachment }: SignedInvoice): boolean =>
-  attachment !== undefined || invoice.id.endsWith(MARK);
+  attachment !== undefined || invoice.id.endsWith(DETAILS_MARK);
 
 /** The details of a link, if one of the merchant's `keys` signed them for this invoice. Throws `CheckoutError` if not. */
 export async function verifyDetails(signed: SignedInvoice, keys: string[]): Promise<InvoiceDetails> {
@@ -148,7 +166,7 @@ export async function verifyDetails(signed: SignedInvoice, keys: string[]): Prom
   // Anyone can open a shop, so a signature does not make the text safe.
   return checked(
     { description, reference, returnUrl, ...(currency && { price: { currency, amount, rate } }) },
-    invoice,
+    invoice.usdm,
   );
 }
 

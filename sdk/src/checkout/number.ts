@@ -1,9 +1,15 @@
 // Numbers as a shop's staff type them, whatever their keyboard and their browser's language.
 
+import { formatUnits } from "../amount.js";
 import { CheckoutError } from "./error.js";
 
-/** `mark` is the customary decimal mark, or null if customs differ. */
-export type Notation = { decimals: number; mark: string | null };
+export type Notation = {
+  decimals: number;
+  /** The customary decimal mark, or null if customs differ. */
+  mark: string | null;
+  /** Whether a total may have cents, although daily life has none. ISO 4217 keeps them for forints, for example. */
+  cents?: boolean | undefined;
+};
 
 const MAX_DIGITS = 15;
 /** The zeros of Arabic, Persian, Devanagari, Bengali, Thai and full-width digits. */
@@ -26,8 +32,8 @@ function reading(text: string, mark: string): [string, string] | undefined {
   return [whole.replace(/\D/g, ""), part];
 }
 
-/** A positive number with either decimal mark, in units of its last decimal. */
-export function readNumber(typed: string, { decimals, mark }: Notation): bigint {
+/** A positive number with either decimal mark, as a plain decimal. */
+export function readNumber(typed: string, { decimals, mark, cents }: Notation): string {
   const text = [...typed].map(toAscii).join("").trim();
   const quoted = JSON.stringify(typed);
   let found = reading(text, ".") ?? reading(text, ",") ?? reading(text, "\u066b");
@@ -56,12 +62,23 @@ export function readNumber(typed: string, { decimals, mark }: Notation): bigint 
   if (found === undefined || found[0].length > MAX_DIGITS) throw invalid();
   // Shop software writes 600.00 for yen, too.
   const part = /^00?$/.test(found[1]) ? "" : found[1];
-  if (part.length > decimals) {
-    throw new CheckoutError("decimals", `${quoted} has too many decimals; the maximum is ${decimals}.`, {
-      decimals,
+  const max = cents ? 2 : decimals;
+  if (part.length > max) {
+    throw new CheckoutError("decimals", `${quoted} has too many decimals; the maximum is ${max}.`, {
+      decimals: max,
     });
   }
-  const units = BigInt(found[0] + part.padEnd(decimals, "0"));
-  if (units === 0n) throw invalid();
-  return units;
+  if (!/[1-9]/.test(found[0] + part)) throw invalid();
+  return `${found[0] || 0}.${part || 0}`;
+}
+
+/** A plain decimal with at most the six decimals that a link can carry, and without needless zeros. */
+export function rounded(plain: string): string {
+  const [, whole = "0", part = ""] = /^(\d{1,15})(?:\.(\d+))?$/.exec(plain) ?? [];
+  const millionths = (BigInt(whole + part.padEnd(7, "0").slice(0, 7)) + 5n) / 10n;
+  if (millionths > 0n) return formatUnits(millionths, 6);
+  throw new CheckoutError(
+    "number",
+    `${JSON.stringify(plain)} is not a number like 1234.5, of at least 0.000001 and up to ${MAX_DIGITS} digits.`,
+  );
 }

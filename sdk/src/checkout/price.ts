@@ -1,9 +1,9 @@
 // Prices in a shop's own currency. The buyer always owes USDM.
 
-import { formatUnits, parseUnits } from "../amount.js";
+import { parseUnits } from "../amount.js";
 import { CURRENCIES } from "../schema/currencies.js";
 import { CheckoutError } from "./error.js";
-import { type Notation, readNumber } from "./number.js";
+import { type Notation, readNumber, rounded } from "./number.js";
 import { isCurrentRate, type Rate } from "./rate.js";
 
 /** Such as `{ currency: "MXN", amount: "85.50", rate: "17.1" }`. The rate is in units of the currency per USDM. */
@@ -19,17 +19,14 @@ export const currencyCodes = (): string[] => CURRENCIES.flatMap(({ codes }) => c
 export const localPrice = (typed: string, rate: Rate, now?: number): LocalPrice =>
   priceAt(rate, now, (notation) => readNumber(typed, notation));
 
-/** Like `localPrice`, for an amount from a program: "85.500" is eighty-five and a half in every currency. */
+/**
+ * Like `localPrice`, for an amount from a program: "85.500" is eighty-five and a half in every currency. It may have
+ * more decimals than the currency, and is rounded to six.
+ */
 export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice =>
-  priceAt(rate, now, ({ decimals }) => {
-    const [units, step] = [millionths(plain), 10n ** BigInt(6 - decimals)];
-    if (units % step === 0n) return units / step;
-    throw new CheckoutError("decimals", `"${plain}" has too many decimals; the maximum is ${decimals}.`, {
-      decimals,
-    });
-  });
+  priceAt(rate, now, () => plain);
 
-function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation) => bigint): LocalPrice {
+function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation) => string): LocalPrice {
   const currency = rate.currency.toUpperCase();
   const notation = CURRENCIES.find(({ codes }) => codes.split(" ").includes(currency));
   if (notation === undefined) {
@@ -42,10 +39,10 @@ function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation)
       `The rate of ${rate.value} ${currency} is not current: it is dated ${dated}.`,
     );
   }
-  const { decimals } = notation;
-  const [whole = "", part = ""] = formatUnits(read(notation), decimals).split(".");
+  const [whole = "", part = ""] = rounded(read(notation)).split(".");
+  const decimals = notation.decimals || (part ? 2 : 0);
   const amount = decimals === 0 ? whole : `${whole}.${part.padEnd(decimals, "0")}`;
-  const price = { currency, amount, rate: rate.value };
+  const price = { currency, amount, rate: /\.\d{7}/.test(rate.value) ? rounded(rate.value) : rate.value };
   usdmOf(price);
   return price;
 }

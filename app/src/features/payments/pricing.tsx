@@ -4,6 +4,7 @@ import { currencyCodes, fetchRate, isCurrentRate, parseRate, type Rate, sourceHo
 import { attempt, formatRate } from "../../actions/invoice-details";
 import { t } from "../../i18n";
 import { language } from "../../i18n/language";
+import { formatPrice, parseDecimal } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { useApp, useLoad } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
@@ -23,6 +24,10 @@ type Pricing = {
 
 const REFRESH_MS = 600_000;
 const clock = () => Math.floor(Date.now() / 1000);
+
+/** Euros and pounds are usually quoted this way around, so it exposes a rate that was typed upside down. */
+const inverse = ({ currency, value }: Rate): string =>
+  `1 ${currency} = ${formatPrice(parseDecimal("1") ** 2n / parseDecimal(value))} USDM`;
 
 export function usePricing(merchant: number): Pricing {
   const [settings, store] = useStored<Settings>(
@@ -106,6 +111,7 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
             value={typed}
             onChange={({ target }) => store({ ...settings, typed: target.value, time: clock() })}
           />
+          {rate && <p>{inverse(rate)}</p>}
         </>
       )}
       {problem && <p className="note bad">{problem}</p>}

@@ -60,7 +60,10 @@ impl Details {
         contract: &str,
         mut invoice: Invoice,
     ) -> Result<Issued, CheckoutError> {
-        let details = self.checked(&invoice)?;
+        // Only the issuer tidies text: a buyer's client refuses what is hidden.
+        let [description, reference] =
+            [&self.description, &self.reference].map(|text| text.as_deref().map(one_line));
+        let details = Self { description, reference, ..self }.checked(&invoice)?;
         let mark = if details.is_empty() { "" } else { DETAILS_MARK };
         let max = MAX_ID - mark.len();
         if !(1..=max).contains(&invoice.id.len()) || invoice.id.ends_with(DETAILS_MARK) {
@@ -144,6 +147,17 @@ fn is_signed(text: &str, signature: &[u8], keys: &[HexBinary]) -> bool {
     let signature = signature.normalize_s().unwrap_or(signature);
     let mut keys = keys.iter().filter_map(|key| VerifyingKey::from_sec1_bytes(key).ok());
     keys.any(|key| key.verify(text.as_bytes(), &signature).is_ok())
+}
+
+fn one_line(text: &str) -> String {
+    let text = text.replace(is_hint, "");
+    let parts = text.split(|character| matches!(character, '\t'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}'));
+    parts.map(str::trim).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// Hints for wrapping and direction, as in Thai text or a price formatted for Hebrew. An override is no mere hint.
+fn is_hint(character: char) -> bool {
+    matches!(u32::from(character), 0x61c | 0x200b | 0x200e | 0x200f | 0x202a..=0x202c | 0x2060 | 0x2066..=0x2069 | 0xfeff)
 }
 
 fn line(field: &'static str, typed: Option<&str>, max: usize) -> Result<Option<String>, CheckoutError> {

@@ -2,6 +2,7 @@ use cosmwasm_std::Uint128;
 
 use super::DETAILS_MARK;
 use super::number::MAX_DIGITS;
+use super::rate::MAX_AGE_DAYS;
 use crate::Error;
 use crate::moment::utc;
 
@@ -21,7 +22,7 @@ pub enum CheckoutError {
     Range(String),
     #[error("the rate source {0}")]
     Source(String),
-    #[error("the source's rate of {rate} is dated {}, which is not within the last 4 days", utc(*time))]
+    #[error("the source's rate of {rate} is dated {}, which is not within the last {MAX_AGE_DAYS} days", utc(*time))]
     OldRate { rate: String, time: u64 },
     #[error("the {field} has {length} characters; the maximum is {max}")]
     Length { field: &'static str, length: usize, max: usize },

@@ -1,5 +1,6 @@
 //! Numbers as a shop's staff type them, whatever their keyboard.
 
+use cosmwasm_std::Decimal;
 use serde::Deserialize;
 
 use super::CheckoutError;
@@ -14,12 +15,15 @@ pub struct Notation {
     pub decimals: usize,
     /// The customary decimal mark. None if customs differ.
     pub mark: Option<char>,
+    /// Whether a total may have cents, although daily life has none. ISO 4217 keeps them for forints, for example.
+    #[serde(default)]
+    pub cents: bool,
 }
 
 impl Notation {
     /// Reads a positive number with either decimal mark, and writes it with a point and all its decimals.
     pub fn read(self, typed: &str) -> Result<String, CheckoutError> {
-        let Self { decimals, mark } = self;
+        let Self { decimals, mark, cents } = self;
         let text: String = typed.chars().map(to_ascii).collect();
         let text = text.trim();
         let invalid = || CheckoutError::Number(typed.into());
@@ -47,11 +51,19 @@ impl Notation {
         }
         // Shop software writes 600.00 for yen, too.
         let part = if matches!(part, "0" | "00") { "" } else { part };
+        let decimals = if cents && !part.is_empty() { 2 } else { decimals };
         if part.len() > decimals {
             return Err(CheckoutError::Decimals { typed: typed.into(), max: decimals });
         }
         Ok(joined(&format!("{:0>1}", whole.trim_start_matches('0')), '.', &format!("{part:0<decimals$}")))
     }
+}
+
+/// A plain decimal with at most the six decimals that a link can carry, and without needless zeros. None for zero.
+pub fn rounded(plain: &str) -> Option<String> {
+    let (whole, part) = plain.split_once('.').unwrap_or((plain, ""));
+    let millionths = format!("{whole}{part:0<7.7}").parse::<u128>().ok()?.checked_add(5)? / 10;
+    Decimal::from_atomics(millionths, 6).ok().filter(|value| !value.is_zero()).map(|value| value.to_string())
 }
 
 fn joined(whole: &str, mark: char, part: &str) -> String {

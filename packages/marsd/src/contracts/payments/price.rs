@@ -3,7 +3,7 @@
 use std::time::UNIX_EPOCH;
 
 use clap::Args;
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Decimal, Fraction, Uint128};
 use mars_client::checkout::{Currency, LocalPrice, Rate};
 use unicode_normalization::UnicodeNormalization;
 
@@ -16,10 +16,10 @@ use crate::output::figures::utc;
 pub struct PriceArgs {
     /// Amount due, like 12.5USDM, or a price in your currency, like 85.50MXN or 600JPY
     amount: String,
-    /// Units of your currency per USDM, like 17.1
+    /// Units of your currency per USDM, like 17.1 for MXN or 0.85 for EUR
     #[arg(long, conflicts_with = "rate_source")]
     rate: Option<String>,
-    /// Take the rate from this JSON service; it must be at most 4 days old
+    /// Take the rate from this JSON service; it must be at most 7 days old
     #[arg(long, value_name = "URL")]
     rate_source: Option<String>,
 }
@@ -50,10 +50,21 @@ impl PriceArgs {
         };
         if let Some(time) = rate.time {
             context.say(format!("the source's rate is dated {}", utc(time)));
+        } else if let Some(worth) = inverse(&rate.value) {
+            // Euros and pounds are usually quoted the other way around.
+            context.say(format!("at this rate, 1 {} = {worth} USDM", rate.currency));
         }
         let price = LocalPrice::new(number, &rate)?;
         Ok((price.usdm()?, Some(price)))
     }
+}
+
+/// One divided by a rate, cut off after two decimals or two significant digits, whichever comes later.
+fn inverse(rate: &str) -> Option<String> {
+    let exact = rate.parse::<Decimal>().ok()?.inv()?.to_string();
+    let last =
+        exact.find(|digit| !matches!(digit, '0' | '.'))?.max(exact.find('.').unwrap_or(exact.len()) + 1) + 1;
+    Some(exact.chars().take(last + 1).collect())
 }
 
 /// The number in a price, and the currency whose code comes before or after it.
