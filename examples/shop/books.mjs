@@ -1,9 +1,12 @@
-// Orders, and the notifications about them. Both are in one file, so a crash cannot keep one without the other.
+// Orders, the notifications about them, and how far the chain was read. Changes that belong together share a line of
+// the journal, so a crash cannot keep one without the other. Nothing changes in memory before it is on the disk.
 
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 
-import { replaceFile } from "./disk.mjs";
+import { openJournal } from "./journal.mjs";
+import { Queue } from "./queue.mjs";
+
+/** @import { PaymentResponse } from "../../sdk/dist/schema/payments.js" */
 
 /**
  * @typedef {object} OrderState Amounts are in uusdm.
@@ -17,103 +20,254 @@ import { replaceFile } from "./disk.mjs";
  * @property {string} [refunded]
  */
 /** @typedef {OrderState & import("../../sdk/dist/index.js").InvoiceDetails} Order */
-/** @typedef {{ id: string, order: string, body: string, failures: number }} Notification */
+/** @typedef {"order.paid" | "order.wrong_amount" | "order.refunded" | "order.expired"} EventType */
+/** @typedef {{ id: string, order: string, body: string }} Notification */
+/** @typedef {{ count: number, total: string }} RefundsRead */
+/**
+ * @typedef {object} EarlierBooks
+ * @property {Record<string, Order>} [orders]
+ * @property {Record<string, string>} [payouts]
+ * @property {Notification[]} [outbox] In 0.18.0.
+ * @property {string[]} [untold] In 0.17.0: the ids of the orders to announce.
+ */
+/**
+ * @typedef {{ id: string, order: Order, fragment?: string, events?: EventType[], timestamp?: string }} OrderChange
+ * @typedef {{ shop: string, payout?: string, reset?: true, invoices?: string[], refunds?: RefundsRead }} ShopChange
+ * @typedef {OrderChange | ShopChange | { id: string, delivered: string }} Change
+ */
 
-/** @param {Order} order */
-const paymentType = ({ paid }) => (paid ? "order.paid" : "order.wrong_amount");
+/** Per poll, so that a backlog does not hold up orders and payments. */
+const MAX_EXPIRIES = 1_000;
+const NO_REFUNDS = { count: 0, total: "0" };
+
+/** @type {(order: Order) => EventType[]} */
+const paymentEvents = ({ paid, refunded }) => {
+  const type = paid ? "order.paid" : "order.wrong_amount";
+  return refunded === "0" ? [type] : [type, "order.refunded"];
+};
 
 export class Books {
-  /** @type {Record<string, Order>} By invoice id. */
-  orders;
-  /** @type {Record<string, string>} The accepted payout address of each shop. */
-  payouts;
-  /** @type {Set<Notification>} What the webhook has not accepted yet, oldest first. */
-  outbox;
-  #file;
+  /** @type {Record<string, Order>} By invoice id. No prototype, because "constructor" is a valid id. */
+  orders = Object.create(null);
+  /** @type {Map<string, string>} The link of each order whose id the shop chose, from its `#`. */
+  fragments = new Map();
+  /** @type {Map<string, Notification[]>} What the webhook has not accepted yet, by order, oldest first. */
+  outbox = new Map();
+  /** @type {string | undefined} The accepted payout address. Undefined until the shop's first order. */
+  payout;
+  /** @type {Map<string, number>} The number of each payment that was read, by invoice id, also of other tills. */
+  payments = new Map();
+  /** @type {RefundsRead} */
+  refunds = NO_REFUNDS;
+  /** @type {(order: string) => void} */
+  onNotification = () => {};
+  /** @type {Queue<string>} By expiry. It may hold orders that were paid since. */
+  #expiring = new Queue();
+  /** @type {(changes: Change[]) => void} */
+  #append = () => {
+    throw new Error("the books are not open");
+  };
   #notifies;
 
   /**
-   * @param {string} file
-   * @param {{ notifies: boolean }} options
+   * @param {string} shop Chain, contract and merchant. The folder may have served others before.
+   * @param {EarlierBooks} earlier
+   * @param {(type: EventType) => boolean} notifies
    */
-  constructor(file, { notifies }) {
-    const stored = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
-    // No prototype, because "constructor" is a valid invoice id.
-    this.orders = Object.assign(Object.create(null), stored.orders);
-    this.payouts = stored.payouts ?? {};
-    this.outbox = new Set(stored.outbox);
-    this.#file = file;
+  constructor(shop, { orders, payouts, outbox = [], untold = [] }, notifies) {
+    this.shop = shop;
+    this.payout = payouts?.[shop];
     this.#notifies = notifies;
-    // Before 0.18.0, the file listed only the ids of the orders to announce.
-    for (const id of stored.untold ?? []) {
+    Object.assign(this.orders, orders);
+    for (const notification of outbox) this.#enqueue(notification);
+    for (const id of untold) {
       const order = this.orders[id];
-      if (order === undefined) continue;
-      this.#enqueue(paymentType(order), id, order);
-      if (order.refunded !== "0") this.#enqueue("order.refunded", id, order);
+      if (order)
+        this.#apply({ id, order, events: paymentEvents(order), timestamp: new Date().toISOString() });
     }
   }
 
-  save() {
-    const { orders, payouts, outbox } = this;
-    replaceFile(this.#file, JSON.stringify({ orders, payouts, outbox: [...outbox] }, null, 2));
+  /** @param {string} journal */
+  async open(journal) {
+    this.#append = await openJournal(journal, (/** @type {Change[]} */ changes) => {
+      for (const change of changes) this.#apply(change);
+    });
+    for (const id in this.orders) this.#watch(id);
   }
 
   /**
-   * Books whatever is new about these payments.
-   * @param {string} shop
-   * @param {import("../../sdk/dist/schema/payments.js").PaymentResponse[]} payments
+   * @param {string} id
+   * @param {Order} order
+   * @param {string} [fragment]
    */
-  book(shop, payments) {
-    let changed = false;
-    for (const { invoice, payer, usdm, refunded } of payments) {
-      const order = this.orders[invoice];
-      if (order === undefined || (order.shop ?? shop) !== shop) continue;
-      const isNew = order.received === undefined;
-      const isRefund = BigInt(refunded) > BigInt(order.refunded ?? 0);
-      if (!isNew && !isRefund) continue;
+  add(id, order, fragment) {
+    this.#commit([{ id, order, fragment }]);
+    this.#watch(id);
+  }
+
+  /** @param {string} payout */
+  acceptPayout(payout) {
+    this.#commit([{ shop: this.shop, payout }]);
+  }
+
+  /** @param {Notification} notification */
+  markDelivered({ id, order }) {
+    this.#commit([{ id: order, delivered: id }]);
+  }
+
+  /** Forgets how far the chain was read, but no order. */
+  rewind() {
+    this.#commit([{ shop: this.shop, reset: true }]);
+  }
+
+  /** @param {PaymentResponse[]} payments Those that follow the ones already read. */
+  bookPayments(payments) {
+    if (payments.length === 0) return;
+    const changes = payments.flatMap(({ invoice, payer, usdm, refunded }) => {
+      const known = this.#own(invoice);
+      if (known === undefined || known.received !== undefined) return this.#refund({ invoice, refunded });
       // Any till of the merchant can sign the id of an order, so the amount has to match too.
-      Object.assign(order, {
-        paid: usdm === order.usdm,
+      const order = {
+        ...known,
+        paid: usdm === known.usdm,
         payer,
         received: usdm,
         refunded,
         expired: undefined,
-      });
-      if (this.#notifies && isNew) this.#enqueue(paymentType(order), invoice, order);
-      if (this.#notifies && isRefund) this.#enqueue("order.refunded", invoice, order);
-      console.log(`order ${invoice}: ${usdm} of ${order.usdm} uusdm paid by ${payer}, ${refunded} refunded`);
-      changed = true;
-    }
-    if (changed) this.save();
+      };
+      return this.#announced(invoice, order, paymentEvents(order));
+    });
+    this.#commit([...changes, { shop: this.shop, invoices: payments.map(({ invoice }) => invoice) }]);
+  }
+
+  /**
+   * @param {{ invoice: string, refunded: string }[]} totals Of payments that were booked, oldest first.
+   * @param {RefundsRead} [refunds]
+   */
+  bookRefunds(totals, refunds) {
+    const changes = totals.flatMap((total) => this.#refund(total));
+    this.#commit(refunds ? [...changes, { shop: this.shop, refunds }] : changes);
   }
 
   /**
    * Marks the orders that nobody can pay anymore.
-   * @param {string} shop
    * @param {number} time The time of a block up to which all payments are booked, in whole seconds.
    */
-  expire(shop, time) {
-    let changed = false;
-    for (const [id, order] of Object.entries(this.orders)) {
-      const isOpen = order.shop === shop && order.received === undefined && !order.expired;
-      if (!isOpen || time <= (order.expiry ?? time)) continue;
-      order.expired = true;
-      if (this.#notifies) this.#enqueue("order.expired", id, order);
-      changed = true;
+  expire(time) {
+    const changes = [];
+    while (changes.length < MAX_EXPIRIES) {
+      const id = this.#expiring.takeBelow(time);
+      if (id === undefined) break;
+      const order = this.#unsettled(id);
+      if (order) changes.push(this.#announced(id, { ...order, expired: true }, ["order.expired"]));
     }
-    if (changed) this.save();
+    try {
+      this.#commit(changes);
+    } catch (error) {
+      for (const { id } of changes) this.#watch(id);
+      throw error;
+    }
+  }
+
+  /** @param {string} id */
+  #own(id) {
+    const order = this.orders[id];
+    return (order?.shop ?? this.shop) === this.shop ? order : undefined;
+  }
+
+  /** @param {string} id */
+  #unsettled(id) {
+    const order = this.#own(id);
+    return order?.received === undefined && !order?.expired ? order : undefined;
+  }
+
+  /** @param {string} id */
+  #watch(id) {
+    const expiry = this.#unsettled(id)?.expiry;
+    if (expiry !== undefined) this.#expiring.add(id, expiry);
+  }
+
+  /** @param {{ invoice: string, refunded: string }} total */
+  #refund({ invoice, refunded }) {
+    const order = this.#own(invoice);
+    if (order?.refunded === undefined || BigInt(refunded) <= BigInt(order.refunded)) return [];
+    return [this.#announced(invoice, { ...order, refunded }, ["order.refunded"])];
   }
 
   /**
-   * @param {string} type
+   * @param {string} id
+   * @param {Order} order
+   * @param {EventType[]} events
+   */
+  #announced(id, order, events) {
+    return { id, order, events: events.filter(this.#notifies), timestamp: new Date().toISOString() };
+  }
+
+  /** @param {Change[]} changes */
+  #commit(changes) {
+    if (changes.length === 0) return;
+    this.#append(changes);
+    for (const change of changes) this.#apply(change);
+    for (const { id, order, events } of changes.filter((change) => "order" in change)) {
+      const { received, usdm, payer, refunded } = order;
+      if (received)
+        console.log(`order ${id}: ${received} of ${usdm} uusdm paid by ${payer}, ${refunded} refunded`);
+      if (events?.length) this.onNotification(id);
+    }
+  }
+
+  /** @param {Change} change */
+  #apply(change) {
+    if ("order" in change) this.#applyToOrder(change);
+    else if ("delivered" in change) this.#dequeue(change.id, change.delivered);
+    else if (change.shop === this.shop) this.#applyToShop(change);
+  }
+
+  /** @param {ShopChange} change */
+  #applyToShop({ payout = this.payout, reset, invoices = [], refunds = this.refunds }) {
+    this.payout = payout;
+    this.refunds = reset ? NO_REFUNDS : refunds;
+    if (reset) this.payments.clear();
+    for (const invoice of invoices) this.payments.set(invoice, this.payments.size + 1);
+  }
+
+  /** @param {OrderChange} change */
+  #applyToOrder({ id, order, fragment, events = [], timestamp }) {
+    // Another till issued the id again and was paid, so an expiry that still waits is no longer true.
+    if (this.orders[id]?.expired) this.#dequeue(id, this.#eventId("order.expired", id, order));
+    this.orders[id] = order;
+    if (fragment) this.fragments.set(id, fragment);
+    for (const type of events) {
+      const body = JSON.stringify({ type, timestamp, id, ...order });
+      this.#enqueue({ id: this.#eventId(type, id, order), order: id, body });
+    }
+  }
+
+  /**
+   * An event keeps its id even if the books are restored from a backup, so that the receiver can skip it.
+   * @param {EventType} type
    * @param {string} id
    * @param {Order} order
    */
-  #enqueue(type, id, order) {
-    // An event keeps its id even if the books are restored from a backup, so that the receiver can skip it.
-    const event = [type, id, type === "order.refunded" ? order.refunded : ""].join();
-    const hash = createHash("sha256").update(event).digest("hex").slice(0, 32);
-    const body = JSON.stringify({ type, timestamp: new Date().toISOString(), id, ...order });
-    this.outbox.add({ id: `msg_${hash}`, order: id, body, failures: 0 });
+  #eventId(type, id, { refunded, shop }) {
+    const event = [type, id, type === "order.refunded" ? refunded : ""];
+    // Two shops can choose the same id, and share a receiver.
+    if (this.fragments.has(id)) event.push(shop);
+    return `msg_${createHash("sha256").update(event.join()).digest("hex").slice(0, 32)}`;
+  }
+
+  /** @param {Notification} notification */
+  #enqueue(notification) {
+    this.outbox.set(notification.order, [...(this.outbox.get(notification.order) ?? []), notification]);
+  }
+
+  /**
+   * @param {string} order
+   * @param {string} eventId
+   */
+  #dequeue(order, eventId) {
+    const rest = this.outbox.get(order)?.filter(({ id }) => id !== eventId);
+    if (rest?.length) this.outbox.set(order, rest);
+    else this.outbox.delete(order);
   }
 }

@@ -22,6 +22,14 @@ export function replaceFile(file, text, mode) {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.new`, text, { mode, flush: true });
   renameSync(`${file}.new`, file);
+  syncName(file);
+}
+
+/**
+ * Makes a new file's entry in its folder durable.
+ * @param {string} file
+ */
+export function syncName(file) {
   if (process.platform === "win32") return; // It cannot sync a folder.
   const folder = openSync(dirname(file), "r");
   try {

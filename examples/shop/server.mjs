@@ -1,84 +1,72 @@
 // A small shop that is paid in USDM. It signs invoices, waits for their payments, and notifies a webhook. Its books are
-// in a file, so after a crash it continues where it stopped. docs/guides/shop.md shows how to run it.
+// in a folder, so after a crash it continues where it stopped. docs/guides/shop.md shows how to run it.
 
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { homedir } from "node:os";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseArgs } from "node:util";
 
-// In your own project, import from "mars-sdk". Here, scripts/start or sdk/build has compiled it.
-import { Mars } from "../../sdk/dist/index.js";
-import { Books } from "./books.mjs";
-import { secretIn } from "./disk.mjs";
-import { Notifier, newSecret } from "./notifier.mjs";
+import { Unreachable } from "../../sdk/dist/index.js";
+import { BadSetting, load } from "./errors.mjs";
+import { filesIn, openBooks, openKeys } from "./folder.mjs";
+import { checkedBlock, follow } from "./follower.mjs";
+import { Notifier } from "./notifier.mjs";
+import { Rates } from "./rates.mjs";
 import { answer } from "./routes.mjs";
+import { openNetwork, readSettings } from "./settings.mjs";
 import { openShop } from "./shop.mjs";
-import { openTill } from "./till.mjs";
 
 const POLL_EVERY_MS = 1_000;
 
-const home = process.env.MARSD_HOME ?? join(homedir(), ".marsd");
-const { values: options } = parseArgs({
-  options: {
-    folder: { type: "string", default: "shop" }, // the till key, the webhook's secret and the books
-    network: { type: "string", default: join(home, "network.json") },
-    merchant: { type: "string" },
-    payout: { type: "string" }, // accepts a new payout address of the merchant
-    webhook: { type: "string" }, // gets a POST when an order is paid, expires or is refunded
-    "rate-source": { type: "string" }, // exchange rates, for orders that give none
-    port: { type: "string", default: "8300" },
-    page: { type: "string", default: "http://127.0.0.1:8180/" }, // shows the invoice to the customer
-  },
-});
-const { folder, network, merchant, payout, webhook, page } = options;
+/** @type {(shop: import("./routes.mjs").Shop, port: number) => Promise<string>} */
+async function listen(shop, port) {
+  const server = createServer(async (request, response) => {
+    const { status, headers, body } = await answer(shop, request);
+    response.writeHead(status, headers).end(body);
+  });
+  await load(`--port ${port}`, () => once(server.listen(port, "127.0.0.1"), "listening"));
+  return `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
+}
 
-/**
- * Opens a file, or exits with an error that names it.
- * @type {<T>(file: string, open: (file: string) => T) => T}
- */
-function load(file, open) {
-  try {
-    return open(file);
-  } catch (error) {
-    console.error(`${file} cannot be used: ${error}`);
-    return process.exit(3);
+async function main() {
+  const settings = await readSettings();
+  const { folder, merchant, payout, webhook, rateSource, page } = settings;
+  const { till, secret } = await openKeys(folder);
+  if (merchant === undefined)
+    return console.log(`marsd tx payments open "My shop" --till ${till.publicKey} --from minter`);
+
+  const { mars, contract } = await openNetwork(settings);
+  const files = filesIn(folder);
+  const books = await openBooks(folder, `${mars.network.file.chain_id}/${contract}/${merchant}`, settings);
+  const notifier = webhook ? await load(files.secret, () => new Notifier(books, webhook, secret)) : undefined;
+  const rates = rateSource ? new Rates(rateSource, files.rates) : undefined;
+  const shop = openShop({ mars, merchant, till, books, rates, page, payout });
+
+  // A shop that has sold before starts whatever the node says, because it has payments to book and to announce.
+  const isNew = books.payout === undefined;
+  const checked = checkedBlock(mars)
+    .then(shop.checkMerchant)
+    .catch((error) => {
+      const problem = `--merchant ${merchant} cannot take orders: ${error.message}`;
+      if (isNew && !(error instanceof Unreachable)) throw new BadSetting(problem);
+      console.error(problem);
+    });
+  if (isNew) await checked;
+
+  console.log(await listen(shop, settings.port));
+  void rates?.refresh();
+  notifier?.start();
+  const collect = follow(mars, merchant, books);
+  for (;;) {
+    await collect().catch((error) => console.error(error.message)); // tried again
+    await sleep(POLL_EVERY_MS);
   }
 }
 
-const till = load(join(folder, "till.pem"), openTill);
-const secretFile = join(folder, "webhook-secret");
-const secret = load(secretFile, (file) => secretIn(file, newSecret));
-if (merchant === undefined) {
-  console.log(`marsd tx payments open "My shop" --till ${till.publicKey} --from minter`);
-  process.exit();
-}
-if (!existsSync(network)) {
-  console.error(`there is no network file ${network}; set MARSD_HOME or --network`);
+// A log that cannot be written, as on a full disk, must not end the server.
+for (const log of [process.stdout, process.stderr]) log.on("error", () => {});
+
+await main().catch((error) => {
+  if (!(error instanceof BadSetting)) throw error;
+  console.error(error.message);
   process.exit(3);
-}
-const mars = load(network, (file) => new Mars(JSON.parse(readFileSync(file, "utf8"))));
-const books = load(join(folder, "books.json"), (file) => new Books(file, { notifies: Boolean(webhook) }));
-const notifier = webhook ? load(secretFile, () => new Notifier(books, webhook, secret)) : undefined;
-const shop = openShop({ mars, merchant: Number(merchant), till, books, page, payout });
-
-const server = createServer(async (request, response) => {
-  const { status, headers, body } = await answer(
-    { shop, books, rateSource: options["rate-source"] },
-    request,
-  );
-  response.writeHead(status, headers).end(body);
 });
-await once(server.listen(Number(options.port), "127.0.0.1"), "listening");
-const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-console.log(`http://127.0.0.1:${port}`);
-
-// What was waiting goes out even if the node is down.
-notifier?.deliver();
-for (;;) {
-  await shop.collect().catch((error) => console.error(error.message)); // tried again
-  notifier?.deliver();
-  await sleep(POLL_EVERY_MS);
-}

@@ -1,78 +1,113 @@
-// A merchant on the chain: issues its invoices and follows its payments.
+// A merchant on the chain: takes its orders and issues their invoices.
 
 import { randomUUID } from "node:crypto";
 
-import { issueInvoice, latestBlock, readStatement, runQuery } from "../../sdk/dist/index.js";
+import { DETAILS_MARK, issueInvoice, readStatement } from "../../sdk/dist/index.js";
+import { BadRequest, Conflict } from "./errors.mjs";
+import { difference, termsOf } from "./terms.mjs";
 
-/** @import { InvoiceDetails, Mars } from "../../sdk/dist/index.js" */
+/** @import { Fields } from "./routes.mjs" */
+/** @typedef {{ isNew: boolean, id: string, link: string, usdm: string, expiry?: number, paid: boolean }} Placed */
 
 const EXPIRES_AFTER = 900; // seconds
 
 /**
+ * To the contract, an id with details and one without are two invoices. To the shop, they are one order.
+ * @param {string} id
+ */
+const formsOf = (id) => [id, id + DETAILS_MARK];
+
+/**
  * @param {object} settings
- * @param {Mars} settings.mars
+ * @param {import("../../sdk/dist/index.js").Mars} settings.mars
  * @param {number} settings.merchant
  * @param {ReturnType<typeof import("./till.mjs").openTill>} settings.till
  * @param {import("./books.mjs").Books} settings.books
+ * @param {import("./rates.mjs").Rates} [settings.rates]
  * @param {string} settings.page
- * @param {string | undefined} settings.payout
+ * @param {string} [settings.payout]
  */
-export function openShop({ mars, merchant, till, books, page, payout: accepted }) {
-  const { network, rpc } = mars;
+export function openShop({ mars, merchant, till, books, rates, page, payout: accepted }) {
+  const { network } = mars;
   const [chainId, contract] = [network.file.chain_id, network.address("payments")];
-  const shop = `${chainId}/${contract}/${merchant}`;
-  const merchantQuery = network.query("payments", { merchant: { merchant } });
-  /** How far the payments were read. Not stored, because the next start may be for another merchant or chain. */
-  let read = { last: 0, refunded: "0" };
+
+  /** @param {string} id */
+  const bookedId = (id) => formsOf(id).find((form) => form in books.orders) ?? id;
+  /** @param {string} id */
+  const find = (id) => books.orders[bookedId(id)];
 
   /** Anybody can list this till's key in a merchant, so the shop shows the payout address once and then insists on it. */
   async function checkMerchant() {
-    const { name, payout, keys } = (await mars.query(merchantQuery)).details;
-    if (!keys.includes(till.publicKey))
-      throw new Error(`merchant ${merchant} does not list the key of this till`);
-    const expected = accepted ?? books.payouts[shop] ?? payout;
-    if (payout !== expected)
-      throw new Error(`payments would go to ${payout}, not to ${expected}; see --payout`);
-    if (books.payouts[shop] === payout) return;
-    console.error(`payments go to ${payout}, for merchant ${merchant}, called ${JSON.stringify(name)}`);
-    books.payouts[shop] = payout;
+    const { details } = await mars.query(network.query("payments", { merchant: { merchant } }));
+    if (!details.keys.includes(till.publicKey))
+      throw new Error(`merchant ${merchant} does not list the key of this till, ${till.publicKey}`);
+    const expected = accepted ?? books.payout ?? details.payout;
+    if (details.payout !== expected)
+      throw new Error(`payments would go to ${details.payout}, not to ${expected}; see --payout`);
+    return details;
+  }
+
+  /** @param {string} id */
+  const isPaid = async (id) =>
+    Boolean((await mars.query(network.query("payments", { invoice: { merchant, id } }))).payment);
+
+  /** @type {(id: string, fields: Fields) => Promise<Placed>} */
+  async function create(id, fields) {
+    const { terms, details } = await termsOf(fields, (currency) => rates?.of(currency));
+    const [{ name, payout }, now, paidForms] = await Promise.all([
+      checkMerchant(),
+      mars.now(),
+      Promise.all(fields.id ? formsOf(id).map(isPaid) : []),
+    ]);
+    const [{ usdm }, expiry] = [terms, now + EXPIRES_AFTER];
+    const request = { chainId, contract, invoice: { merchant, id, usdm, expiry }, details };
+    const { link: fragment, invoice } = await issueInvoice("", till.sign, request);
+
+    // Nothing waits from here on, so only one of several simultaneous requests books its invoice.
+    if (find(id)) return repeat(bookedId(id), fields);
+    if (paidForms.includes(true) || formsOf(id).some((form) => books.payments.has(form)))
+      throw new Conflict("taken", `the id ${id} was already paid, for an order that is not in these books`);
+    if (books.payout !== payout) {
+      books.acceptPayout(payout);
+      console.error(`payments go to ${payout}, for merchant ${merchant}, called ${JSON.stringify(name)}`);
+    }
+    books.add(
+      invoice.id,
+      { ...terms, paid: false, shop: books.shop, expiry },
+      fields.id ? fragment : undefined,
+    );
+    return { isNew: true, id: invoice.id, link: page + fragment, usdm, expiry, paid: false };
   }
 
   /**
-   * @param {string} usdm In uusdm.
-   * @param {InvoiceDetails} details
+   * An id never gets a second invoice. So it is paid at most once, and its expiry is final.
+   * @type {typeof create}
    */
-  async function order(usdm, details) {
-    await checkMerchant();
-    const expiry = (await mars.now()) + EXPIRES_AFTER;
-    const { reference, description, returnUrl, price } = details;
-    const issued = await issueInvoice(page, till.sign, {
-      chainId,
-      contract,
-      invoice: { merchant, id: randomUUID(), usdm, expiry },
-      // A reference alone stays in the books, because shops also keep private data in it.
-      details: description || returnUrl || price ? details : undefined,
-    });
-    const { id } = issued.invoice;
-    books.orders[id] = { usdm, reference, paid: false, ...issued.details, shop, expiry };
-    books.save();
-    return { id, link: issued.link, usdm, expiry };
+  async function repeat(id, fields) {
+    const [order, fragment] = [books.orders[id], books.fragments.get(id)];
+    if (order?.shop !== books.shop || fragment === undefined)
+      throw new Conflict("taken", `the id ${id} was generated by the server, or used for another merchant`);
+    const { price, usdm, expiry, paid, expired } = order;
+    // The source's rate may have moved since.
+    const { terms } = await termsOf(fields, (currency) =>
+      currency === price?.currency ? { currency, value: price.rate } : rates?.of(currency),
+    );
+    const other = difference(order, terms);
+    if (other) throw new Conflict("other_terms", `order ${id} already exists with ${other}`);
+    if (expired) throw new Conflict("expired", `order ${id} has expired unpaid; order again with a new id`);
+    return { isNew: false, id, link: page + fragment, usdm, expiry, paid };
   }
 
-  /** Books new payments. After a refund, or a reset of the chain, it reads all of them again. */
-  async function collect() {
-    // Everything is read from one block, or a lagging node could hide a refund, or let a paid order expire.
-    const { height, time } = await latestBlock(rpc);
-    const { payments: count, refunded } = (await runQuery(rpc, merchantQuery, height)).value;
-    if (refunded !== read.refunded || count < read.last) read = { last: 0, refunded };
-    while (read.last < count) {
-      const query = network.query("payments", { payments: { merchant, start_after: read.last, limit: 100 } });
-      const { payments } = (await runQuery(rpc, query, height)).value;
-      if (payments.length === 0) throw new Error(`the node lists only ${read.last} of ${count} payments`);
-      books.book(shop, payments);
-      read.last += payments.length;
-    }
-    books.expire(shop, Math.floor(time));
+  /** @param {Fields} fields */
+  async function order(fields) {
+    const id = fields.id || randomUUID();
+    if (find(id)) return repeat(bookedId(id), fields);
+    // A URL's path cannot hold an id like "..".
+    if (!/^(?!\.+$)[\w.-]{1,45}$/.test(id))
+      throw new BadRequest(
+        `id has 1 to 45 characters from A-Z a-z 0-9 . _ - and not only dots, unlike "${id}"`,
+      );
+    return create(id, fields);
   }
 
   /**
@@ -82,5 +117,5 @@ export function openShop({ mars, merchant, till, books, page, payout: accepted }
   const statement = (period, timeZone) =>
     readStatement(mars, { merchant, period, timeZone, sales: books.orders });
 
-  return { order, collect, statement };
+  return { checkMerchant, order, find, statement };
 }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -95,7 +95,8 @@ test("failing notifications hold up no other order, and survive a crash", async 
   const next = await shop.order({ usdm: "3" });
   await pay(next);
   await hook.hears(next, "order.paid");
-  await chain.eventually("retries", 30, async () => failing.every((order) => hook.about(order).length > 1));
+  const refused = failing.slice(1);
+  await chain.eventually("retries", 30, async () => refused.every((order) => hook.about(order).length > 1));
 
   await shop.kill();
   hook.faults.clear();
@@ -186,6 +187,21 @@ test("the books, requests and payloads of 0.17.0 keep working", async (t) => {
   await hook.hears({ id: "open" }, "order.paid");
   const { link } = await shop.order({ usdm: "1", reference: "private tax data\n".repeat(20) });
   assert.match(link, /&s=[\w-]{86}$/);
+});
+
+test("an order with the shop's own id is paid once, even if the books are lost", async (t) => {
+  const shop = await newShop(t);
+  await assert.rejects(
+    shop.start("--merchant", "9999"),
+    /--merchant 9999 cannot take orders: .*merchant.*9999/,
+  );
+  await shop.start();
+  const order = await shop.order({ id: "1001", usdm: "2", description: "Tea\nand cake" });
+  await pay(order);
+  await shop.kill();
+  rmSync(join(shop.folder, "journal.jsonl"));
+  await shop.start();
+  await assert.rejects(shop.order({ id: "1001", usdm: "2" }), /1001 was already paid/);
 });
 
 test("a request that cannot be served says why", async (t) => {

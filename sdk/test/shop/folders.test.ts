@@ -1,27 +1,17 @@
 // The folder that each release's shop server wrote still opens. Never change a file in stored/; add a folder for a new
 // format. The keys in them were made for this test.
 
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { Webhook } from "standardwebhooks";
-import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 
-import { file } from "../network.js";
-import { type Merchant, nodeOf, webhook } from "./surroundings.js";
+import { build, KEY, newShop, pathOf, SOON, type TestShop } from "./server.js";
 
 type Order = { usdm: string; reference?: string; payer?: string; received?: string; refunded?: string };
-type Books = { orders: Record<string, Order>; payouts: object; outbox?: { id: string; body: string }[] };
+type Books = { orders: Record<string, Order>; outbox?: { id: string; body: string }[] };
 
-const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const booksIn = (folder: string): Books => JSON.parse(readFileSync(join(folder, "books.json"), "utf8"));
-
-/** When the folders were stored, in seconds. */
-const NOW = 1_800_001_000;
-const SOON = { timeout: 20_000 };
 
 /** An order's reference names its state. `waiting` has what the webhook had refused. */
 const WAITING = [
@@ -38,69 +28,50 @@ const RELEASES = [
   },
   {
     release: "0.18.0",
-    key: "0373dc76d3040adb2159a0150466981e325d97aee8ee8cdaf7622cda03dcb78d72",
+    key: KEY,
     waiting: [...WAITING, "expired: order.expired"],
   },
 ];
 
-/** Runs today's server on a copy of a folder, with a node that has the payments in its books. */
-async function open(stored: string, key: string) {
-  const folder = mkdtempSync(join(tmpdir(), "mars-shop-"));
-  cpSync(stored, folder, { recursive: true });
+/** A copy of a folder, with a node that has the payments in its books. */
+async function copyOf(stored: string, key: string): Promise<TestShop> {
+  const shop = await newShop();
+  rmSync(shop.folder, { recursive: true });
+  cpSync(stored, shop.folder, { recursive: true });
   const payments = Object.entries(booksIn(stored).orders).flatMap(
     ([invoice, { payer = "", received, refunded = "" }]) =>
       received ? { invoice, payer, usdm: received, refunded } : [],
   );
-  const merchant: Merchant = { key, payout: "mars1cafe", payments, time: NOW };
-  const network = join(folder, "network.json");
-  writeFileSync(network, JSON.stringify({ ...file, apis: { rpc: [{ address: await nodeOf(merchant) }] } }));
-  const hook = await webhook();
-  const flags = [
-    "--folder",
-    folder,
-    "--network",
-    network,
-    "--merchant",
-    "1",
-    "--port",
-    "0",
-    "--webhook",
-    hook.url,
-  ];
-  const server = spawn(process.execPath, [pathOf("../../../examples/shop/server.mjs"), ...flags]);
-  let errors = "";
-  server.stderr.on("data", (text) => {
-    errors += text;
-  });
-  const closed = once(server, "close");
-  onTestFinished(async () => {
-    server.kill();
-    await closed;
-    rmSync(folder, { recursive: true });
-  });
-  const [printed] = (await Promise.race([once(server.stdout, "data"), closed.then(() => [])])) as unknown[];
-  const url = printed ? `${printed}`.split("\n")[0] : expect.unreachable(errors);
-  return { folder, merchant, calls: hook.calls, url };
+  Object.assign(shop.merchant, { key, payments, time: 1_800_001_000 }); // when the folders were stored
+  return shop;
 }
 
-beforeAll(() => void execFileSync(pathOf("../../build")), 120_000);
+beforeAll(build, 120_000);
 
 describe.each(RELEASES)("the shop's folder of $release", ({ release, key, waiting }) => {
   const stored = pathOf(`stored/${release}`);
-  const { orders, payouts, outbox = [] } = booksIn(stored);
+  const { orders, outbox = [] } = booksIn(stored);
 
   test("keeps its orders and its waiting notifications, and books a payment of an open order", async () => {
-    const { folder, merchant, calls, url } = await open(stored, key);
-    for (const [id, order] of Object.entries(orders))
-      expect(await (await fetch(`${url}/orders/${id}`)).json()).toEqual(order);
+    const shop = await copyOf(stored, key);
+    const {
+      folder,
+      merchant,
+      hook: { calls },
+    } = shop;
+    await shop.start();
+    for (const [id, order] of Object.entries(orders)) expect(await shop.get(id)).toEqual(order);
 
     const [invoice, order] =
       Object.entries(orders).find(([, { reference }]) => reference === "open") ?? expect.unreachable();
     merchant.payments.push({ invoice, payer: "mars1late", usdm: order.usdm, refunded: "0" });
     const paid = { ...order, paid: true, payer: "mars1late", received: order.usdm, refunded: "0" };
-    await expect
-      .poll(() => booksIn(folder), SOON)
-      .toMatchObject({ orders: { ...orders, [invoice]: paid }, payouts, outbox: [] });
+    await expect.poll(() => calls.length, SOON).toBe(waiting.length + 1);
+    await shop.polled();
+    await shop.start();
+    await shop.polled();
+    for (const [id, kept] of Object.entries({ ...orders, [invoice]: paid }))
+      expect(await shop.get(id)).toEqual(kept);
 
     // A release without a secret gets one at this start.
     const secret = readFileSync(join(release === "0.17.0" ? folder : stored, "webhook-secret"), "utf8");
@@ -114,11 +85,29 @@ describe.each(RELEASES)("the shop's folder of $release", ({ release, key, waitin
   });
 
   test("keeps its till's key, and the payout address that it accepted", async () => {
-    const { merchant, url } = await open(stored, key);
-    const order = () => fetch(`${url}/orders?usdm=1`, { method: "POST" });
-    merchant.payout = "mars1stranger";
-    expect(await (await order()).text()).toContain("would go to mars1stranger, not to mars1cafe");
-    merchant.payout = "mars1cafe";
-    expect((await order()).status).toBe(201);
+    const shop = await copyOf(stored, key);
+    shop.merchant.payout = "mars1stranger";
+    await shop.start();
+    expect((await shop.order()).error).toContain("would go to mars1stranger, not to mars1cafe");
+    shop.merchant.payout = "mars1cafe";
+    expect((await shop.order()).status).toBe(201);
+  });
+
+  test.each([
+    { hasSold: true, flags: [] },
+    { hasSold: false, flags: [] },
+    { hasSold: true, flags: ["--notify-expired"] },
+  ])("announces expiries only if it did before, or is asked to: %j", async ({ hasSold, flags }) => {
+    const shop = await copyOf(stored, key);
+    if (!hasSold) rmSync(join(shop.folder, "books.json"));
+    await shop.start();
+    const { id, expiry } = await shop.order();
+    await shop.kill();
+    shop.merchant.time = expiry + 1;
+    await shop.start(...flags);
+    if (release !== "0.17.0" || flags.length > 0) return shop.hears(id, "order.expired");
+    await expect.poll(() => shop.get(id), SOON).toMatchObject({ expired: true });
+    await shop.polled();
+    await shop.hears(id);
   });
 });

@@ -1,0 +1,93 @@
+// Follows a merchant's payments and refunds. Each response may come from another node, and any of them may lag.
+
+import { latestBlock, runQuery, unlessUnknown } from "../../sdk/dist/index.js";
+
+/** @import { Mars } from "../../sdk/dist/index.js" */
+
+const PAGE = 100;
+/** A node that shows no new block in this many polls gives way to the next in the network file. */
+const PATIENCE = 20;
+
+/**
+ * The newest block, if the node runs the right chain.
+ * @param {Mars} mars
+ */
+export async function checkedBlock({ rpc, network }) {
+  const { address } = rpc;
+  const block = await latestBlock(rpc);
+  if (block.chainId === network.file.chain_id) return block;
+  // Another request may have moved on already.
+  if (rpc.address === address) rpc.next();
+  throw new Error(`the node runs ${block.chainId}, but the network file is for ${network.file.chain_id}`);
+}
+
+/**
+ * Returns a function that books whatever has happened since its last call.
+ * @param {Mars} mars
+ * @param {number} merchant
+ * @param {import("./books.mjs").Books} books
+ */
+export function follow(mars, merchant, books) {
+  const { network, rpc } = mars;
+  let progress = { height: 0, polls: 0 };
+  /** How far the search for unlisted refunds has come. A node may prune its block before it ends. */
+  let search = { total: "0", read: 0 };
+
+  /**
+   * @param {number} after The number of a payment that is not the last one at this height.
+   * @param {number} height
+   */
+  async function paymentsAfter(after, height) {
+    const query = network.query("payments", { payments: { merchant, start_after: after, limit: PAGE } });
+    const { payments } = (await runQuery(rpc, query, height)).value;
+    if (payments.length === 0) throw new Error(`the node does not list payment ${after + 1}`);
+    return payments;
+  }
+
+  /** @type {(count: number, height: number) => Promise<void>} */
+  async function readPayments(count, height) {
+    // A node that lags has fewer payments than the books. A practice chain that was reset has other ones.
+    const shared = Math.min(count, books.payments.size);
+    const [last] = shared > 0 ? await paymentsAfter(shared - 1, height) : [];
+    if (last && books.payments.get(last.invoice) !== shared) books.rewind();
+    while (books.payments.size < count) books.bookPayments(await paymentsAfter(books.payments.size, height));
+  }
+
+  /** @type {(total: string, payments: number, height: number) => Promise<void>} */
+  async function readRefunds(total, payments, height) {
+    while (BigInt(books.refunds.total) < BigInt(total)) {
+      const { count } = books.refunds;
+      const query = network.query("payments", { refunds: { merchant, start_after: count, limit: PAGE } });
+      const refunds = (await unlessUnknown(runQuery(rpc, query, height)))?.value.refunds ?? [];
+      if (refunds.length === 0) return searchRefunds(total, payments, height);
+      const sum = refunds.reduce((sum, { usdm }) => sum + BigInt(usdm), BigInt(books.refunds.total));
+      books.bookRefunds(refunds, { count: count + refunds.length, total: `${sum}` });
+    }
+  }
+
+  /**
+   * A contract from before 0.18.0 records a refund only in its payment.
+   * @type {typeof readRefunds}
+   */
+  async function searchRefunds(total, payments, height) {
+    if (search.total !== total) search = { total, read: 0 };
+    while (search.read < payments) {
+      const page = await paymentsAfter(search.read, height);
+      books.bookRefunds(page);
+      search.read += page.length;
+    }
+    books.bookRefunds([], { ...books.refunds, total });
+    search.read = 0;
+  }
+
+  return async function collect() {
+    if (++progress.polls % PATIENCE === 0) rpc.next();
+    const block = await checkedBlock(mars);
+    const { value, height } = await runQuery(rpc, network.query("payments", { merchant: { merchant } }));
+    await readPayments(value.payments, height);
+    // Only a block's time counts, and only once every payment up to that block is booked.
+    if (height >= block.height) books.expire(Math.floor(block.time));
+    await readRefunds(value.refunded, value.payments, height);
+    if (height > progress.height) progress = { height, polls: 0 };
+  };
+}
