@@ -134,7 +134,7 @@ describe("0.18.0", () => {
 
   test("the till's currency, rate and return link", () => {
     sessionStorage.removeItem("mars.invoice.mars-test-1");
-    expect(textOf(<Till />, atTill)).toMatch(/Price in MXN .* 1 USDM = 17.1 MXN, as of/);
+    expect(textOf(<Till />, atTill)).toMatch(/Price in MXN .* 1 MXN = 0.0584 USDM 1 USDM = 17.1 MXN, as of/);
     expect(textOf(<Till />, atTill)).not.toContain("out of date");
     expect(markupOf(<Till />, atTill)).toContain('value="https://cafe.example/gracias"');
   });

@@ -48,13 +48,13 @@ impl PriceArgs {
                 Rate::fetch(url, currency, UNIX_EPOCH.elapsed().map_err(Failure::internal)?.as_secs()).await?
             }
         };
+        let price = LocalPrice::new(number, &rate)?;
         if let Some(time) = rate.time {
             context.say(format!("the source's rate is dated {}", utc(time)));
         } else if let Some(worth) = inverse(&rate.value) {
             // Euros and pounds are usually quoted the other way around.
             context.say(format!("at this rate, 1 {} = {worth} USDM", rate.currency));
         }
-        let price = LocalPrice::new(number, &rate)?;
         Ok((price.usdm()?, Some(price)))
     }
 }
