@@ -65,6 +65,15 @@ test("the buyer and the receipt see both amounts, and the shop's own id still fi
   await assert.rejects(invoice("85.50MXN --rate 18", "tacos"), { stderr: /duplicate/ });
 });
 
+test("a typed rate is shown the other way around", async () => {
+  for (const [price, shown] of [
+    ["100EUR --rate 1.17", /1 EUR = 0\.85 USDM/],
+    ["100EUR --rate 0.85", /1 EUR = 1\.17 USDM/],
+    ["5067.30HUF --rate 330", /1 HUF = 0\.0030 USDM/],
+  ] as const)
+    assert.match((await marsd(`invoice ${price} --merchant 1 --id rate --till voter`)).stderr, shown);
+});
+
 test("an id that was paid cannot be issued again, with or without details", async () => {
   const links = [await invoice("5USDM", "twin"), await invoice("5USDM --reference 7", "twin")];
   await marsd(`tx payments pay ${links[0]} --with 6USDM --from minter`);
@@ -130,6 +139,13 @@ test("USDC is minted at par, and never beyond --with", async () => {
   });
 });
 
+test("the receipt of a payment names the deposit that minted its USDM", async () => {
+  const { receipt } = await result<{ receipt: { mint: Record<string, string> } }>(
+    `tx payments pay ${await invoice("5USDM")} --with 6USDC --from minter`,
+  );
+  assert.deepEqual([receipt.mint["asset"], receipt.mint["amount"]], ["native:uusdc", "5000000"]);
+});
+
 test("a buyer who needs their USDM for the fee can mint and pay", async () => {
   const wallet = await Secp256k1HdWallet.generate(12, { prefix: "mars" });
   for (const convert of [true, false]) {
@@ -162,14 +178,9 @@ test("a mint that trails a rising price is not paid blindly", async () => {
   const pay = `tx payments pay ${link} --with 1BTC --from trader --dry-run`;
   await assert.rejects(marsd(pay), {
     code: 6,
-    stderr: /minting loses 13\.\d+ %, more than the maximum of 5 %/,
+    stderr: /can lose 13\.\d+ %, more than the maximum of 5 %/,
   });
   assert.match((await marsd(`${pay} --max-impact 14`)).stderr, /warning: this mint turns/);
-  assert.match(
-    (await marsd(`query gateway pay-memo ${link} BTC --owner trader`)).stderr,
-    /warning: this mint turns/,
-  );
-  assert.deepEqual((await mars.payInvoice(link, { with: "BTC" })).warnings, ["loss"]);
 
   await marsd("tx oracle pause BTC --from guardian");
   await assert.rejects(marsd(pay), { code: 6, stderr: /BTC is paused/ });

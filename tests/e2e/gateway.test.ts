@@ -17,7 +17,7 @@ import {
   showAmount,
 } from "mars-sdk";
 
-import { asDao, enterStageTwo, feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
+import { asDao, enterStageTwo, feed, mars, marsd, minter, result, revertAfter, skip } from "./mainnet.ts";
 import { epoch } from "./rules.ts";
 
 const { network } = mars;
@@ -94,25 +94,50 @@ test("an invoice costs exactly its amount in USDC or USDM, and is quoted only wh
   }
 });
 
+test("while minting is closed, orders buy USDM and pay invoices through the pool", async (t) => {
+  await revertAfter(t);
+  await marsd("tx treasury pause mint --from guardian");
+  const { best } = await quoteGateway(mars, network, {
+    pay: usdc,
+    get: usdm,
+    amount: 100_000_000n,
+    tolerance: 0n,
+  });
+  assert(best && "buy" in best.action);
+  assert.deepEqual(await actionOf("mint-memo 100USDC --slippage 0"), best.action);
+  assert.equal(await place(best, "USDM"), best.gets[0]?.amount);
+
+  const { link, signed } = await invoice("bought");
+  const payment = await quoteGatewayPayment(mars, network, signed, usdc);
+  assert("buy_and_pay" in payment.action);
+  assert.deepEqual(await actionOf(`pay-memo ${link} USDC`), payment.action);
+  assert.equal(await place(payment, "USDM"), payment.change.amount);
+});
+
 /** Places each kind of order first in a new epoch, with the 1,000,000 gas of a callback. No code is pinned. */
 async function everyOrderFits(t: TestContext, prices?: string): Promise<void> {
   const { link } = await invoice(`${await mars.now()}`);
+  const { invoice: bought, signature } = (await invoice(`${await mars.now()}-bought`)).signed;
+  const route = [{ pool: 2, ask: usdm.id }];
   for (const [paid, quote] of [
-    ["20USDC", "mint-memo 20USDC"],
+    ["20USDC", "mint-memo 20USDC --way mint"],
     ["20USDC", `pay-memo ${link} USDC`],
+    ["20USDC", { buy_and_pay: { route, invoice: bought, signature } }],
+    ["20USDC", "mint-memo 20USDC --way swap"],
     ["20USDM", "sell-memo 20USDM USDC --way swap"],
     ["20USDM", "sell-memo 20USDM USDC --way exit --max-loss 9"],
   ] as const) {
     await skip(epoch);
     await feed(prices);
-    const order = { action: await actionOf(quote), deadline: (await mars.now()) + 60, owner: minter.address };
+    const action = typeof quote === "string" ? await actionOf(quote) : quote;
+    const order = { action, deadline: (await mars.now()) + 60, owner: minter.address };
     const { gas_used, events } = await result<{ gas_used: string; events: object[] }>(
       `tx wasm execute gateway ${JSON.stringify({ order })} --amount ${paid} --gas 1000000 --from minter`,
     );
     t.diagnostic(`${Object.keys(order.action)}: ${gas_used} gas`);
     assert.equal(
       /wasm-mars_epoch/.test(JSON.stringify(events)),
-      paid === "20USDC",
+      "mint" in action || "pay" in action,
       "only minting closes an epoch",
     );
   }

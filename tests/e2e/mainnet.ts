@@ -5,6 +5,7 @@ import { execFile, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { TestContext } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -76,6 +77,15 @@ let truePrices = "XMS=0.25 BTC=60000";
 export const feed = (prices = truePrices) =>
   marsd(`tx oracle feed ${prices} --from feeder1 --from feeder2 --from feeder3`);
 export const asDao = (line: string) => marsd(`tx ${line} --from governance --impersonate`);
+
+/** Restores the chain to its present state when a test ends. */
+export async function revertAfter(t: TestContext): Promise<void> {
+  const [{ id }, prices] = [await result<{ id: number }>("dev snapshot"), truePrices];
+  t.after(async () => {
+    await marsd(`dev revert ${id}`);
+    truePrices = prices;
+  });
+}
 
 /** Gives USDC feeders, narrows the mint limit, and lets up to 20 BTC back USDM. */
 export async function enterStageTwo(): Promise<void> {

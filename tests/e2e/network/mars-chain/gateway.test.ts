@@ -72,7 +72,7 @@ describe("the gateway", () => {
   test("an account that exists only abroad mints USDM, holds it at home, and sells it back", async (t) => {
     const minted = await usdmFor(100n * ONE);
     const mint = await relayed(
-      await user.order(100n * ONE, "uusdc", (await quote("mint-memo", "100USDC")).memo),
+      await user.order(100n * ONE, "uusdc", (await quote("mint-memo", "100USDC", "--way", "mint")).memo),
     );
     assert.deepEqual(await user.holdings(), { usdc: 900n * ONE, usdm: minted }, callbackError(mint));
     await supplyAddsUp();

@@ -81,7 +81,7 @@ export async function supplyAddsUp(): Promise<void> {
 }
 
 /** Opens a shop, and signs its invoice for 10 USDM. */
-export async function newInvoice(expiry: number): Promise<{ link: string; action: object }> {
+export async function newInvoice(expiry: number): Promise<{ link: string; action: { pay: object } }> {
   const [key, payments] = [newKey(), chain.mars.network.address("payments")];
   const { events } = await execute("voter", payments, {
     open_merchant: { name: "Cafe", keys: [await publicKey(key)] },

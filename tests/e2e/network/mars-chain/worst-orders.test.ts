@@ -122,7 +122,8 @@ async function fits(t: TestContext, user: Visitor, denom: string, action: object
     chain.network.bech32_prefix,
     toUtf8(String(await chain.reader.getHeight()).padStart(20)),
   );
-  const memo = user.memo({ action, owner, ...("pay" in action && { forward: undefined }) });
+  const isPayment = "pay" in action || "buy_and_pay" in action;
+  const memo = user.memo({ action, owner, ...(isPayment && { forward: undefined }) });
   const tx = await relayed(await user.order(20n * ONE, denom, memo));
   t.diagnostic(`${Object.keys(action)}: the relay used ${tx.gasUsed} gas, with the client's update`);
   assert.equal(callbackError(tx), "");
@@ -152,6 +153,13 @@ test("the worst orders fit into a callback: 20 assets, an epoch to close, and a 
     await awaitNextEpoch();
     await fits(t, user, usdmAbroad, { sell: { route, min_out } });
     await fits(t, user, usdmAbroad, { exit: { asset, min_out } });
+    const back = [
+      { pool: 1, ask: { cw20: protocol.xms } },
+      { pool: 3, ask: { cw20: protocol.usdm } },
+    ];
+    await fits(t, user, "uusdc", { buy: { route: back, min_out } });
+    const { pay } = (await newInvoice((await chain.now()) + 600)).action;
+    await fits(t, user, "uusdc", { buy_and_pay: { route: back, ...pay } });
     assert.ok(
       await fits(t, user, "uusdc", (await newInvoice((await chain.now()) + 600)).action),
       "the payment closes an epoch",
