@@ -72,7 +72,7 @@ test("a till does not charge at an old rate, whether typed or from a source", as
   await type(till, "Price in JPY", "６００");
   await sees(till, "600 JPY = 4.00 USDM");
 
-  await till.clock.setSystemTime((today + 5 * 86_400) * 1000);
+  await till.clock.setSystemTime((today + 8 * 86_400) * 1000);
   await till.reload();
   await type(till, "Price in JPY", "600");
   for (const remedy of ["Type my own rate", "Keep it for another day"]) {
