@@ -82,7 +82,7 @@ test("a payment that moves the price must be confirmed", async () => {
   await accountant.getByLabel("Time zone").selectOption("Asia/Tokyo");
   const [saved] = await Promise.all([accountant.waitForEvent("download"), press(accountant, "Save as CSV")]);
   await sees(accountant, "This period is not over on the chain");
-  const options = ["--period", "2020..2099", "--time-zone", "Asia/Tokyo"];
+  const options = ["--period", "2020..2099", "--time-zone", "Asia/Tokyo", "--excel"];
   const printed = await stage().chain.marsd("query", "payments", "statement", "1", ...options);
   expect(await readFile(await saved.path(), "utf8")).toBe(printed);
 });

@@ -41,7 +41,7 @@ export class Rates {
   }
 
   /**
-   * The newest current rate. Without one, the caller gets the source's old rate or its error.
+   * The last current rate. Without one, the caller gets the source's old rate or its error.
    * @param {string} currency In capitals.
    */
   async of(currency) {
@@ -93,9 +93,7 @@ export class Rates {
       throw new Error(
         `its rates are not current: they are dated ${new Date((listed[0]?.time ?? 0) * 1000).toJSON()}`,
       );
-    for (const rate of current) {
-      if ((rate.time ?? 0) >= (this.#current(rate.currency)?.time ?? 0)) this.#kept.set(rate.currency, rate);
-    }
+    for (const rate of current) this.#kept.set(rate.currency, rate);
   }
 
   /** @param {string} currency */

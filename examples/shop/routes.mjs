@@ -24,10 +24,10 @@ async function createOrder(shop, fields) {
 async function exportStatement(shop, { period = "", time_zone, format = "csv", ...others }) {
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) throw new BadRequest(`"${unknown}" is not period, time_zone or format`);
-  if (!["csv", "excel", "json"].includes(format))
+  if (format !== "csv" && format !== "excel" && format !== "json")
     throw new BadRequest(`format is csv, excel or json, not "${format}"`);
   const statement = await shop.statement(period, time_zone);
-  const { name, type, text } = statementFile(statement, format === "json" ? "json" : "csv");
+  const { name, type, text } = statementFile(statement, format);
   const headers = {
     "content-type": `${type}; charset=utf-8`,
     "content-disposition": `attachment; filename="${name}"`,

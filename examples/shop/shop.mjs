@@ -94,6 +94,8 @@ export function openShop({ mars, merchant, till, books, rates, page, payout: acc
     );
     const other = difference(order, terms);
     if (other) throw new Conflict("other_terms", `order ${id} already exists with ${other}`);
+    if (order.received !== undefined && !paid)
+      throw new Conflict("taken", `the id ${id} was paid with another amount; order again with a new id`);
     if (expired) throw new Conflict("expired", `order ${id} has expired unpaid; order again with a new id`);
     return { isNew: false, id, link: page + fragment, usdm, expiry, paid };
   }

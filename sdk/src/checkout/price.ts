@@ -21,10 +21,19 @@ export const localPrice = (typed: string, rate: Rate, now?: number): LocalPrice 
 
 /**
  * Like `localPrice`, for an amount from a program: "85.500" is eighty-five and a half in every currency. It may have
- * more decimals than the currency, and is rounded to six.
+ * more decimals than the currency, and is rounded to six, unless it looks like a price with grouping: "19.990" CLP.
  */
 export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice =>
-  priceAt(rate, now, () => plain);
+  priceAt(rate, now, ({ decimals }) => {
+    const [, group = ""] = /^[1-9]\d{0,2}\.(\d{3})$/.exec(plain) ?? [];
+    if (Number(group.slice(decimals)) > 0) {
+      throw new CheckoutError(
+        "decimals",
+        `${plain} has more decimals than ${rate.currency}. Write ${plain.replace(".", "")} if you mean thousands, or else ${plain}0.`,
+      );
+    }
+    return plain;
+  });
 
 function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation) => string): LocalPrice {
   const currency = rate.currency.toUpperCase();

@@ -44,10 +44,12 @@ test("an id is refused with other terms, after its expiry, and if another till w
   for (const status of [201, 200]) expect((await shop.order("usdm=1&id=__proto__")).status).toBe(status);
 });
 
-test("only a statement for Excel has a byte order mark", async () => {
-  const { url } = await runningShop();
+test("only a statement for Excel has a byte order mark, and protects its ids", async () => {
+  const shop = await runningShop();
+  const { url } = shop;
+  shop.pay(await shop.order("id=00123&usdm=1"));
   const file = async (query: string) =>
-    Buffer.from(await (await fetch(`${url}/statement?period=2026${query}`)).arrayBuffer()).toString();
-  expect(await file("")).toMatch(/^time,/);
-  expect(await file("&format=excel")).toBe(`\ufeff${await file("")}`);
+    Buffer.from(await (await fetch(`${url}/statement?period=2000..2099${query}`)).arrayBuffer()).toString();
+  expect(await file("")).toMatch(/^time,.*,00123,/s);
+  expect(await file("&format=excel")).toBe(`\ufeff${(await file("")).replace("00123", "'00123")}`);
 });

@@ -79,7 +79,13 @@ export class TestShop {
   }
 
   pay({ id, usdm }: Pick<Reply, "id" | "usdm">): void {
-    this.merchant.payments.push({ invoice: id, payer: "mars1buyer", usdm, refunded: "0" });
+    this.merchant.payments.push({
+      invoice: id,
+      payer: "mars1buyer",
+      usdm,
+      refunded: "0",
+      time: this.merchant.time,
+    });
   }
 
   refund(invoice: string, usdm: bigint): void {

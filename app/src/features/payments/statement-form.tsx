@@ -41,7 +41,7 @@ export function StatementForm({ merchant }: { merchant?: number }) {
     const request = { merchant: Number(shop), period: `${from}..${to}`, timeZone };
     const sales = storedSales(network, request.merchant);
     const saved = await readStatement({ rpc: live.rpc, network }, { ...request, sales });
-    saveFile(statementFile(saved, format));
+    saveFile(statementFile(saved, format === "csv" ? "excel" : format));
     setOutcome({ saved });
   };
   return (
