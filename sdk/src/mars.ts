@@ -48,7 +48,7 @@ export type Quote = {
 /** A quote with its dollar values, and what to tell the user before sending it. */
 export type ValuedQuote = TradeQuote & { warnings: Warning[] };
 
-/** What `mint`, `exit`, `redeem` and `swap` return. It is both a `Quote` and a `ValuedQuote`. */
+/** What `mint`, `exit`, `redeem`, `swap` and `payInvoice` return. It is both a `Quote` and a `ValuedQuote`. */
 export type AppraisedQuote = TradeQuote & Appraisal & Pick<Quote, "details">;
 
 export type QuoteOptions = {
@@ -179,10 +179,7 @@ export class Mars {
    * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
    * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
    */
-  async payInvoice(
-    link: string,
-    options: QuoteOptions & { with?: string } = {},
-  ): Promise<Omit<Quote, "warnings"> & Appraisal & { way?: Way }> {
+  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<AppraisedQuote> {
     const { network } = this;
     const limits = { ...options, maxLoss: maxLossOf(options) };
     const signed = parseLink(link);
@@ -197,7 +194,14 @@ export class Mars {
     }
     const amount = BigInt(signed.invoice.usdm);
     const calls: Calls = (deadline) => [payCall(network, asset, signed, { route: [], amount }, deadline)];
-    return { pays: { asset, amount }, gets: [], calls, details, loss: 0n, warnings: [] };
+    const pays = { asset, amount };
+    // To the payments contract, a payment in USDM is a swap through no pool.
+    const offer = { pays, gets: [pays], maxPaid: pays, minReceived: [pays], route: [], impact: 0n, calls };
+    return {
+      ...(await acceptAlone(this, network, { ...offer, way: "swap" }, limits.maxLoss)),
+      gets: [],
+      details,
+    };
   }
 
   /** Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost. */

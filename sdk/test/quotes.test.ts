@@ -79,11 +79,12 @@ test("plain JavaScript may give the limit as a number", async () => {
   await expect(trade(1_999.5)).rejects.toThrow("allows 19.99%");
 });
 
-test("one variable holds a mint, an exit, a redemption or a swap", async () => {
+test("one variable holds a mint, an exit, a redemption, a swap or a payment", async () => {
   const mars = marsWith({});
   let quote = await mars.exit("1 USDM");
   quote = await mars.redeem("1 USDM");
   quote = await mars.swap("1 USDM", "USDC");
+  quote = await mars.payInvoice(link);
   quote = await mars.mint("1 USDC");
   expect(quote.way).toBe("mint");
 });
@@ -115,7 +116,9 @@ test.each([
 
 test.each<[State, object | undefined]>([
   [{}, { mint: { min_out: "99500000" } }],
-  [{ pool: 10_010n }, { buy: { route, min_out: "100000000" } }],
+  [{ pool: 10_050n }, { mint: { min_out: "99500000" } }],
+  [{ pool: 10_100n }, { buy: { route, min_out: "100495000" } }],
+  [{ canMint: false, pool: 9_899n }, undefined],
   [{ canMint: false }, { buy: { route, min_out: "99500000" } }],
   [{ canMint: false, version: "0.18.0" }, undefined],
 ])("the gateway's order for USDM with %o", async (state, action) => {
@@ -132,6 +135,7 @@ test("the gateway swaps for an invoice if that takes a smaller transfer", async 
     change: network.amount("0.48 USDM"),
     loss: 400n,
   });
+  await expect(quote({ canMint: false, pool: 9_400n })).rejects.toThrow("paused");
   await expect(quote({ canMint: false, version: "0.18.0" })).rejects.toThrow("paused");
 });
 

@@ -94,6 +94,13 @@ test("an invoice costs exactly its amount in USDC or USDM, and is quoted only wh
   }
 });
 
+test("the pool must beat the mint by more than the slippage tolerance", async (t) => {
+  await revertAfter(t);
+  await marsd("tx swap sell 30000USDM USDC --from minter");
+  assert.deepEqual(await actionOf("mint-memo 100USDC"), { mint: { min_out: "99500000" } });
+  assert("buy" in (await actionOf("mint-memo 100USDC --slippage 0.01")));
+});
+
 test("while minting is closed, orders buy USDM and pay invoices through the pool", async (t) => {
   await revertAfter(t);
   await marsd("tx treasury pause mint --from guardian");
@@ -180,7 +187,9 @@ test("with several assets in the treasury", async (t) => {
     await feed();
   });
 
-  await t.test("a payment survives a fall in its coin's price, and returns the change", async () => {
+  await t.test("a payment survives a fall in its coin's price, and returns the change", async (t) => {
+    await revertAfter(t);
+    await marsd("tx swap sell 200000USDC USDM --from minter"); // The mint now beats the pool.
     await feed("USDC=0.9995");
     const quote = await quoteGatewayPayment(mars, network, (await invoice("margin")).signed, usdc);
     await feed("USDC=0.999");

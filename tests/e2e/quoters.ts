@@ -11,11 +11,12 @@ import {
   quotePayment,
   quoteSwap,
   quoteTrade,
+  Refused,
 } from "mars-sdk";
 
 import { mars, result } from "./mainnet.ts";
 
-export type Purpose = "trade" | "order" | "payment";
+export type Purpose = "trade" | "order" | "payment" | "gateway_payment";
 /** A payment pays the invoice in `link`, with the asset of `pays`. */
 export type Request = { pays: string; symbol: string; wants: string; link: string };
 type Figures = { loss?: number | bigint; warnings?: string[] };
@@ -51,7 +52,7 @@ function command(
   return { name: `marsd ${name}`, ways, defaults, quote };
 }
 
-type Call = (request: Request, options: { maxLoss?: bigint }) => Promise<Figures>;
+type Call = (request: Request, options: { maxLoss?: bigint }) => Promise<Figures | undefined>;
 
 function call(name: string, ways: Quoter["ways"], run: Call, defaults?: Purpose): Quoter {
   const quote: Quoter["quote"] = (request, maxLoss) =>
@@ -110,8 +111,24 @@ export const quoters: Quoter[] = [
   call("quoteTrade", any, (it, options) => quoteTrade(mars, network, trade(it, options)).then(best)),
   call("quoteSwap", only("swap"), (it, options) => quoteSwap(mars, network, trade(it, options))),
   call("quotePayment", payment, (it, options) => quotePayment(mars, network, ...invoice(it), options)),
-  call("quoteGateway", order, (it, options) => quoteGateway(mars, network, trade(it, options)).then(best)),
-  call("quoteGatewayPayment", purchase, (it, options) =>
-    quoteGatewayPayment(mars, network, ...invoice(it), options),
+  call("quoteGateway, selling", sale, (it, options) =>
+    quoteGateway(mars, network, trade(it, options)).then(best),
+  ),
+  call(
+    "quoteGateway, buying",
+    purchase,
+    (it, options) => quoteGateway(mars, network, trade(it, options)).then(({ best }) => best),
+    "order",
+  ),
+  call(
+    "quoteGatewayPayment",
+    purchase,
+    (it, options) =>
+      quoteGatewayPayment(mars, network, ...invoice(it), options).catch((error) => {
+        // In place of a poor purchase, the caller gets the mint's refusal.
+        if (error instanceof Refused && options.maxLoss === undefined) return undefined;
+        throw error;
+      }),
+    "gateway_payment",
   ),
 ];

@@ -163,7 +163,8 @@ function throughGateway(network: Network, { pay, get, addresses, way }: Crossing
       if (!buys && !sells) throw new Error(twoSteps);
       // A gateway before 0.18.0 takes orders only from other chains.
       if (!isForeign(pay) && !(await gatewayFeatures(chain, network)).exit) throw new Error(twoSteps);
-      const found = await quoteGateway(chain, network, request);
+      // The form asks for consent to a poor price, so it needs every quote.
+      const found = await quoteGateway(chain, network, { ...request, maxLoss: 10_000n });
       if (!found.best && found.direct && !buys) throw new Error(twoSteps);
       return found;
     },

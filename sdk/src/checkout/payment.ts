@@ -8,7 +8,7 @@ import { type Message, pay as payContract } from "../message.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
-import { accept, marketUnder, maxLossOf } from "../trade/accept.js";
+import { accept, marketUnder, maxLossOf, withoutPoorPurchase } from "../trade/accept.js";
 import { type Appraisal, appraiseAlone } from "../trade/appraise.js";
 import type { Ways } from "../trade/choose.js";
 import { compareWays, type TradeQuote, type Unavailable } from "../trade/compare.js";
@@ -236,7 +236,8 @@ export async function quoteGatewayPayment(
 ): Promise<GatewayPayment & Appraisal & { way?: Way }> {
   const [maxLoss, tolerance] = [maxLossOf(options), toleranceOf(options)];
   if (pay.key !== network.asset("USDM").key) {
-    const ways = await gatewayPaymentWays(chain, network, signed, pay, { maxLoss, tolerance });
+    const all = await gatewayPaymentWays(chain, network, signed, pay, { maxLoss, tolerance });
+    const ways = withoutPoorPurchase(all, { purpose: "payment", maxLoss });
     return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
   }
   const { invoice, signature } = signed;

@@ -5,7 +5,7 @@ import type { Calls } from "../message.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Appraised, appraiseAlone, type Market, readMarket } from "./appraise.js";
-import { chooseWay, type Policy, treasuryRefusal, type Ways } from "./choose.js";
+import { chooseWay, lossLimit, type Policy, treasuryRefusal, type Ways } from "./choose.js";
 import type { TradeQuote, Unavailable } from "./compare.js";
 import { lossOf } from "./loss.js";
 import type { Deal, Offer } from "./ways.js";
@@ -16,7 +16,7 @@ type AnyComparison = { best?: AnyQuote | undefined; quotes: AnyQuote[]; unavaila
 
 /** Checks a caller's limit. Plain JavaScript may give it as a number. */
 export function maxLossOf({ maxLoss }: Pick<Policy, "maxLoss">): bigint | undefined {
-  if (maxLoss === undefined) return undefined;
+  if (maxLoss == null) return undefined;
   const points = Number(maxLoss);
   if (points >= 0) return BigInt(Math.floor(Math.min(points, 10_000)));
   throw new RangeError(`maxLoss is ${maxLoss}; it must be 0 or more basis points, such as 100n for 1%.`);
@@ -27,6 +27,18 @@ export function accept<Q extends Appraised<AnyQuote>>(ways: Ways<Q>, policy: Pol
   const choice = chooseWay(ways, policy);
   if (choice?.passes === false) throw new PoorPrice(choice.quote, choice.limit, ways);
   return choice?.quote;
+}
+
+/**
+ * Without a `maxLoss`, the gateway buys USDM only within the default limit. Such a caller may know only a gateway that
+ * mints or refuses, and check no price.
+ */
+export function withoutPoorPurchase<Q extends Appraised>(ways: Ways<Q>, policy: Policy): Ways<Q> {
+  if (policy.maxLoss !== undefined) return ways;
+  const quotes = ways.quotes.filter(
+    (each) => each.way !== "swap" || each.loss <= lossLimit(ways, each, policy),
+  );
+  return { ...ways, quotes };
 }
 
 /** Without a limit to enforce, prices that cannot be read only cause warnings. */

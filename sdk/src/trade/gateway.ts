@@ -5,13 +5,13 @@ import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
 import { type Querier, unlessUnknown } from "../node.js";
 import { contractVersion, isAtLeast } from "../query.js";
-import { accept, maxLossOf } from "./accept.js";
+import { accept, maxLossOf, withoutPoorPurchase } from "./accept.js";
 import { type Appraisal, appraise } from "./appraise.js";
 import { chooseWay } from "./choose.js";
 import { compareWays, type TradeQuote } from "./compare.js";
 import type { Comparison } from "./index.js";
 import { amountOf, netValue } from "./value.js";
-import { swapOffer, type TradeRequest, type Way } from "./ways.js";
+import { swapOffer, type TradeRequest, toleranceOf, type Way } from "./ways.js";
 
 export type GatewayQuote = Omit<TradeQuote, "calls"> & {
   action: GatewayAction;
@@ -96,14 +96,28 @@ export async function quoteGateway(
       gets: gets.filter(({ asset }) => asset.key === get.key),
       forfeits: gets.filter(({ asset }) => asset.key !== get.key),
     }));
-  const quotes = appraise(here.market, get, offers, request.exact).map((quote) =>
+  const ranked = appraise(here.market, get, offers, request.exact).map((quote) =>
     withLimits(network, request, quote),
   );
   const unavailable = here.unavailable.filter(({ way }) => ways.includes(way));
+  const { quotes } = ways.includes("mint")
+    ? withoutPoorPurchase(
+        { quotes: surestFirst(ranked, request), unavailable },
+        { purpose: "trade", maxLoss },
+      )
+    : { quotes: ranked };
   const best = accept({ quotes, unavailable }, { maxLoss });
   const local = chooseWay(here, { maxLoss });
   const direct = local?.passes && (!best || beats(local.quote, best)) ? local.quote : undefined;
   return { best, quotes, unavailable, direct };
+}
+
+/** A purchase must beat the mint by more than the tolerance: arbitrage can erase a small lead while a transfer travels. */
+function surestFirst<Q extends GatewayQuote>(quotes: Q[], request: TradeRequest): Q[] {
+  const [swap] = quotes;
+  if (swap?.lead === undefined) return quotes;
+  const amount = request.exact === "get" ? swap.pays.amount : amountOf(request.get, swap.gets);
+  return swap.lead * 10_000n > amount * toleranceOf(request) ? quotes : [...quotes].reverse();
 }
 
 /** Whether a trade has a higher net value than the gateway's order. */

@@ -27,13 +27,14 @@ async fn is_at_least(chain: &Chain, network: &Network, release: [u32; 3]) -> Res
 }
 
 /// Compares a mint of USDM with its purchase, or an exit with a sale, as far as the network's gateway has these orders.
-/// With `only`, it quotes that way alone.
+/// With `only`, it quotes that way alone. A purchase comes first only if it beats the mint by more than `slippage`.
 pub async fn compare_orders(
     chain: &Chain,
     network: &Network,
     pays: &Amount,
     wanted: &network::Asset,
     only: Option<Way>,
+    slippage: Decimal,
 ) -> Result<Comparison> {
     let paid = AssetAmount { asset: trusted((&pays.asset).into()), amount: pays.value };
     let (usdm, output) = (token(network, "usdm")?, trusted(wanted.into()));
@@ -59,8 +60,17 @@ pub async fn compare_orders(
         ways.iter().flat_map(|way| direct.candidates(Some(*way))).map(delivered).collect();
     offers.retain(|offer| !offer.amount_of(&output).is_zero());
     let prices = survey(chain, network, &paid, &mut offers).await?;
+    let mut quotes = rank(&prices, &paid, &output, offers);
+    // Arbitrage can erase a small lead while the transfer travels, and the order would then be refunded.
+    if let [swap, mint] = quotes.as_slice()
+        && mint.offer.way == Way::Mint
+        && swap.offer.amount_of(&output).mul_floor(Decimal::one().saturating_sub(slippage))
+            <= mint.offer.amount_of(&output)
+    {
+        quotes.reverse();
+    }
     Ok(Comparison {
-        quotes: rank(&prices, &paid, &output, offers),
+        quotes,
         unavailable: direct.unavailable.iter().filter(|each| ways.contains(&each.way)).cloned().collect(),
         direct: Some(Box::new(direct)),
     })

@@ -16,8 +16,10 @@ const MAX_FORFEIT: i64 = 50;
 pub enum Purpose {
     /// The best trade on this chain.
     Trade,
-    /// An order for the gateway, other than a payment.
-    Order,
+    /// An order for the gateway that gets USDM.
+    Purchase,
+    /// An order for the gateway that cashes USDM out.
+    Sale,
     /// The payment of an invoice, here or through the gateway.
     Payment,
     /// A swap, mint, exit or redemption, by the command of that name.
@@ -33,10 +35,9 @@ pub struct Limits {
     pub way: Option<Way>,
     /// Limits every way, and replaces all defaults.
     pub max_loss: Option<i64>,
-    /// Limits a swap's price impact. Without `max_loss`, it also raises the default limit on loss, and replaces that of
-    /// a mint or of an exit that forfeits assets.
+    /// Limits a swap's price impact. In a sale or a payment, it also changes the default limit on loss.
     pub max_impact: Option<i64>,
-    /// Set if the user has named the least amount to receive, which replaces the default limit on loss.
+    /// Set if the user has named the least amount to receive, which replaces the default limit on a sale's swap.
     pub has_minimum: bool,
 }
 
@@ -61,26 +62,34 @@ impl Limits {
 
     /// The table of defaults. None accepts any loss.
     fn default_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
-        let chose_swap = quote.offer.way == Way::Swap && self.way.is_none();
-        let awaited = all.way_to_wait_for(quote);
-        match self.purpose {
-            Purpose::Direct => None,
-            Purpose::Order if quote.offer.way == Way::Mint => None,
+        let for_swap =
+            |should_wait: bool| if should_wait && self.way.is_none() { WARN_LOSS } else { MAX_LOSS };
+        match (self.purpose, quote.offer.way) {
+            (Purpose::Direct, _) | (Purpose::Purchase, Way::Mint) => None,
+            (Purpose::Trade | Purpose::Purchase, Way::Swap) => {
+                Some(for_swap(all.is_exit_in_doubt() || all.is_treasury_worth_waiting_for(quote)))
+            }
+            (Purpose::Sale, Way::Swap) => Some(for_swap(all.is_exit_in_doubt())),
             _ if !quote.offer.forfeits.is_empty() => Some(MAX_FORFEIT),
-            Purpose::Trade | Purpose::Order if chose_swap && all.is_exit_in_doubt() => Some(WARN_LOSS),
-            Purpose::Trade if chose_swap && awaited.is_some() => Some(WARN_LOSS),
-            Purpose::Order if chose_swap && awaited == Some(Way::Mint) => Some(WARN_LOSS),
-            Purpose::Trade | Purpose::Order | Purpose::Payment => Some(MAX_LOSS),
+            _ => Some(MAX_LOSS),
         }
     }
 
+    /// Sales and payments had `max_impact` and a minimum before they had `max_loss`, so those override defaults too.
     fn on_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
-        let default = self.default_loss(all, quote).filter(|_| !self.has_minimum);
-        self.max_loss.or(match self.max_impact {
-            Some(max) if quote.offer.way == Way::Mint || !quote.offer.forfeits.is_empty() => Some(max),
-            Some(max) => default.map(|default| default.max(max)),
-            None => default,
-        })
+        if self.max_loss.is_some() {
+            return self.max_loss;
+        }
+        let default = self.default_loss(all, quote)?;
+        let named = self.max_impact.unwrap_or(default);
+        match (self.purpose, quote.offer.way) {
+            (Purpose::Sale | Purpose::Payment, Way::Swap) => {
+                (!self.has_minimum).then_some(default.max(named))
+            }
+            (Purpose::Payment, _) => Some(named),
+            _ if !quote.offer.forfeits.is_empty() => Some(default.min(named)),
+            _ => Some(default),
+        }
     }
 
     fn on_impact(&self) -> Option<i64> {
@@ -155,11 +164,11 @@ impl Comparison {
             .find(|each| each.way != Way::Swap && each.refusal.as_ref().is_some_and(is_temporary))
     }
 
-    fn way_to_wait_for(&self, swap: &Quote) -> Option<Way> {
-        let refused = self.treasury_refusal()?;
+    fn is_treasury_worth_waiting_for(&self, swap: &Quote) -> bool {
+        let refusal = self.treasury_refusal().and_then(|it| it.refusal.as_ref());
         // Whoever gets a fair price for a depegged coin should not wait.
         let is_fair = swap.distance.is_some_and(|distance| distance <= WARN_LOSS);
-        (refused.refusal.as_ref()?.code != RefusalCode::BelowStableGate || !is_fair).then_some(refused.way)
+        refusal.is_some_and(|it| it.code != RefusalCode::BelowStableGate || !is_fair)
     }
 }
 
@@ -226,6 +235,21 @@ mod tests {
         }
     }
 
+    #[test]
+    fn only_max_loss_lets_an_exit_forfeit_more_or_a_purchase_lose_more() {
+        for (purpose, offer, max_loss) in [
+            (Purpose::Sale, json!({"way": "exit", "gets": {"b": "92"}, "forfeits": {"c": "8"}}), 50),
+            (Purpose::Purchase, json!({"way": "swap", "gets": {"b": "92"}}), 500),
+        ] {
+            let prices = json!({"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]});
+            let all =
+                comparison(&json!({"prices": prices, "pays": ["a", "100"], "wants": "b", "offers": [offer]}));
+            let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(purpose) };
+            let expected = Declined::PoorPrice { loss: 800, max_loss };
+            assert_eq!(all.within(&loose).unwrap_err().to_string(), expected.to_string());
+        }
+    }
+
     /// Only `marsd` has limits on price impact.
     #[test]
     fn a_limit_on_impact_allows_only_as_much_loss_as_it_names() {
@@ -243,7 +267,7 @@ mod tests {
             (Some(599), Some(2_000), false, "Err(Impact { impact: 600, max_impact: 599 })"),
             (Some(9_000), Some(1_999), true, "Err(PoorPrice { loss: 2000, max_loss: 1999 })"),
         ] {
-            let limits = Limits { max_impact, max_loss, has_minimum, ..Limits::of(Purpose::Order) };
+            let limits = Limits { max_impact, max_loss, has_minimum, ..Limits::of(Purpose::Sale) };
             assert_eq!(format!("{:?}", all.within(&limits).map(Quote::loss)), expected, "{limits:?}");
         }
     }

@@ -34,7 +34,7 @@ pub struct Terms {
 /// Limit on the loss of a mint, an exit or a redemption.
 #[derive(Debug, Args)]
 pub struct LossArgs {
-    /// Maximum loss against the oracle's prices, in percent [default: any, with a warning above 1]
+    /// Maximum loss against the oracle's prices, in percent and before slippage [default: any, with a warning above 1]
     #[arg(long, value_name = "PERCENT")]
     pub max_loss: Option<Percent>,
 }
@@ -51,7 +51,7 @@ pub struct PriceArgs {
     /// Maximum price impact to accept, in percent [default: 5]
     #[arg(long, value_name = "PERCENT")]
     max_impact: Option<Percent>,
-    /// Maximum loss against the oracle's prices or by price impact, in percent; it replaces the default limits
+    /// Maximum loss against the oracle's prices or by price impact, in percent and before slippage; it replaces the default limits
     #[arg(long, value_name = "PERCENT")]
     max_loss: Option<Percent>,
 }

@@ -60,7 +60,7 @@ impl OrderArgs {
         pays: Amount,
         wanted: Asset,
     ) -> Result<(Order, Output), Failure> {
-        let quoted = &self.quote.quote(context, chain, pays, wanted).await?;
+        let quoted = &self.quote.quote(context, chain, pays, wanted, self.slippage).await?;
         let asset = AssetUnchecked::from(&quoted.gets.asset);
         if context.coins()?.denom(&asset).is_none() {
             return Err(Failure::usage(format!(

@@ -12,6 +12,7 @@ use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::price::show::amounts;
 use crate::failure::Failure;
+use crate::input::percent::Percent;
 use crate::input::terms::PriceArgs;
 
 /// What an order would pay now.
@@ -28,7 +29,7 @@ pub struct QuoteArgs {
     way: Option<WayArg>,
     #[command(flatten)]
     price: PriceArgs,
-    /// Minimum to receive, like 99USDM; it replaces the default limit on loss [default: the quote minus slippage]
+    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_out: Option<String>,
 }
@@ -62,12 +63,15 @@ impl QuoteArgs {
         chain: &Chain,
         pays: Amount,
         asset: Asset,
+        slippage: Percent,
     ) -> Result<Quoted, Failure> {
         context.subject.trades(&pays.asset, &asset);
-        let mut limits = self.price.limits(Purpose::Order);
-        limits.way = self.way(context, chain, &asset).await?;
+        let buys = asset.base == usdm(context)?.base;
+        let mut limits = self.price.limits(if buys { Purpose::Purchase } else { Purpose::Sale });
+        limits.way = self.way(context, chain, buys).await?;
         limits.has_minimum = self.min_out.is_some();
-        let all = compare_orders(chain, context.network()?, &pays, &asset, limits.way).await?;
+        let all =
+            compare_orders(chain, context.network()?, &pays, &asset, limits.way, slippage.fraction()).await?;
         advise(context, &all);
         let goal = format!("turn {pays} into {} through the gateway", asset.symbol);
         let quote = price::choose(context, &all, &limits, &goal)?.clone();
@@ -76,8 +80,7 @@ impl QuoteArgs {
     }
 
     /// The way that the user named. Fails if the gateway is too old for it.
-    async fn way(&self, context: &Context, chain: &Chain, wanted: &Asset) -> Result<Option<Way>, Failure> {
-        let buys = wanted.base == usdm(context)?.base;
+    async fn way(&self, context: &Context, chain: &Chain, buys: bool) -> Result<Option<Way>, Failure> {
         match self.way {
             None => Ok(None),
             Some(WayArg::Mint) => Ok(Some(Way::Mint)),
@@ -96,7 +99,7 @@ impl QuoteArgs {
 /// Says so if a trade on this chain is worth more than any order.
 fn advise(context: &Context, orders: &Comparison) {
     if let Some(direct) = orders.on_this_chain().candidates(None).next()
-        && orders.quotes.first().is_none_or(|best| best.gets_value < direct.gets_value)
+        && orders.quotes.iter().all(|order| order.gets_value < direct.gets_value)
     {
         context.say_before_asking(format!(
             "note: you get {} if you {} on this chain; see marsd tx trade",

@@ -50,8 +50,7 @@ fn of_loss(context: &Context, quote: &Quote) {
             dollars(quote.gets_value),
             points(quote.distance)
         ));
-    }
-    if quote.offer.impact > Some(WARN_LOSS) {
+    } else if quote.offer.impact > Some(WARN_LOSS) {
         context.warn(format!("price impact: {}", points(quote.offer.impact)));
     }
 }

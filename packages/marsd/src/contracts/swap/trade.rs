@@ -70,8 +70,8 @@ async fn checked(
     let receipt = receipt_or_refusal(swap.simulation.clone())?;
     let deal = swap.deal().ok_or_else(|| Failure::internal("the swap has no result"))?;
     let quote = price::check(context, deal, args.limits(Purpose::Direct)).await?;
-    // A larger impact is among the warnings.
-    if quote.offer.impact <= Some(WARN_LOSS) {
+    let has_warned_of_impact = quote.loss() > WARN_LOSS && quote.distance <= Some(WARN_LOSS);
+    if !has_warned_of_impact {
         context.say(format!("price impact: {}", points(quote.offer.impact)));
     }
     let expected = swap_expected(context, &receipt, swap.price_impact)?;
