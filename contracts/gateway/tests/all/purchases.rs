@@ -5,7 +5,7 @@ use mars_testing::Actor::{Guardian, Keeper, Owner, Stranger};
 use mars_testing::Token::Usdc;
 use mars_testing::{escrow, hop, Mars, IBC_USDC, USDM_USDC};
 use mars_types::gateway::Action;
-use mars_types::swap::Hop;
+use mars_types::swap::{self, Hop};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
 use mars_types::Asset;
 use mars_types::RefusalCode::{InvalidInput, MinOut, Paused, WrongFunds};
@@ -18,6 +18,7 @@ fn with_route() -> (Mars, Vec<Hop>) {
     let mut mars = with_shop();
     let (local, depth) = (mars.asset(Usdc), 100_000 * ONE);
     mars.create_coins(Owner, coin(depth, IBC_USDC));
+    mars.tell_swap(Owner, &swap::ExecuteMsg::RegisterNative { denom: IBC_USDC.into(), decimals: 6 }).unwrap();
     let pool = mars.create_stable(100, &[Asset::Native(IBC_USDC.into()), local.clone()]);
     mars.provide(Owner, pool, &[depth; 2]).unwrap();
     mars.tell_treasury(Guardian, &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }).unwrap();

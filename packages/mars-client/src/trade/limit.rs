@@ -82,7 +82,10 @@ impl Limits {
         }
         let default = self.default_loss(all, quote)?;
         let named = self.max_impact.unwrap_or(default);
+        // A loose minimum must not turn a declined exit into a far worse swap.
+        let is_best = all.candidates(self.way).next().is_some_and(|best| best.offer.way == quote.offer.way);
         match (self.purpose, quote.offer.way) {
+            (Purpose::Sale | Purpose::Payment, Way::Swap) if !is_best => Some(default.min(named)),
             (Purpose::Sale | Purpose::Payment, Way::Swap) => {
                 (!self.has_minimum).then_some(default.max(named))
             }
@@ -248,6 +251,17 @@ mod tests {
             let expected = Declined::PoorPrice { loss: 800, max_loss };
             assert_eq!(all.within(&loose).unwrap_err().to_string(), expected.to_string());
         }
+    }
+
+    #[test]
+    fn loose_limits_do_not_turn_a_declined_exit_into_a_poor_swap() {
+        let all = comparison(&json!({
+            "prices": {"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]}, "pays": ["a", "100"], "wants": "b",
+            "offers": [{"way": "exit", "gets": {"b": "99"}, "forfeits": {"c": "1"}}, {"way": "swap", "gets": {"b": "80"}}],
+        }));
+        let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(Purpose::Sale) };
+        assert!(matches!(all.within(&loose), Err(Declined::PoorPrice { loss: 100, max_loss: 50 })));
+        assert_eq!(all.within(&Limits { way: Some(Way::Swap), ..loose }).unwrap().loss(), 2_000);
     }
 
     /// Only `marsd` has limits on price impact.
