@@ -24,9 +24,11 @@ export const localPrice = (typed: string, rate: Rate, now?: number): LocalPrice 
  * more decimals than the currency, and is rounded to six, unless it looks like a price with grouping: "19.990" CLP.
  */
 export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice =>
-  priceAt(rate, now, ({ decimals }) => {
+  priceAt(rate, now, ({ decimals, mark }) => {
     const [, group = ""] = /^[1-9]\d{0,2}\.(\d{3})$/.exec(plain) ?? [];
-    if (Number(group.slice(decimals)) > 0) {
+    // Elsewhere, this is an ordinary total with tax, such as 21.638 USD.
+    const mayBeGrouped = mark === "," || decimals === 0;
+    if (mayBeGrouped && Number(group.slice(decimals)) > 0) {
       throw new CheckoutError(
         "decimals",
         `${plain} has more decimals than ${rate.currency}. Write ${plain.replace(".", "")} if you mean thousands, or else ${plain}0.`,

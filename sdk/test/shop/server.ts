@@ -83,6 +83,7 @@ export class TestShop {
       invoice: id,
       payer: "mars1buyer",
       usdm,
+      fee: "0",
       refunded: "0",
       time: this.merchant.time,
     });
