@@ -110,6 +110,7 @@ impl Mars {
         self.assert_membership();
         self.assert_payments();
         self.assert_bridge();
+        self.assert_hyperlane();
         self.assert_coins();
         for token in [&self.usdm, &self.xms] {
             assert_eq!(self.sum_of_balances(token), self.supply(token), "Σ balances = supply");

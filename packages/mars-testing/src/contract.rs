@@ -42,6 +42,7 @@ impl OnBench for Contract {
             Self::Gateway => &mars.gateway,
             Self::Outbox => &mars.outbox,
             Self::Delegator => &mars.delegator,
+            Self::Hyperlane => &mars.hyperlane,
         }
     }
 
@@ -76,6 +77,7 @@ impl OnBench for Contract {
             Self::Gateway => crate::gateway::gateway_code(),
             Self::Outbox => crate::gateway::outbox_code(),
             Self::Delegator => crate::delegator::delegator_code(),
+            Self::Hyperlane => code!(hyperlane, with_migrate(migrate)),
         }
     }
 }

@@ -71,6 +71,8 @@ pub struct Mars {
     pub outbox: Addr,
     /// Empty until [`Mars::open_bond`].
     pub delegator: Addr,
+    /// Empty until [`Mars::open_hyperlane`].
+    pub hyperlane: Addr,
     /// Initially without pools. [`Mars::open_pools`] creates two.
     pub swap: Addr,
     /// The cw20 token of [`Token::Gold`].
@@ -249,6 +251,7 @@ impl Mars {
             gateway: Addr::unchecked(""),
             outbox: Addr::unchecked(""),
             delegator: Addr::unchecked(""),
+            hyperlane: Addr::unchecked(""),
             swap,
             gold: Addr::unchecked(""),
             feeds: BTreeMap::new(),

@@ -38,6 +38,7 @@ mod gateway;
 mod genesis;
 mod governance;
 mod holder;
+pub mod hyperlane;
 mod incentives;
 mod manual;
 mod market;

@@ -154,6 +154,7 @@ impl Mars {
             gateway: at(Contract::Gateway),
             outbox: at(Contract::Outbox),
             delegator: at(Contract::Delegator),
+            hyperlane: at(Contract::Hyperlane),
             swap: at(Contract::Swap),
             gold: named[CW20_BASE].clone(),
             feeds: BTreeMap::new(),

@@ -205,6 +205,14 @@ contracts! {
         role: Some(Role::Other),
         light: &[],
     }
+    /// Nothing is light, because a light `unpause` could take effect before a route has new validators.
+    Hyperlane {
+        key: "hyperlane",
+        name: "mars:hyperlane",
+        wasm: "mars_hyperlane.wasm",
+        role: Some(Role::Other),
+        light: &[],
+    }
 }
 
 impl Contract {
@@ -239,7 +247,7 @@ impl Contract {
     pub const fn is_optional(self) -> bool {
         self.is_of_launch()
             || matches!(self, Self::FixedIncome | Self::Membership | Self::Payments | Self::Bridge)
-            || matches!(self, Self::Gateway | Self::Outbox | Self::Delegator)
+            || matches!(self, Self::Gateway | Self::Outbox | Self::Delegator | Self::Hyperlane)
     }
 
     /// Whether a light (standard-quorum) proposal may send `message` to a contract registered as `role`.

@@ -1359,4 +1359,70 @@ events! {
         /// Amount, in base units of the asset.
         amount: Uint128,
     }
+    /// USDM was locked for a transfer over Hyperlane.
+    "mars_route_sent" RouteSent {
+        /// Account that paid.
+        sender: Addr,
+        /// The other chain's domain.
+        domain: u32,
+        /// Account on the other chain, in hex without padding.
+        recipient: String,
+        /// What the recipient gets, in uusdm.
+        amount: Uint128,
+        /// The route's fee, paid on top, in uusdm.
+        fee: Uint128,
+        /// Keccak-256 hash of the message, in hex.
+        message_id: String,
+    }
+    /// A return over Hyperlane was paid, in full or in part.
+    "mars_route_returned" RouteReturned {
+        /// The other chain's domain.
+        domain: u32,
+        /// Account that was paid.
+        recipient: Addr,
+        /// This installment, in uusdm.
+        amount: Uint128,
+        /// What remains to be paid, in uusdm.
+        unpaid: Uint128,
+        /// Keccak-256 hash of the message, in hex.
+        message_id: String,
+    }
+    /// USDM was donated to a route's escrow.
+    "mars_route_refilled" RouteRefilled {
+        /// Account that paid.
+        sender: Addr,
+        /// The other chain's domain.
+        domain: u32,
+        /// Amount, in uusdm.
+        amount: Uint128,
+    }
+    /// A Hyperlane validator announced where it publishes checkpoints.
+    "mars_location_announced" LocationAnnounced {
+        /// The validator's Ethereum address, in hex.
+        validator: String,
+    }
+    /// For Hyperlane's agents: an outbound message.
+    "mailbox_dispatch" MailboxDispatch {
+        /// The whole message, in hex.
+        message: String,
+        /// The other chain's domain.
+        destination: u32,
+    }
+    /// For Hyperlane's agents: the ID of an outbound message.
+    "mailbox_dispatch_id" MailboxDispatchId {
+        /// Keccak-256 hash of the message, in hex.
+        message_id: String,
+    }
+    /// For Hyperlane's agents: an inbound message has been paid in full.
+    "mailbox_process_id" MailboxProcessId {
+        /// Keccak-256 hash of the message, in hex.
+        message_id: String,
+    }
+    /// For Hyperlane's agents: a leaf was appended to the Merkle tree.
+    "hpl_hook_merkle::post_dispatch" PostDispatch {
+        /// Keccak-256 hash of the message, in hex.
+        message_id: String,
+        /// Index of the leaf.
+        index: u32,
+    }
 }

@@ -24,6 +24,7 @@ pub mod gateway;
 pub mod genesis;
 pub mod governance;
 pub mod guardian;
+pub mod hyperlane;
 pub mod incentives;
 pub mod invariant;
 pub mod launch;

@@ -141,6 +141,12 @@ refusal_codes! {
     BadOrder "bad_order" "The gateway cannot parse this transfer or its memo, or is not its receiver. The transfer is refunded on the chain that sent it."
     Undecided "undecided" "The MarsDAO has not decided how this delegator votes on the proposal."
     WrongVenue "wrong_venue" "This delegator's staking venue does not support the operation. Only the chain has validators and veto votes, and each venue has its own kind of proposal."
+    RouteLimit "route_limit" "The amount exceeds the route's remaining daily limit in this direction. It refills over a day." "Both numbers are in uusdm."
+    RouteCap "route_cap" "The transfer would put more USDM on the other chain than the route's cap allows." "The limit is the room below the cap, in uusdm."
+    EscrowEmpty "escrow_empty" "The route's escrow is empty. This return can be paid once it has been refilled."
+    BadMessage "bad_message" "The Hyperlane message is malformed, was not sent by the route's token, or is meant for another chain or contract."
+    NoQuorum "no_quorum" "Too few of the route's current validators have signed this message. Signatures must be in the validators' order."
+    Delivered "delivered" "This transfer has already been paid in full."
 }
 
 impl fmt::Display for RefusalCode {

@@ -4,8 +4,8 @@ mod unknown;
 
 use cosmwasm_schema::schemars::JsonSchema;
 use mars_types::{
-    Contract, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance, incentives,
-    membership, oracle, outbox, payments, sale, staking, swap, token, treasury, vesting,
+    Contract, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance, hyperlane,
+    incentives, membership, oracle, outbox, payments, sale, staking, swap, token, treasury, vesting,
 };
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -56,6 +56,7 @@ pub fn execute(contract: Contract, message: &[u8]) -> Decoded {
         Contract::Gateway => decode::<gateway::ExecuteMsg>(message),
         Contract::Outbox => decode::<outbox::ExecuteMsg>(message),
         Contract::Delegator => decode::<delegator::ExecuteMsg>(message),
+        Contract::Hyperlane => decode::<hyperlane::ExecuteMsg>(message),
     }
 }
 
@@ -82,7 +83,8 @@ pub fn hook(contract: Contract, message: &[u8]) -> Decoded {
         | Contract::Governance
         | Contract::Gateway
         | Contract::Outbox
-        | Contract::Delegator => Decoded::failed("the contract has no cw20 receive hook"),
+        | Contract::Delegator
+        | Contract::Hyperlane => Decoded::failed("the contract has no cw20 receive hook"),
     }
 }
 

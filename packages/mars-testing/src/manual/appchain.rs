@@ -115,7 +115,9 @@ pub(super) fn gateway(mars: &Mars) -> Vec<Sample> {
         order.forward.as_mut().unwrap().channel = Some("channel-1".into());
         Order(order)
     };
-    let pay = Action::Pay { signature: mars.sign_invoice(&invoice), invoice };
+    let (signature, route) =
+        (mars.sign_invoice(&invoice), vec![hop(USDM_USDC, &Asset::Cw20(mars.usdm.clone()))]);
+    let pay = Action::Pay { signature: signature.clone(), invoice: invoice.clone() };
     Samples::of(mars, Contract::Gateway)
         .paying(Coin::new(ONE, "uusdc"), &forwarded(Action::Mint { min_out }))
         .variant("mint")
@@ -130,6 +132,13 @@ pub(super) fn gateway(mars: &Mars) -> Vec<Sample> {
         .variant("pay")
         .paying(Coin::new(2 * ONE, "uusdc"), &Order(mars.order(Keeper, pay)))
         .variant("mint and pay")
+        .paying(Coin::new(ONE, "uusdc"), &forwarded(Action::Buy { route: route.clone(), min_out }))
+        .variant("buy")
+        .paying(
+            Coin::new(2 * ONE, "uusdc"),
+            &Order(mars.order(Keeper, Action::BuyAndPay { route, invoice, signature })),
+        )
+        .variant("buy and pay")
         .add(&gateway::ExecuteMsg::SetPayments { contract: mars.payments.to_string() })
         .add(&gateway::ExecuteMsg::Deliver {})
         .add(&gateway::ExecuteMsg::Sweep { denom: "ubusd".into(), recipient: Keeper.addr().into() })

@@ -6,6 +6,7 @@
 mod access;
 mod appchain;
 mod bridge;
+mod hyperlane;
 mod income;
 mod launch;
 mod samples;

@@ -19,12 +19,13 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::world::{USDC_BUSD, address};
-use super::{appchain, bridge, income, launch};
+use super::{appchain, bridge, hyperlane, income, launch};
 use crate::actions::message;
 use crate::actors::Actor::{Keeper, Stranger, Trader};
 use crate::bridge::CHANNEL;
 use crate::contract::Contract;
 use crate::deploy::Mars;
+use crate::hyperlane::ETHEREUM;
 use crate::prices::decimal;
 use crate::swap::{USDM_USDC, XMS_USDC, hop};
 use crate::tokens::Token;
@@ -66,14 +67,15 @@ pub(super) fn samples(mars: &Mars, contract: Contract) -> Vec<Sample> {
         Contract::Gateway => appchain::gateway(mars),
         Contract::Outbox => appchain::outbox(mars),
         Contract::Delegator => appchain::delegator(mars),
+        Contract::Hyperlane => hyperlane::samples(mars),
     }
 }
 
 /// Every kind of switch, with the owner's messages that pause it for all assets and pools.
 pub(super) fn switches(mars: &Mars) -> BTreeMap<Switch, Vec<CosmosMsg>> {
     use Contract::{
-        Airdrop, Bridge, Collector, FixedIncome, Incentives, Membership, Oracle, Payments, Staking, Swap,
-        Treasury,
+        Airdrop, Bridge, Collector, FixedIncome, Hyperlane, Incentives, Membership, Oracle, Payments,
+        Staking, Swap, Treasury,
     };
     let mut all: BTreeMap<Switch, Vec<CosmosMsg>> = BTreeMap::new();
     let mut add = |contract, name, fields: Value| {
@@ -110,6 +112,8 @@ pub(super) fn switches(mars: &Mars) -> BTreeMap<Switch, Vec<CosmosMsg>> {
     }
     add(Bridge, "out:CHANNEL", json!({ "switch": { "out": CHANNEL } }));
     add(Bridge, bridge::INBOUND, json!({ "switch": { "home": CHANNEL } }));
+    add(Hyperlane, "out:DOMAIN", json!({ "switch": { "out": ETHEREUM } }));
+    add(Hyperlane, "home:DOMAIN", json!({ "switch": { "home": ETHEREUM } }));
     add(Airdrop, "CAMPAIGN", json!({ "label": launch::CAMPAIGN }));
     all
 }

@@ -109,7 +109,7 @@ impl<'a> Trial<'a> {
 
     fn events(&self, response: &AppResponse) -> Vec<(Contract, String)> {
         let events = response.events.iter().filter_map(|event| {
-            let name = event.ty.strip_prefix("wasm-").filter(|name| name.starts_with("mars_"))?;
+            let name = event.ty.strip_prefix("wasm-")?;
             let emitted = |contract: &Contract| {
                 address(&self.world.mars, *contract).as_str() == event.attributes[0].value
             };

@@ -8,7 +8,7 @@ use mars_types::oracle::{Market, Peg};
 use mars_types::treasury::{ExecuteMsg, PositionKind, SwitchUnchecked};
 use mars_types::{PriceBand, collector, oracle, staking, swap};
 
-use super::{appchain, bridge, income, launch};
+use super::{appchain, bridge, hyperlane, income, launch};
 use crate::actions::{Redeem, message};
 use crate::actors::Actor::{Attacker, Feeder, Guardian, Keeper, Minter, Owner, Trader};
 use crate::asserts::Snapshot;
@@ -254,11 +254,12 @@ pub fn prepared() -> Mars {
     launch::prepare(&mut mars);
     income::prepare(&mut mars);
     bridge::prepare(&mut mars);
+    hyperlane::prepare(&mut mars);
     appchain::fund_roles(&mut mars);
     // The second also stands for another DAO.
     let add = vec![mars.staking.to_string(), mars.deploy_holder(0).into_string()];
     mars.tell_treasury(Owner, &ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).unwrap();
-    let owned = mars.owned().into_iter().chain([&mars.gateway, &mars.delegator]);
+    let owned = mars.owned().into_iter().chain([&mars.gateway, &mars.delegator, &mars.hyperlane]);
     for contract in owned.cloned().collect::<Vec<_>>() {
         let offer = Action::TransferOwnership { new_owner: Trader.addr().into_string(), expiry: None };
         let offer = message(&contract, &ExecuteMsg::UpdateOwnership(offer), vec![]);
@@ -306,6 +307,7 @@ fn paused(mars: &mut Mars) {
     launch::paused(mars);
     income::paused(mars);
     bridge::paused(mars);
+    hyperlane::paused(mars);
 }
 
 fn epoch_is_due(mars: &mut Mars) {

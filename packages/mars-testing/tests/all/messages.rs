@@ -13,7 +13,8 @@ use mars_testing::{Contract, Entry, Manual, Role, Stop, Switch};
 use mars_types::events::EVENTS;
 use mars_types::{
     RefusalCode, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance,
-    incentives, membership, oracle, outbox, payments, sale, staking, swap, token, treasury, vesting,
+    hyperlane, incentives, membership, oracle, outbox, payments, sale, staking, swap, token, treasury,
+    vesting,
 };
 
 use super::audit::root;
@@ -33,7 +34,7 @@ sample messages as every role, under every pause and in many states of the proto
 const BEFORE_PAUSES: &str = "
 ## What each pause stops
 
-A pause of an asset, pool, channel or campaign stops only the calls that depend on it. Error codes
+A pause of an asset, pool, channel, route or campaign stops only the calls that depend on it. Error codes
 other than `paused` are in parentheses. Every sample that a row does not list succeeded under that
 pause, but the notes below the table describe further effects.
 
@@ -74,7 +75,7 @@ const SILENT: [(Contract, &[&str]); 6] = [
 ];
 
 /// What docs/operate/emergency.md tells the guardian: a contract, its switch, and its messages that must stop.
-const MUST_STOP: [(Contract, &str, &[&str]); 11] = [
+const MUST_STOP: [(Contract, &str, &[&str]); 13] = [
     (Contract::Treasury, "mint", &["mint", "receive: mint"]),
     (Contract::Treasury, "asset", &["mint", "receive: mint"]),
     (Contract::Treasury, "redeem", &["receive: redeem", "receive: redeem: at once"]),
@@ -86,6 +87,8 @@ const MUST_STOP: [(Contract, &str, &[&str]); 11] = [
     (Contract::Swap, "provide:POOL", &["provide", "receive: provide"]),
     (Contract::Staking, "stake", &["receive: stake"]),
     (Contract::Bridge, "out:CHANNEL", &["receive: transfer"]),
+    (Contract::Hyperlane, "out:DOMAIN", &["transfer_remote"]),
+    (Contract::Hyperlane, "home:DOMAIN", &["process"]),
 ];
 
 /// What the same page says that nobody can pause, besides the common messages.
@@ -113,8 +116,9 @@ struct Chapter {
 
 fn chapters() -> Vec<Chapter> {
     use Contract::{
-        Airdrop, Bridge, Collector, Delegator, FixedIncome, Gateway, Genesis, Governance, Incentives, Lp,
-        Membership, Oracle, Outbox, Payments, Sale, Staking, Swap, Treasury, Usdm, Vesting, Xms,
+        Airdrop, Bridge, Collector, Delegator, FixedIncome, Gateway, Genesis, Governance, Hyperlane,
+        Incentives, Lp, Membership, Oracle, Outbox, Payments, Sale, Staking, Swap, Treasury, Usdm, Vesting,
+        Xms,
     };
     let chapter =
         |contracts, about, messages, hooks, queries| Chapter { contracts, about, messages, hooks, queries };
@@ -245,6 +249,13 @@ fn chapters() -> Vec<Chapter> {
             descriptions::<delegator::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<delegator::QueryMsg>(),
+        ),
+        chapter(
+            &[Hyperlane],
+            "Locks USDM while tokens stand for it on a chain outside Cosmos.",
+            descriptions::<hyperlane::ExecuteMsg>(),
+            Descriptions::new(),
+            descriptions::<hyperlane::QueryMsg>(),
         ),
         chapter(
             &[Usdm, Xms, Lp],

@@ -27,6 +27,7 @@ pub fn api(package: &str) -> Option<Api> {
         "mars-gateway" => contract!(gateway),
         "mars-genesis" => contract!(genesis),
         "mars-governance" => contract!(governance),
+        "mars-hyperlane" => contract!(hyperlane),
         "mars-incentives" => contract!(incentives),
         "mars-membership" => contract!(membership),
         "mars-oracle" => contract!(oracle),

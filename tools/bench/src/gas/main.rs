@@ -16,6 +16,7 @@ mod cost;
 mod economy;
 mod endless;
 mod growth;
+mod hyperlane;
 mod income;
 mod launch;
 mod peers;
@@ -131,6 +132,8 @@ async fn main() -> ExitCode {
         let mut with_coins = Economy::deploy(&artifacts).await;
         with_coins.add_coins(&artifacts).await;
         ours.extend(measure(&with_coins.0, with_coins.coin_actions()).await);
+        with_coins.add_route(&artifacts).await;
+        ours.extend(measure(&with_coins.0, with_coins.route_actions()).await);
         pages.push(("actions", table::actions(&ours)));
         all.insert("actions".into(), json_of(&ours));
     }

@@ -5,6 +5,7 @@ use cw_ownable::Action;
 use cw20::{Cw20ExecuteMsg, Expiration};
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Btc, Busd, Defi, Eth, Gold, Usdc, Xms};
+use mars_testing::hyperlane::{Burn, ETHEREUM, VALIDATORS};
 use mars_testing::{Bill, DropList, Mars, Redeem, Trade, USDM_USDC, XMS_USDC, decimal, hop, message};
 use mars_types::governance::{Choice, Status};
 use mars_types::incentives::Purpose;
@@ -50,6 +51,7 @@ pub fn used_deployment() -> Mars {
     reward(&mut mars);
     borrow_wear_and_pay(&mut mars);
     use_coins(&mut mars);
+    use_route(&mut mars);
     leave_open(&mut mars);
     mars.assert_invariants();
     mars
@@ -72,6 +74,24 @@ fn use_coins(mars: &mut Mars) {
     ] {
         mars.tell_delegator(Owner, &bond, &msg).unwrap();
     }
+}
+
+/// A Hyperlane route with a tree of three messages, a partly paid return and an announcement.
+fn use_route(mars: &mut Mars) {
+    mars.open_hyperlane();
+    mars.pay_coins(Minter, Minter, &mars.usdm.clone(), 6 * ONE).unwrap();
+    for _ in 0..3 {
+        mars.send_abroad(Minter, ETHEREUM, ONE).unwrap();
+    }
+    for msg in
+        [burn(mars).signed_by(&VALIDATORS), mars.announcement(VALIDATORS[0], "s3://checkpoints/us-east-1")]
+    {
+        mars.tell_hyperlane(Keeper, &msg).unwrap();
+    }
+}
+
+pub fn burn(mars: &Mars) -> Burn {
+    mars.burn_abroad(ETHEREUM, 0, Trader, 7 * ONE)
 }
 
 /// Deposits into genesis, where nobody will launch, and payments into the sale.

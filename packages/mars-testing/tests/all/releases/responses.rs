@@ -16,7 +16,7 @@ use mars_types::{
 };
 use serde::Serialize;
 
-use super::deployment::{STABLES, airdrop_list, invoice};
+use super::deployment::{STABLES, airdrop_list, burn, invoice};
 use crate::{MILLION, ONE};
 
 const DAY: u64 = 86_400;
@@ -239,6 +239,9 @@ pub fn responses(mars: &Mars) -> String {
     }
     if mars.has(Contract::Gateway) {
         add_appchain(&mut responses);
+    }
+    if mars.has(Contract::Hyperlane) {
+        add_hyperlane(&mut responses);
     }
     responses.text
 }
@@ -473,6 +476,30 @@ fn add_appchain(responses: &mut Responses) {
             Delegator::Decisions { start_before: None, limit: None },
             Delegator::NonCirculating {},
             Delegator::Invariants {},
+        ],
+    );
+}
+
+fn add_hyperlane(responses: &mut Responses) {
+    use mars_testing::hyperlane::{ETHEREUM, VALIDATORS, evm_address};
+    use mars_types::hyperlane::QueryMsg as Query;
+    use mars_types::hyperlane::agents::{IsmQuery, MailboxQuery, MerkleHookQuery, TokenQuery};
+    let mars = responses.mars;
+    responses.add(
+        &mars.hyperlane,
+        &[
+            Query::Config {},
+            Query::Ownership {},
+            Query::Routes {},
+            Query::Unpaid { id: burn(mars).id() },
+            Query::SimulateTransfer { dest_domain: ETHEREUM, recipient: evm_address(1), amount: ONE.into() },
+            Query::Pauses {},
+            Query::Invariants {},
+            Query::Mailbox(MailboxQuery::Nonce {}),
+            Query::MerkleHook(MerkleHookQuery::CheckPoint {}),
+            Query::Ism(IsmQuery::VerifyInfo { message: burn(mars).message.into() }),
+            Query::GetAnnounceStorageLocations { validators: vec![VALIDATORS[0].address()] },
+            Query::TokenDefault(TokenQuery::TokenType {}),
         ],
     );
 }
