@@ -96,7 +96,7 @@ export const ERRORS = ${JSON.stringify(meanings, null, 2)};
 export function events(all) {
   const entries = Object.entries(all).map(([name, { meaning, attributes }]) => {
     const fields = attributes.map((each) => `${comment({ description: each.meaning })}${each.name}: string;`);
-    return `${comment({ description: meaning })}${name}: {\n${fields.join("\n")}\n};`;
+    return `${comment({ description: meaning })}${JSON.stringify(name)}: {\n${fields.join("\n")}\n};`;
   });
   return `// Written by tools/generate.mjs.
 
