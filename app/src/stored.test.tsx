@@ -1,7 +1,11 @@
 // What each release left in a browser still opens. Never change a file in test/stored; add one for a new format.
 
+import { type RemoteRoute, remoteRoute } from "mars-sdk/hyperlane";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { marsChain, network as routed } from "../../sdk/test/hyperlane";
 import { ShowToken } from "./features/account/show-token";
+import { ReturnList } from "./features/hyperlane/return-list";
+import { useReturns } from "./features/hyperlane/use-returns";
 import { storedSales } from "./features/payments/sales";
 import { storedTill, TillSetup } from "./features/payments/till-setup";
 import Compose from "./pages/compose";
@@ -12,6 +16,7 @@ import { connectTo } from "./test/node";
 import { markupOf, textOf } from "./test/render";
 import first from "./test/stored/0.16.0.json";
 import addedIn18 from "./test/stored/0.18.0.json";
+import addedIn19 from "./test/stored/0.19.0.json";
 import { WalletLink } from "./wallet/link";
 import { chosenAccount } from "./wallet/test-account";
 import { Transactions } from "./wallet/transactions";
@@ -155,4 +160,16 @@ describe("0.18.0", () => {
     await new Promise<void>((resolve) => transactions.watch(resolve));
     expect(transactions.progress("send")).toMatchObject({ stage: "done", hash: raised, height: 11 });
   });
+});
+
+const Returns = ({ route }: { route: RemoteRoute }) => (
+  <ReturnList route={route} chain={undefined} returns={useReturns(route.domain)} />
+);
+
+test("0.19.0: returns from Ethereum", async () => {
+  restore(addedIn19);
+  const route = await remoteRoute(marsChain(), routed, 1);
+  const text = textOf(<Returns route={route} />, scene);
+  expect(text).toMatch(/3 USDM .* whether it was sent.* 2 USDM .* 0xb2b2.* 1 USDM arrived/);
+  expect(text).not.toContain("2 USDM arrived");
 });

@@ -15,6 +15,8 @@ const PROBLEMS: Partial<Record<RefusalCode, (figures: Explained) => string>> = {
   day_budget: ({ limit }) => t("Only {amount} can be redeemed today.", { amount: limit }),
   exit_budget: ({ limit }) => t("Only {amount} can exit right now.", { amount: limit }),
   bridge_limit: ({ limit }) => t("Only {amount} can be transferred right now.", { amount: limit }),
+  route_limit: ({ limit }) => t("Only {amount} can be transferred right now.", { amount: limit }),
+  route_cap: ({ limit }) => t("This route has room for only {amount} more.", { amount: limit }),
   queue_ahead: () => t("Other redemptions are waiting and come first."),
   reserve_short: () => t("The reserve does not hold enough XMS."),
   claim_minimum: () => t("The minimum for the queue is 10 USDM."),

@@ -43,7 +43,7 @@ export function insufficientBalance(
   };
 }
 
-const OVER_LIMIT = ["mint_limit", "epoch_budget", "day_budget", "exit_budget"];
+const OVER_LIMIT = ["mint_limit", "epoch_budget", "day_budget", "exit_budget", "route_limit", "route_cap"];
 
 /** What counts towards the limits, also where it was refused for exceeding one. Names the asset to pay in any case. */
 export function usedOfLimits({ outcome, refusal }: Preview, pay: Asset | undefined): Used {

@@ -22,6 +22,14 @@ type Formatters = {
 
 const day = (date = "0") => formatDate(Number(date), Number(date));
 
+/** Events name a route only by its domain. */
+function switchName(name = ""): string {
+  const [, way, domain] = /^(out|home):(\d+)$/.exec(name) ?? [];
+  if (way === undefined) return name;
+  const of = t("Hyperlane domain {domain}", { domain });
+  return way === "out" ? t("transfers to {of}", { of }) : t("deposits from {of}", { of });
+}
+
 const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
   mars_gateway_order: (s, { who, sum }) =>
     t("{who} got {amount} through the gateway", {
@@ -110,8 +118,10 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       who: who(s.sender),
       amount: sum(s.asset, s.amount),
     }),
-  mars_pause: (s, { who }) => t("{who} paused {switch}", { who: who(s.sender), switch: s.switch }),
-  mars_unpause: (s, { who }) => t("{who} unpaused {switch}", { who: who(s.sender), switch: s.switch }),
+  mars_pause: (s, { who }) =>
+    t("{who} paused {switch}", { who: who(s.sender), switch: switchName(s.switch) }),
+  mars_unpause: (s, { who }) =>
+    t("{who} unpaused {switch}", { who: who(s.sender), switch: switchName(s.switch) }),
   mars_feed: (s, { who, sum }) =>
     t("{who} reported {asset} at {price}", {
       who: who(s.feeder),
@@ -255,6 +265,19 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
           amount: sum(`cw20:${s.token}`, s.amount),
           whom: whom(s.owner),
         }),
+  mars_route_sent: (s, { who, usdm }) =>
+    t("{who} sent {amount} over Hyperlane", { who: who(s.sender), amount: usdm(s.amount) }),
+  mars_route_returned: (s, { who, usdm }) => {
+    const paid = { who: who(s.recipient), amount: usdm(s.amount), unpaid: usdm(s.unpaid) };
+    return s.unpaid === "0"
+      ? t("{who} got {amount} from another chain", paid)
+      : t("{who} got an installment of {amount} from another chain, with {unpaid} to follow", paid);
+  },
+  mars_route_refilled: (s, { who, usdm }) =>
+    t("{who} gave {amount} to the escrow of a Hyperlane route", {
+      who: who(s.sender),
+      amount: usdm(s.amount),
+    }),
   mars_recovery_started: () => t("The treasury went into recovery"),
   mars_recovery_ended: () => t("The treasury left recovery"),
 };
@@ -268,7 +291,7 @@ const DETAILS = new Set([
 /** What the schema says of all other events. */
 export const MEANINGS = new Map(
   Object.entries(meanings)
-    .filter(([name]) => !(name in SENTENCES || DETAILS.has(name)))
+    .filter(([name]) => name.startsWith("mars_") && !(name in SENTENCES || DETAILS.has(name)))
     .map(([name, meaning]) => [name, meaning.replace(/\.$/, "")]),
 );
 

@@ -1,5 +1,5 @@
 import type { Network, NetworkFile } from "mars-sdk";
-import { capitalize } from "./words";
+import { titleCase } from "./words";
 
 /** What people call this chain, or the one with that id: "Noble" for noble-1. */
 export function chainName({ file }: Network, id: string = file.chain_id): string {
@@ -11,5 +11,5 @@ export function chainName({ file }: Network, id: string = file.chain_id): string
   const listed = described?.chain_name ?? stem;
   // Names in the chain registry run their words together.
   const name = listed === stem.replaceAll("-", "") ? stem : listed;
-  return described?.pretty_name ?? name.split(/[-_]/).map(capitalize).join(" ");
+  return described?.pretty_name ?? titleCase(name);
 }

@@ -1,6 +1,8 @@
 import type { AssetId, ContractName, Network, Querier } from "mars-sdk";
 import { allPauses, allSources } from "mars-sdk";
+import type { RouteResponse } from "mars-sdk/schema/hyperlane";
 import { t } from "../i18n";
+import { titleCase } from "./words";
 
 /** `until` is absent if only the MarsDAO can end the pause. `asset` is set if the pause is of one asset. */
 export type Paused = { what: string; until: number | undefined; asset?: AssetId | undefined };
@@ -8,7 +10,7 @@ export type Paused = { what: string; until: number | undefined; asset?: AssetId 
 /** `incomplete` is set if a contract could not be read. */
 export type PauseList = { found: Paused[]; incomplete: boolean };
 
-/** What each switch stops, by contract and switch. `of` is its asset, pool or channel. */
+/** What each switch stops, by contract and switch. `of` is its asset, pool, channel or chain. */
 const STOPS: Record<string, (of: string) => string> = {
   "treasury mint": () => t("minting"),
   "treasury redeem": () => t("redemption"),
@@ -23,6 +25,8 @@ const STOPS: Record<string, (of: string) => string> = {
   "payments pay": () => t("shop payments"),
   "bridge out": (of) => t("outbound transfers over {of}", { of }),
   "bridge home": (of) => t("inbound transfers over {of}", { of }),
+  "hyperlane out": (of) => t("transfers to {of}", { of }),
+  "hyperlane home": (of) => t("deposits from {of}", { of }),
 };
 
 const CONTRACTS = [
@@ -31,6 +35,7 @@ const CONTRACTS = [
   "fixed-income",
   "payments",
   "bridge",
+  "hyperlane",
   "collector",
   "incentives",
   "membership",
@@ -41,9 +46,20 @@ const CONTRACTS = [
   "airdrop",
 ] as const;
 
-function stopped(network: Network, contract: string, named: string | object): string {
+function stopped(
+  network: Network,
+  contract: string,
+  named: string | object,
+  routes: RouteResponse[],
+): string {
   const [kind = "", what = ""] = typeof named === "string" ? [named] : (Object.entries(named)[0] ?? []);
-  const of = typeof what === "object" ? network.assetOf(what).symbol : String(what);
+  const route = routes.find(({ terms }) => terms.domain === what);
+  const of =
+    typeof what === "object"
+      ? network.assetOf(what).symbol
+      : route
+        ? titleCase(route.terms.name)
+        : String(what);
   return (
     STOPS[`${contract} ${kind}`]?.(of) ??
     t("“{name}” in the {contract} contract", { name: `${kind} ${of}`.trim(), contract })
@@ -52,14 +68,18 @@ function stopped(network: Network, contract: string, named: string | object): st
 
 /** Everything that is paused in any contract at the time `now`. */
 export async function readPauses(chain: Querier, network: Network, now: number): Promise<PauseList> {
-  const running = async (contract: ContractName): Promise<Paused[]> =>
-    (await chain.query(allPauses<string | { asset?: AssetId }>(network, contract))).pauses
+  const running = async (contract: ContractName): Promise<Paused[]> => {
+    const { pauses } = await chain.query(allPauses<string | { asset?: AssetId }>(network, contract));
+    const routes =
+      contract === "hyperlane" ? (await chain.query(network.query(contract, { routes: {} }))).routes : [];
+    return pauses
       .filter(({ paused }) => paused)
       .map((entry) => ({
-        what: stopped(network, contract, entry.switch),
+        what: stopped(network, contract, entry.switch, routes),
         until: entry.state.pause?.until ?? undefined,
         asset: contract === "treasury" && typeof entry.switch === "object" ? entry.switch.asset : undefined,
       }));
+  };
   const prices = async (): Promise<Paused[]> => {
     if (!network.has("oracle")) return [];
     const { sources } = await chain.query(allSources(network));

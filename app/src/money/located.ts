@@ -13,7 +13,9 @@ export type Foreign = Located & Backed & { local: Asset; channel: Channel };
 export const isForeign = (asset: Asset | undefined): asset is Foreign =>
   asset !== undefined && "local" in asset;
 export const localOf = (asset: Asset): Asset => (isForeign(asset) ? asset.local : asset);
-export const chainOf = (asset: (Asset & Partial<Located>) | undefined) => asset?.chain;
+/** A chain outside Cosmos has no `file`. */
+export const chainOf = (asset: (Asset & { chain?: { name: string; file?: NetworkFile } }) | undefined) =>
+  asset?.chain;
 
 /** The key by which the asset's own chain knows it, for example as a fee coin. */
 export const ownKey = (asset: Asset): string => (isForeign(asset) ? assetKey(asset.id) : asset.key);

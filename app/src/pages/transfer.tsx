@@ -1,36 +1,45 @@
 import { type ConnectedChain, Network, type NetworkFile } from "mars-sdk";
-import { type ReactNode, useMemo, useState } from "react";
-import { Link } from "wouter";
+import { lazy, type ReactNode, Suspense, useMemo } from "react";
+import { Link, useSearch } from "wouter";
 import { prefixOf } from "../actions/addresses";
 import { turned } from "../actions/channels";
 import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfer";
 import { chainName } from "../chain/name";
 import { type Reach, withNode } from "../chain/reach";
+import { titleCase } from "../chain/words";
 import { Funding } from "../features/account/funding";
 import { OnChain, useAddressOn } from "../features/account/other-chains";
-import { Answer } from "../features/figures/answer";
+import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ManualReturn } from "../features/transfers/manual-return";
 import { OwedRefunds } from "../features/transfers/owed-refunds";
 import { TransferForm } from "../features/transfers/transfer-form";
 import { Transfers } from "../features/transfers/transfers";
 import { rich, t } from "../i18n";
-import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
-import { useWay } from "../state/use-choice";
+import { useAccount, useAnswer, useApp, useRouteNames, useTitle } from "../state/hooks";
+import { useChoice, useWay } from "../state/use-choice";
 import { useReach } from "../state/use-reach";
 import { Tabs } from "../ui/tabs";
 
+const RouteDesk = lazy(() => import("../features/hyperlane/route-desk"));
+
+const UNREACHED: Reach = { chains: [], came: new Map(), foreign: [] };
 const WAYS = { out: t("Send"), back: t("Deposit") };
 type Way = keyof typeof WAYS;
 
 export default function Transfer() {
   useTitle(t("Other chains"));
   const reach = useReach();
+  const routes = useRouteNames();
   return (
     <Answer
-      of={reach}
+      // Trouble with one kind of connection must not hide the other.
+      of={together(
+        reach.error && routes.value?.length ? { value: UNREACHED, ...reach } : reach,
+        routes.error && reach.value?.chains.length ? { value: [], ...routes } : routes,
+      )}
       height="30rem"
-      hasContent={({ chains }) => chains.length > 0}
+      hasContent={([{ chains }, names]) => chains.length + names.length > 0}
       empty={
         <>
           <h1>{t("No other chain is connected yet")}</h1>
@@ -40,38 +49,52 @@ export default function Transfer() {
         </>
       }
     >
-      {(found) => <Desk {...found} />}
+      {([found, names]) => <Desk {...found} routes={names} />}
     </Answer>
   );
 }
 
-function Desk({ chains, came }: Reach) {
+function Desk({ chains, came, routes }: Reach & { routes: string[] }) {
   const { network } = useApp();
   const [way, setWay] = useWay(WAYS, "out");
-  const [chosen, choose] = useState(chains[0]?.chainId ?? "");
-  const chain = chains.find(({ chainId }) => chainId === chosen) ?? chains[0];
+  // Anybody can give an IBC chain a route's name as its ID, so the keys have a prefix.
+  const options = Object.fromEntries([
+    ...chains.map(({ chainId }) => [`ibc:${chainId}`, `${chainName(network, chainId)} (${chainId})`]),
+    ...routes.map((route) => [route, titleCase(route)]),
+  ]);
+  const [chosen, choose] = useChoice<string>("chain", options, Object.keys(options)[0] ?? "");
+  const linked = new URLSearchParams(useSearch()).get("chain") ?? chosen;
+  const chain = chains.find(({ chainId }) => `ibc:${chainId}` === chosen);
+  const name = chain ? chainName(network, chain.chainId) : titleCase(chosen);
   const file = network.file.mars.chains?.find(({ chain_id }) => chain_id === chain?.chainId);
-  if (chain === undefined) return null;
   return (
     <>
       <div className="lead">
         <h1>
-          {way === "out"
-            ? t("Send to {chain}", { chain: chainName(network, chain.chainId) })
-            : t("Deposit from {chain}", { chain: chainName(network, chain.chainId) })}
+          {way === "out" ? t("Send to {chain}", { chain: name }) : t("Deposit from {chain}", { chain: name })}
         </h1>
         <div className="row">
-          <ChainChoice ids={chains.map(({ chainId }) => chainId)} chosen={chain.chainId} choose={choose} />
+          <ChainChoice options={options} chosen={chosen} choose={choose} />
           <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
         </div>
       </div>
-      {chain.active ? (
+      {linked !== chosen && (
+        <p className="band">
+          {t("The chain in your link is not available. This form is for {chain}.", { chain: name })}
+        </p>
+      )}
+      {chain === undefined ? (
+        <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
+          {way === "back" && <InRecovery />}
+          <RouteDesk key={chosen} name={chosen} way={way} />
+        </Suspense>
+      ) : chain.active ? (
         <Open key={chain.chainId + way} chain={chain} came={came} way={way} file={file} />
       ) : (
         <p className="note bad">
           {rich(
             "<b>Transfers are unavailable.</b> No relayer has submitted {chain} blocks for weeks, so this chain can no longer verify them. The validators can restore the connection by a vote.",
-            { chain: chainName(network, chain.chainId) },
+            { chain: name },
           )}
         </p>
       )}
@@ -169,16 +192,15 @@ function InRecovery() {
 }
 
 function ChainChoice({
-  ids,
+  options,
   chosen,
   choose,
 }: {
-  ids: string[];
+  options: Record<string, string>;
   chosen: string;
   choose: (id: string) => void;
 }) {
-  const { network } = useApp();
-  if (ids.length < 2) return null;
+  if (Object.keys(options).length < 2) return null;
   return (
     <select
       className="button quiet"
@@ -186,8 +208,10 @@ function ChainChoice({
       value={chosen}
       onChange={(event) => choose(event.target.value)}
     >
-      {ids.map((id) => (
-        <option key={id} value={id}>{`${chainName(network, id)} (${id})`}</option>
+      {Object.entries(options).map(([id, label]) => (
+        <option key={id} value={id}>
+          {label}
+        </option>
       ))}
     </select>
   );

@@ -133,10 +133,23 @@ export function useTitle(title: string): void {
   }, [title]);
 }
 
-/** Whether this chain has a bridge or a channel to another one. */
+/** The names of the Hyperlane routes to EVM chains. From other chains, the app could not bring USDM back. */
+export function useRouteNames(): Answered<string[]> {
+  const app = useApp();
+  const { live, network } = app.home ?? app;
+  const read = async () =>
+    (await live.query(network.query("hyperlane", { routes: {} }))).routes.flatMap(({ terms }) =>
+      terms.address_bytes === 20 ? terms.name : [],
+    );
+  const names = useLoad(["route names"], network.has("hyperlane") ? read : undefined);
+  return network.has("hyperlane") ? names : { value: [] };
+}
+
+/** Whether this chain has a bridge, a route or a channel to another one. */
 export function useConnected(): boolean {
   const { live, network } = useApp();
-  const bridged = network.has("bridge");
+  const routes = useRouteNames().value ?? [];
+  const bridged = network.has("bridge") || routes.length > 0;
   const channels = useLoad(
     ["any channel"],
     bridged ? undefined : async () => (await unlessRefused(live.query(hasChannels))) ?? false,

@@ -1,8 +1,9 @@
 import { Link } from "wouter";
 import { chainName } from "../../chain/name";
+import { titleCase } from "../../chain/words";
 import { rich, t } from "../../i18n";
 import { type Foreign, labelOf, linkName } from "../../money/located";
-import { useApp } from "../../state/hooks";
+import { useApp, useRouteNames } from "../../state/hooks";
 import { useForeignAssets, useReach } from "../../state/use-reach";
 import { CopyButton } from "../../ui/copy-button";
 import { SheetButton } from "../../ui/sheet-button";
@@ -15,6 +16,7 @@ export default function FundingRoutes() {
   const coins = (useForeignAssets() ?? []).filter(
     ({ symbol, chain }) => symbol !== "USDM" && (!home || chain.file.chain_id === network.file.chain_id),
   );
+  const routes = useRouteNames().value ?? [];
   if (home) return coins.some(isUsdc) && <Cctp chain={chainName(network)} />;
   const origins = [...came].flatMap(([key, channel]) => {
     const from = chains.find(({ channels }) => channels.some(({ here }) => here.channel === channel));
@@ -27,6 +29,11 @@ export default function FundingRoutes() {
       {coins.map((coin) => (
         <Link key={coin.key} href={`/mint?pay=${linkName(coin)}`} className="button quiet">
           {t("Get USDM with {asset}", { asset: labelOf(coin) })}
+        </Link>
+      ))}
+      {routes.map((route) => (
+        <Link key={route} href={`/transfer?chain=${route}&way=back`} className="button quiet">
+          {t("Deposit USDM from {chain}", { chain: titleCase(route) })}
         </Link>
       ))}
       {origins.map(({ asset: { key, symbol }, chain }) => (

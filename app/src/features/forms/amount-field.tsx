@@ -1,5 +1,5 @@
 import type { Asset, AssetAmount } from "mars-sdk";
-import { type CSSProperties, type ReactNode, useId } from "react";
+import { type ComponentProps, type CSSProperties, type ReactNode, useId } from "react";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
 import { ownKey } from "../../money/located";
@@ -16,6 +16,7 @@ type Props = {
   assets: Asset[];
   asset: Asset | undefined;
   choose: (key: string) => void;
+  routes?: ComponentProps<typeof AssetPicker>["routes"];
   stale?: boolean;
   invalid?: boolean;
   useMaximum?: () => void;
@@ -34,6 +35,7 @@ export function AmountField(props: Props) {
     assets,
     asset,
     choose,
+    routes,
     stale = false,
     invalid = false,
     useMaximum,
@@ -67,7 +69,7 @@ export function AmountField(props: Props) {
             {value || "0"}
           </output>
         )}
-        {asset && <AssetPicker label={label} assets={assets} asset={asset} choose={choose} />}
+        {asset && <AssetPicker label={label} assets={assets} asset={asset} choose={choose} routes={routes} />}
       </div>
       <div className="under">
         <Worth of={asset && amount ? [{ asset, amount }] : []} />

@@ -1,19 +1,28 @@
 import type { Asset } from "mars-sdk";
 import { balance } from "mars-sdk";
 import { useState } from "react";
+import { useLocation } from "wouter";
+import { titleCase } from "../../chain/words";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
 import { chainOf, labelOf, ownKey } from "../../money/located";
-import { useAccount, useAnswer } from "../../state/hooks";
+import { useAccount, useAnswer, useRouteNames } from "../../state/hooks";
 import { AssetMark, Icon } from "../../ui/marks";
 import { Sheet } from "../../ui/sheet";
 import { Worth } from "../figures/worth";
 import { OnItsChain } from "./on-its-chain";
 
-type Props = { label: string; assets: Asset[]; asset: Asset; choose: (key: string) => void };
+type Props = {
+  label: string;
+  assets: Asset[];
+  asset: Asset;
+  choose: (key: string) => void;
+  /** Also lists USDM on the chains of Hyperlane routes, which leads to a transfer in this direction. */
+  routes?: "out" | "back" | undefined;
+};
 
 /** The asset of a field. Where there are several, it opens their list. */
-export function AssetPicker({ label, assets, asset, choose }: Props) {
+export function AssetPicker({ label, assets, asset, choose, routes }: Props) {
   const [open, set] = useState(false);
   const name = (
     <>
@@ -41,6 +50,7 @@ export function AssetPicker({ label, assets, asset, choose }: Props) {
           <AssetList
             assets={assets}
             asset={asset}
+            routes={routes}
             choose={(key) => {
               set(false);
               choose(key);
@@ -52,7 +62,7 @@ export function AssetPicker({ label, assets, asset, choose }: Props) {
   );
 }
 
-function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
+function AssetList({ assets, asset: chosen, choose, routes }: Omit<Props, "label">) {
   const [typed, type] = useState("");
   const sought = typed.trim().toLowerCase();
   // Ids count only in full, because a few letters occur in any address.
@@ -61,6 +71,13 @@ function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
       `${labelOf(asset)} ${asset.name}`.toLowerCase().includes(sought) ||
       ownKey(asset).toLowerCase().endsWith(`:${sought}`),
   );
+  const [, navigate] = useLocation();
+  const remote = (useRouteNames().value ?? [])
+    .map((route) => ({
+      label: t("{symbol} on {chain}", { symbol: "USDM", chain: titleCase(route) }),
+      open: () => navigate(`/transfer?chain=${route}&way=${routes}`),
+    }))
+    .filter(({ label }) => routes && label.toLowerCase().includes(sought));
   return (
     <div className="input">
       <input
@@ -73,6 +90,7 @@ function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
           if (event.key !== "Enter") return;
           event.preventDefault();
           if (found[0]) choose(found[0].key);
+          else remote[0]?.open();
         }}
       />
       <ul className="assets">
@@ -90,7 +108,18 @@ function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
             </button>
           </li>
         ))}
-        {found.length === 0 && <li className="empty">{t("Nothing matches your search.")}</li>}
+        {remote.map(({ label, open }) => (
+          <li key={label}>
+            <button type="button" onClick={open}>
+              <AssetMark symbol="USDM" />
+              <span className="row-text">
+                <b>{label}</b>
+                <span className="dim small">{routes === "out" ? t("Send") : t("Deposit")}</span>
+              </span>
+            </button>
+          </li>
+        ))}
+        {found.length + remote.length === 0 && <li className="empty">{t("Nothing matches your search.")}</li>}
       </ul>
     </div>
   );

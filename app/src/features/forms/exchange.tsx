@@ -137,6 +137,7 @@ export function ExchangeForm({
         assets={exchange.pays}
         asset={pay}
         choose={choose("pay")}
+        routes={exchange.trade && "back"}
         stale={stale}
         invalid={problem !== undefined}
         {...(maximum && {
@@ -175,6 +176,7 @@ export function ExchangeForm({
           assets={exchange.gets}
           asset={get}
           choose={choose("get")}
+          routes={exchange.trade && "out"}
           stale={stale}
         >
           {get && (

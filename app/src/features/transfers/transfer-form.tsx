@@ -1,5 +1,5 @@
 import type { Network } from "mars-sdk";
-import { type ReactNode, useId, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { addressOn, isAddressOf, sharesAddresses } from "../../actions/addresses";
 import type { Limit, Used } from "../../actions/limit";
 import { lossWarning } from "../../actions/loss";
@@ -8,6 +8,7 @@ import { t } from "../../i18n";
 import { useAccount, useApp, useNextTime } from "../../state/hooks";
 import { ExchangeForm } from "../forms/exchange";
 import { Rulers } from "../forms/ruler";
+import { ReceiverField } from "./receiver-field";
 
 type Props = {
   assets: Sendable[];
@@ -30,7 +31,6 @@ export function TransferForm({ assets, to, there, prefix, own: named, limits, ch
   const account = useAccount()?.address;
   // The form must not change with every block.
   const minute = Math.ceil(useNextTime() / 60) * 60;
-  const id = useId();
   const [typed, type] = useState<string>();
   const [used, setUsed] = useState<Used>({});
   const own =
@@ -51,35 +51,19 @@ export function TransferForm({ assets, to, there, prefix, own: named, limits, ch
   return (
     <div className="desk">
       <ExchangeForm exchange={exchange} place="transfer" limits={limits} using={setUsed} secondary>
-        <div className="field">
-          <div className="label">
-            <label htmlFor={id}>{t("To an address on {to}", { to })}</label>
-            {own !== undefined && receiver !== own && (
-              <button type="button" className="plain" onClick={() => type(undefined)}>
-                {t("Use my address")}
-              </button>
-            )}
-          </div>
-          <input
-            id={id}
-            className="receiver"
-            autoComplete="off"
-            spellCheck={false}
-            placeholder={`${prefix ?? ""}1…`}
-            value={receiver}
-            aria-invalid={receiver !== "" && !valid}
-            onChange={(event) => type(event.target.value.trim())}
-          />
-          <div className="under">
-            {receiver !== "" && !valid
-              ? (loss ?? t("This is not an address on {to}.", { to }))
-              : receiver === own && receiver !== ""
-                ? t("Your own address there")
-                : prefix === undefined
-                  ? t("The app cannot check that this address belongs to {to}.", { to })
-                  : "\u00a0"}
-          </div>
-        </div>
+        <ReceiverField
+          to={to}
+          value={receiver}
+          own={own}
+          placeholder={`${prefix ?? ""}1…`}
+          problem={valid ? undefined : (loss ?? t("This is not an address on {to}.", { to }))}
+          note={
+            prefix === undefined
+              ? t("The app cannot check that this address belongs to {to}.", { to })
+              : undefined
+          }
+          type={type}
+        />
       </ExchangeForm>
       <section className="limits">
         <Rulers limits={limits} used={used} />

@@ -1,5 +1,5 @@
 import type { Channel } from "mars-sdk";
-import { useRef } from "react";
+import { type ReactNode, useRef } from "react";
 import { type Packet, sentPackets } from "../../chain/packets";
 import { t } from "../../i18n";
 import { type Answered, useAccount, useApp, useLoad, useStore } from "../../state/hooks";
@@ -15,23 +15,29 @@ export function Transfers({ channels, to }: { channels: Channel[]; to: string })
   const answer = useSent(channels);
   if (account === undefined) return null;
   return (
+    <TransferList of={answer} to={to}>
+      {(packet) => (
+        <li key={`${packet.channel} ${packet.sequence}`}>
+          <Journey packet={packet} />
+        </li>
+      )}
+    </TransferList>
+  );
+}
+
+type ListProps<T> = { of: Answered<T[]>; to: string; children: (transfer: T) => ReactNode };
+
+export function TransferList<T>({ of, to, children }: ListProps<T>) {
+  return (
     <section>
       <h2>{t("Your transfers")}</h2>
       <Answer
-        of={answer}
+        of={of}
         height="4rem"
         hasContent={(all) => all.length > 0}
         empty={t("You have not sent anything to {to} yet.", { to })}
       >
-        {(all) => (
-          <ul className="parts">
-            {all.slice(0, SHOWN).map((packet) => (
-              <li key={`${packet.channel} ${packet.sequence}`}>
-                <Journey packet={packet} />
-              </li>
-            ))}
-          </ul>
-        )}
+        {(all) => <ul className="parts">{all.slice(0, SHOWN).map(children)}</ul>}
       </Answer>
       <p className="dim">{t("Only recent transfers are listed. A block explorer has the older ones.")}</p>
     </section>
@@ -42,16 +48,20 @@ export function Transfers({ channels, to }: { channels: Channel[]; to: string })
 export function useSent(channels: Channel[]): Answered<Packet[]> {
   const app = useApp();
   const address = useAccount()?.address;
+  return useHistory(
+    ["packets", address, channels],
+    address ? () => sentPackets(app, address, channels) : undefined,
+  );
+}
+
+/** Loads a large list after each transaction from this browser, and otherwise rarely. */
+export function useHistory<T>(key: unknown[], load: (() => Promise<T>) | undefined): Answered<T> {
+  const app = useApp();
   const steps = [...useStore(app.transactions.watch, app.transactions.all).values()];
   const newest = useRef(0);
   newest.current = Math.max(
     newest.current,
     ...steps.map((step) => (step.stage === "done" ? step.height : 0)),
   );
-  // The list is large, so it is read after each transaction from this browser, and otherwise rarely.
-  return useLoad(
-    ["packets", address, channels, newest.current],
-    address ? () => sentPackets(app, address, channels) : undefined,
-    { every: 60_000 },
-  );
+  return useLoad([...key, newest.current], load, { every: 60_000 });
 }

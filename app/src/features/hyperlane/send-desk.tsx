@@ -1,0 +1,73 @@
+import { balance } from "mars-sdk";
+import { parseRemoteAddress, type RemoteRoute, showRemoteAddress } from "mars-sdk/hyperlane";
+import { useState } from "react";
+import type { Used } from "../../actions/limit";
+import { titleCase } from "../../chain/words";
+import { sendLimits, sendOver } from "../../hyperlane/send";
+import { problemOf } from "../../hyperlane/words";
+import { t } from "../../i18n";
+import { useAccount, useAnswer, useApp } from "../../state/hooks";
+import { ExchangeForm } from "../forms/exchange";
+import { useFeeReserve } from "../forms/network-fee";
+import { Rulers } from "../forms/ruler";
+import { ReceiverField } from "../transfers/receiver-field";
+import { EvmConnection } from "./evm-connection";
+import { SentList } from "./sent-list";
+import type { Evm } from "./use-evm";
+
+function addressProblem(route: RemoteRoute, text: string): string | undefined {
+  try {
+    parseRemoteAddress(text, route.terms.address_bytes);
+    return undefined;
+  } catch (error) {
+    return problemOf(error, titleCase(route.name));
+  }
+}
+
+export function SendDesk({ route, evm }: { route: RemoteRoute; evm: Evm }) {
+  const { network } = useApp();
+  const account = useAccount();
+  const usdm = network.asset("USDM");
+  const had = useAnswer(account && balance(account.address, usdm)).value ?? 0n;
+  const reserve = useFeeReserve(usdm) ?? 0n;
+  const [typed, type] = useState<string>();
+  const [used, setUsed] = useState<Used>({});
+  // A smart account on one chain need not exist on another.
+  const own = evm.chain && evm.account && showRemoteAddress(evm.account);
+  const recipient = typed ?? own ?? "";
+  const problem = addressProblem(route, recipient);
+  const exchange = sendOver(network, route, problem === undefined ? recipient : undefined);
+  const limits = sendLimits(route);
+  const chain = titleCase(route.name);
+  return (
+    <div className="desk">
+      <ExchangeForm
+        exchange={{ ...exchange, most: had - reserve - route.fee }}
+        place="transfer"
+        limits={limits}
+        using={setUsed}
+        secondary
+        above={
+          route.out.daily === 0n && <p className="note warn">{t("This route is open only for deposits.")}</p>
+        }
+      >
+        <ReceiverField
+          to={chain}
+          value={recipient}
+          own={own}
+          placeholder="0x…"
+          problem={problem}
+          type={type}
+        />
+      </ExchangeForm>
+      <section className="limits">
+        <Rulers limits={limits} used={used} />
+        <section>
+          <h2>{t("Your wallet on {chain}", { chain })}</h2>
+          <EvmConnection route={route} evm={evm} className="button quiet" />
+        </section>
+        {account && <SentList route={route} evm={evm} sender={account.address} />}
+      </section>
+    </div>
+  );
+}
