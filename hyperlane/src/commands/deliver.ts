@@ -1,0 +1,35 @@
+import { Sender } from "mars-sdk/signing";
+import type { Address, Hex } from "viem";
+import { deliver, findTransfers } from "../deliver.ts";
+import { reasonOf } from "../errors.ts";
+import { EvmEnd } from "../evm-end.ts";
+import { MarsEnd } from "../mars-end.ts";
+import { type ConnectOptions, connect } from "./connect.ts";
+
+type Options = ConnectOptions & { announce?: Address; allowFiles?: boolean };
+
+const PARTLY_PAID = 3;
+
+/** Delivers each transfer of a transaction, even if another one fails. */
+export async function deliverCommand(hash: Hex, options: Options): Promise<void> {
+  const { mars, keys, client, route, usdm } = await connect(options);
+  const abroad = new EvmEnd(mars.network, route, { client, account: keys.evm, announce: options.announce });
+  const home = new MarsEnd(mars, route, await Sender.of(mars, keys.mars));
+  for (const transfer of await findTransfers(hash, abroad, home)) {
+    const subject = `${usdm(transfer.message.amount)} to ${transfer.to.name}`;
+    try {
+      const payment = await deliver(transfer, options);
+      if (payment === undefined) console.log(`${subject}: already delivered`);
+      else if (payment.unpaid === 0n) console.log(`${subject}: delivered in ${payment.hash}`);
+      else {
+        console.log(
+          `${subject}: partly paid in ${payment.hash}; repeat this later for ${usdm(payment.unpaid)}`,
+        );
+        process.exitCode ??= PARTLY_PAID;
+      }
+    } catch (error) {
+      console.error(`error: ${subject}: ${reasonOf(error)}`);
+      process.exitCode = 1;
+    }
+  }
+}

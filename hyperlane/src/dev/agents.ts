@@ -1,0 +1,122 @@
+// Stands in for Hyperlane's validators and relayer on local chains.
+
+import { formatUnits, type Transaction } from "mars-sdk";
+import { sentMessages } from "mars-sdk/hyperlane";
+import { type Hex, pad } from "viem";
+import { treeAbi } from "../abi.ts";
+import { deliver, type End, type Transfer } from "../deliver.ts";
+import { reasonOf } from "../errors.ts";
+import { prefixed } from "../hex.ts";
+import type { LocalEvm } from "./local-evm.ts";
+import type { LocalMars } from "./local-mars.ts";
+import type { LocalRoute } from "./routes.ts";
+import { rootOf } from "./validators.ts";
+
+/** Time between attempts at one transfer, in milliseconds. */
+const RETRY = 5_000;
+
+/** A message in a tree, with its transaction and block. */
+type Insertion = { id: Hex; hash: Hex; height: bigint };
+
+type Source = {
+  chain: LocalMars | LocalEvm;
+  tree: Hex;
+  ways: { from: End; to: End }[];
+  signed: Insertion[];
+  after(height: bigint): Promise<Insertion[]>;
+};
+
+export class Agents {
+  private readonly sources: Source[];
+  private readonly waiting = new Map<string, { transfer: Transfer; due: number; state?: string }>();
+
+  constructor(mars: LocalMars, routes: LocalRoute[]) {
+    this.sources = routes.map(({ evm, home, abroad }) => ({
+      chain: evm,
+      tree: pad(evm.core.merkleTreeHook),
+      ways: [{ from: abroad, to: home }],
+      signed: [],
+      after: (height) => insertionsOnEvm(evm, height),
+    }));
+    this.sources.push({
+      chain: mars,
+      tree: mars.contract,
+      ways: routes.map(({ home, abroad }) => ({ from: home, to: abroad })),
+      signed: [],
+      after: (height) => insertionsOnMars(mars, height),
+    });
+  }
+
+  /** Publishes a checkpoint for every new message on every chain. */
+  async sign(): Promise<void> {
+    for (const { chain, tree, ways, signed, after } of this.sources) {
+      for (const insertion of await after(signed.at(-1)?.height ?? 0n)) {
+        const index = signed.push(insertion) - 1;
+        const root = rootOf(signed.map(({ id }) => id));
+        await chain.validators.publish({ domain: chain.domain, tree, index, id: insertion.id, root });
+        for (const way of ways) {
+          for (const dispatch of (await way.from.dispatchesIn(insertion.hash)) ?? []) {
+            this.waiting.set(dispatch.message.id, { transfer: { ...dispatch, ...way }, due: 0 });
+          }
+        }
+      }
+    }
+  }
+
+  /** Tries to deliver the signed transfers, and reports each change of state. */
+  async relay(report: (line: string) => void): Promise<void> {
+    for (const [id, { transfer, due, state: before }] of this.waiting) {
+      if (Date.now() < due) continue;
+      const state = await deliver(transfer, { allowFiles: true }).then(
+        (payment) => (payment?.unpaid ? "paying in installments" : "delivered"),
+        (error) => `waiting: ${reasonOf(error)}`,
+      );
+      if (state === "delivered") this.waiting.delete(id);
+      else this.waiting.set(id, { transfer, due: Date.now() + RETRY, state });
+      const { message, from, to } = transfer;
+      if (state !== before)
+        report(`${formatUnits(message.amount, 6)} USDM from ${from.name} to ${to.name}: ${state}`);
+    }
+  }
+}
+
+async function insertionsOnEvm({ client, core }: LocalEvm, after: bigint): Promise<Insertion[]> {
+  // A node rejects a range that starts beyond its last block.
+  const logs = await client.getContractEvents({
+    address: core.merkleTreeHook,
+    abi: treeAbi,
+    fromBlock: after,
+    strict: true,
+  });
+  return logs
+    .filter(({ blockNumber }) => blockNumber > after)
+    .map(({ args, transactionHash, blockNumber }) => ({
+      id: args.id,
+      hash: transactionHash,
+      height: blockNumber,
+    }));
+}
+
+async function insertionsOnMars(
+  { client: { rpc, network } }: LocalMars,
+  after: bigint,
+): Promise<Insertion[]> {
+  const query = `wasm-mailbox_dispatch._contract_address='${network.address("hyperlane")}' AND tx.height>${after}`;
+  const found: Transaction[] = [];
+  for (let page = 1, total = 1; found.length < total; page++) {
+    const result = await rpc.call<{ txs: Transaction[]; total_count: string }>("tx_search", {
+      query,
+      page: `${page}`,
+      order_by: "asc",
+    });
+    found.push(...result.txs);
+    total = Number(result.total_count);
+  }
+  return found.flatMap(({ hash, height, tx_result }) =>
+    sentMessages(network, tx_result.events).map(({ id }) => ({
+      id: prefixed(id),
+      hash: prefixed(hash),
+      height: BigInt(height),
+    })),
+  );
+}

@@ -1,0 +1,130 @@
+// An anvil chain with Hyperlane's core contracts.
+
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { join } from "node:path";
+import { type Address, encodeFunctionData, type PublicClient, pad, parseEther, testActions } from "viem";
+import { announceAbi } from "../abi.ts";
+import { Failure } from "../errors.ts";
+import { connectEvm, transact } from "../evm.ts";
+import { inCheckout } from "./checkout.ts";
+import { LOOPBACK } from "./loopback.ts";
+import type { Processes } from "./processes.ts";
+import { Registry } from "./registry.ts";
+import { testKey, testSigner } from "./test-keys.ts";
+import { TestValidators } from "./validators.ts";
+
+/** The domains are also the chain IDs. They differ from the real chains', where a signature could be replayed. */
+export const CHAINS = {
+  ethereum: { domain: 31337, port: 8545, coin: "ETH" },
+  avalanche: { domain: 31338, port: 8546, coin: "AVAX" },
+};
+export type ChainName = keyof typeof CHAINS;
+
+export const ROLES = {
+  owner: testSigner("owner"),
+  guardian: testSigner("guardian"),
+  relayer: testSigner("relayer"),
+};
+
+type CoreContract =
+  | "mailbox"
+  | "merkleTreeHook"
+  | "validatorAnnounce"
+  | "staticAggregationIsmFactory"
+  | "staticMessageIdMultisigIsmFactory";
+
+export type LocalEvm = {
+  name: ChainName;
+  domain: number;
+  rpc: string;
+  client: PublicClient;
+  registry: Registry;
+  core: Record<CoreContract, Address>;
+  validators: TestValidators;
+};
+
+export async function startEvm(
+  processes: Processes,
+  home: string,
+  offset: number,
+  name: ChainName,
+): Promise<LocalEvm> {
+  const { domain, port, coin } = CHAINS[name];
+  const rpc = await startAnvil(processes, home, port + offset, domain);
+  const client = connectEvm(rpc);
+  await processes.retry(name, () => client.getChainId());
+  // With a deployer of its own, each chain's contracts get other addresses.
+  const deployer = `deployer on ${name}`;
+  for (const { address } of [testSigner(deployer), ...Object.values(ROLES)]) {
+    await testActions({ mode: "anvil" })(client).setBalance({ address, value: parseEther("1000") });
+  }
+
+  const registry = new Registry(processes, join(home, "registries", name), testKey(deployer));
+  await registry.write(`chains/${name}/metadata.yaml`, {
+    name,
+    protocol: "ethereum",
+    chainId: domain,
+    domainId: domain,
+    isTestnet: true,
+    rpcUrls: [{ http: rpc }],
+    nativeToken: { name: coin, symbol: coin, decimals: 18 },
+    blocks: { confirmations: 1, estimateBlockTime: 1 },
+  });
+  const owner = testSigner(deployer).address;
+  await registry.write("core.yaml", {
+    owner,
+    // Our token has its own modules.
+    defaultIsm: { type: "trustedRelayerIsm", relayer: owner },
+    defaultHook: { type: "merkleTreeHook" },
+    // A fee in wei, so that a return fails unless it pays `quoteGasPayment`.
+    requiredHook: {
+      type: "protocolFee",
+      maxProtocolFee: "1000000000000",
+      protocolFee: "1000000000000",
+      beneficiary: owner,
+      owner,
+    },
+  });
+  await registry.hyperlane("core", "deploy", "--chain", name, "--config", "core.yaml");
+  const core = await registry.read<LocalEvm["core"]>(`chains/${name}/addresses.yaml`);
+  const evm = { name, domain, rpc, client, registry, core, validators: new TestValidators(name, home) };
+  await announceOnEvm(evm);
+  return evm;
+}
+
+export async function announceOnEvm({ client, core, domain, validators }: LocalEvm): Promise<void> {
+  for (const { validator, location, signature } of await validators.announcements(
+    domain,
+    pad(core.mailbox),
+  )) {
+    const data = encodeFunctionData({
+      abi: announceAbi,
+      functionName: "announce",
+      args: [validator, location, signature],
+    });
+    await transact(client, ROLES.relayer, { to: core.validatorAnnounce, data });
+  }
+}
+
+async function startAnvil(
+  processes: Processes,
+  home: string,
+  port: number,
+  chainId: number,
+): Promise<string> {
+  // Otherwise somebody else's node would answer, and get the deployment.
+  const probe = createServer().listen(port, LOOPBACK);
+  await once(probe, "listening").catch(({ code }) => {
+    throw new Failure(
+      "local_chain",
+      `Port ${port} is not free (${code}). Stop its process, or pass --port-offset.`,
+    );
+  });
+  await once(probe.close(), "close");
+  // The keeper needs new blocks even when nobody sends anything.
+  const args = `--quiet --host ${LOOPBACK} --port ${port} --chain-id ${chainId} --block-time 2 --mixed-mining`;
+  const anvil = inCheckout("hyperlane/node_modules/@foundry-rs/anvil/bin.mjs");
+  processes.serve("anvil", process.execPath, [anvil, ...args.split(" ")], { cwd: home, env: { HOME: home } });
+  return `http://${LOOPBACK}:${port}`;
+}
