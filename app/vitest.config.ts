@@ -2,11 +2,11 @@ import { defineConfig } from "vitest/config";
 
 import vite from "./vite.config.ts";
 
-const inBrowser = (name: string, files: string) => ({
+const inBrowser = (name: string, files: string, globalSetup = "e2e/setup.ts") => ({
   test: {
     name,
     include: [files],
-    globalSetup: "e2e/setup.ts",
+    globalSetup,
     testTimeout: 400_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
@@ -32,6 +32,7 @@ export default defineConfig({
       inBrowser("screenshots", "e2e/screenshots.ts"),
       inBrowser("wasmd", "e2e/wasmd.ts"),
       inBrowser("network", "e2e/network.ts"),
+      inBrowser("hyperlane", "e2e/hyperlane/*.test.ts", "e2e/hyperlane/setup.ts"),
       inBrowser("keplr", "e2e/keplr/*.test.ts"),
       {
         test: {

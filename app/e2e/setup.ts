@@ -2,9 +2,9 @@
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 
-import { build } from "vite";
+import { build, type Rolldown } from "vite";
 import type { TestProject } from "vitest/node";
 
 import { Chain } from "./chain";
@@ -20,7 +20,7 @@ export default async function setup(project: TestProject) {
   const stage = await mkdtemp(join(tmpdir(), "mars-stage-"));
   const chain = await Chain.start();
   try {
-    await Promise.all([deploy(chain, stage), bundle(stage)]);
+    await Promise.all([deploy(chain, stage), bundle(stage, "wallet")]);
   } finally {
     await chain.stop();
   }
@@ -34,8 +34,13 @@ async function deploy(chain: Chain, stage: string): Promise<void> {
   await chain.save(join(stage, "chain"));
 }
 
-async function bundle(stage: string): Promise<void> {
-  const entry = new URL("wallet.ts", import.meta.url).pathname;
+/** Bundles a script of this folder for pages. */
+export async function bundle(
+  stage: string,
+  name: string,
+  rolldownOptions: Rolldown.InputOptions = {},
+): Promise<void> {
+  const entry = new URL(`${name}.ts`, import.meta.url).pathname;
   await build({
     configFile: false,
     logLevel: "warn",
@@ -43,7 +48,8 @@ async function bundle(stage: string): Promise<void> {
       outDir: stage,
       emptyOutDir: false,
       copyPublicDir: false,
-      lib: { entry, formats: ["iife"], name: "scripted", fileName: () => "wallet.js" },
+      lib: { entry, formats: ["iife"], name: "scripted", fileName: () => `${basename(name)}.js` },
+      rolldownOptions,
     },
   });
 }
