@@ -50,6 +50,7 @@ const UNIT_NAMES = {
   HexBinary: "hex",
   boolean: "true or false",
   string: "address",
+  name: "text",
 };
 
 const INTRODUCTION = `# Parameters
@@ -114,7 +115,7 @@ function unitOf({ contract, path, shape }) {
   const units = [contract, "*"].flatMap((key) => Object.entries(UNITS[key] ?? {}));
   const suffixes = path.split(".").map((_, from, names) => names.slice(from).join("."));
   const [found] = suffixes.flatMap((suffix) => units.filter(([, all]) => all.includes(suffix)));
-  return found?.[0] ?? shape.type ?? shape.kind;
+  return found?.[0] ?? shape.type ?? (path.endsWith(".name") ? "name" : shape.kind);
 }
 
 /** @type {(field: Field) => string | undefined} */
