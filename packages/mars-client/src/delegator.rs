@@ -12,9 +12,6 @@ use crate::list::PAGE;
 use crate::network::Network;
 use crate::{Kind, Result};
 
-/// Where cw2 stores the name and version of a contract.
-const CONTRACT_INFO: &[u8] = b"contract_info";
-
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Delegator {
@@ -54,9 +51,7 @@ pub async fn all(chain: &Chain, network: &Network) -> Result<Vec<Delegator>> {
         if contracts.values().any(|known| known.address == address) {
             continue;
         }
-        let info: Value =
-            serde_json::from_slice(&chain.raw(&address, CONTRACT_INFO).await?).unwrap_or_default();
-        if info.get("contract").is_some_and(|name| name == Contract::Delegator.info().name) {
+        if chain.claims_to_be(&address, Contract::Delegator).await? {
             let name = name(&chain.contract_info(&address).await?.label, &address, &all);
             all.push(Delegator { name, address });
         }

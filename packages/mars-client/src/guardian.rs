@@ -21,7 +21,8 @@ pub const ESSENTIAL: [&str; MAX_MESSAGES] = [
     "incentives",
     "collector",
 ];
-const OTHERS: [&str; 4] = ["membership", "airdrop", "genesis", "sale"];
+/// Hyperlane is for chains with coins, which need no bridge, so it takes that place in the first proposal.
+const OTHERS: [&str; 5] = ["hyperlane", "membership", "airdrop", "genesis", "sale"];
 
 /// Their names in a network file, the most important first.
 pub fn contracts() -> impl Iterator<Item = &'static str> {

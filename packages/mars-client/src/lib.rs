@@ -22,6 +22,7 @@ mod error;
 mod gas;
 pub mod guardian;
 pub mod http;
+pub mod hyperlane;
 pub mod ibc;
 pub mod invariants;
 pub mod invoice;

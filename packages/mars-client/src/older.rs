@@ -1,11 +1,15 @@
 //! Contracts that are older than this client, because a DAO upgrades long after its users do.
 
+use mars_types::Contract;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::chain::Chain;
 use crate::{Error, Refused, Result};
+
+/// Where cw2 stores the name and version of a contract.
+const CONTRACT_INFO: &[u8] = b"contract_info";
 
 /// The name of a message or a query, like `mint` for `{"mint": {…}}`.
 pub fn name_of(message: &Value) -> Option<&str> {
@@ -42,8 +46,15 @@ impl Chain {
         struct Info {
             version: String,
         }
-        let info = self.raw(contract, b"contract_info").await?;
+        let info = self.raw(contract, CONTRACT_INFO).await?;
         Ok(serde_json::from_slice::<Info>(&info).ok().map(|info| info.version))
+    }
+
+    /// Whether the contract at an address stores the cw2 name of this one. Any contract can.
+    pub(crate) async fn claims_to_be(&self, address: &str, contract: Contract) -> Result<bool> {
+        let info: Value =
+            serde_json::from_slice(&self.raw(address, CONTRACT_INFO).await?).unwrap_or_default();
+        Ok(info.get("contract").is_some_and(|name| name == contract.info().name))
     }
 
     /// Whether a contract is from before a release, like `[0, 17, 0]`. One without a version is not.

@@ -131,6 +131,11 @@ pub(crate) struct TxResults {
 }
 
 #[derive(Deserialize)]
+pub(crate) struct TxSearch {
+    pub txs: Vec<TxResponse>,
+}
+
+#[derive(Deserialize)]
 pub(crate) struct TxResponse {
     #[serde(deserialize_with = "number")]
     pub height: u64,

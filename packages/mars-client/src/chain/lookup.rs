@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::unpaid::last_block;
 use super::{Chain, Included};
-use crate::response::{BlockTxs, TxResponse, TxResults};
+use crate::response::{BlockTxs, TxResponse, TxResults, TxSearch};
 use crate::transport::{Call, Verdict};
 use crate::{Error, Result, tx};
 
@@ -37,6 +37,12 @@ impl Chain {
             Err(error) => format!("{}; {error}", unpaid.describe_unpaid()),
         };
         Err(Error::Unconfirmed { txhash: tx::hash(&unpaid.tx), reason, last_block: last_block(&unpaid.tx) })
+    }
+
+    /// The first page of the transactions whose events match a query. It needs a node with an index.
+    pub(crate) async fn tx_search(&self, query: &str) -> Result<Vec<Included>> {
+        let TxSearch { txs } = self.call("tx_search", json!({"query": query, "prove": false})).await?;
+        Ok(txs.into_iter().map(|found| self.included(found)).collect())
     }
 
     async fn listing(&self, txhash: &str) -> Result<Option<Included>> {

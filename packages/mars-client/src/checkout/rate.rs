@@ -60,6 +60,10 @@ impl Rate {
         } else {
             either("rates", "conversion_rates").and_then(|rates| rates.get(&currency.code))
         };
+        #[allow(
+            clippy::float_arithmetic,
+            reason = "sources publish floats, and the result is rounded to a decimal"
+        )]
         let value = listed
             .and_then(|listed| Some(number_of(listed)? / field("amount").map_or(Some(1.0), number_of)?))
             .filter(|value| (1e-6..1e15).contains(value))

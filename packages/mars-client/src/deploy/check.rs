@@ -3,8 +3,8 @@
 use cosmrs::AccountId;
 use cosmwasm_schema::schemars::JsonSchema;
 use mars_types::{
-    airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance, incentives,
-    membership, oracle, payments, sale, staking, swap, token, treasury, vesting,
+    InvalidInput, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance,
+    hyperlane, incentives, membership, oracle, payments, sale, staking, swap, token, treasury, vesting,
 };
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -46,6 +46,8 @@ pub(super) fn instantiation(spec: &ContractSpec, msg: &Value) -> Result<()> {
         "mars_membership.wasm" => read::<membership::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_payments.wasm" => read::<payments::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_bridge.wasm" => read::<bridge::InstantiateMsg>(msg).map(|_| Ok(())),
+        "mars_hyperlane.wasm" => read::<hyperlane::InstantiateMsg>(msg)
+            .map(|msg| InvalidInput::unless_within("domain", msg.domain, 1, u32::MAX)),
         "mars_gateway.wasm" => read::<gateway::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_delegator.wasm" => read::<delegator::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_governance.wasm" => read::<governance::InstantiateMsg>(msg)

@@ -6,6 +6,7 @@ use std::path::Path;
 use cosmwasm_std::Uint128;
 use mars_types::Contract;
 use mars_types::governance::MAX_MESSAGES;
+use serde_json::Value;
 
 use super::changes::{Changes, Owners};
 use super::coins::{self, TokenCoin};
@@ -22,7 +23,7 @@ use crate::amount::Amount;
 use crate::backing_settings::Backing;
 use crate::chain::Chain;
 use crate::network::{self, Asset, Network};
-use crate::{Error, Result, guardian};
+use crate::{Error, Result, guardian, hyperlane};
 
 const ATTEMPTS: usize = 3;
 
@@ -185,6 +186,9 @@ impl<'a> Planner<'a> {
                 }
             } else {
                 check::instantiation(spec, &msg)?;
+                if spec.kind() == Some(Contract::Hyperlane) {
+                    self.check_locked_coin(&msg)?;
+                }
                 let written = check::written_addresses(spec, &self.network.bech32_prefix)?;
                 self.store(&mut uploads, &spec.wasm, code);
                 let (name, label) = (spec.name.clone(), spec.label.clone());
@@ -321,6 +325,21 @@ impl<'a> Planner<'a> {
         let mut warnings = requirements::check(self.chain, &self.deployer, &new).await?;
         warnings.extend(safety::review(&self.file, &new, self.network)?);
         Ok(warnings)
+    }
+
+    /// The coin of a Hyperlane contract is permanent, and clients refuse any but USDM's.
+    fn check_locked_coin(&self, init: &Value) -> Result<()> {
+        let own = self.contracts().find(|(spec, _)| spec.name == Contract::Usdm.info().key);
+        let usdm = match own.and_then(|(spec, _)| spec.coin()) {
+            Some(denom) => denom.to_string(),
+            None => hyperlane::usdm_denom(self.network)?,
+        };
+        match init.get("denom").filter(|denom| **denom != usdm) {
+            Some(denom) => {
+                Err(Error::Config(format!("the denom of hyperlane is {denom}, but USDM's coin is {usdm:?}")))
+            }
+            None => Ok(()),
+        }
     }
 
     /// What backs USDM before this deployment.

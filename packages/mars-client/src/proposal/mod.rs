@@ -17,7 +17,7 @@ pub use simulation::{DryRun, Simulated, dry_run};
 use crate::amount::Amount;
 use crate::network::Asset;
 use crate::substitution::substitute_all;
-use crate::{Error, Result, document, text};
+use crate::{Error, Result, document, hyperlane, text};
 
 /// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -101,12 +101,16 @@ impl Action {
         let json =
             |msg: &Value| Ok::<_, Error>(Binary::from(substitute_all(msg, names)?.to_string().into_bytes()));
         Ok(match self {
-            Self::Execute { contract, msg, funds } => WasmMsg::Execute {
-                contract_addr: names(contract)?,
-                msg: json(msg)?,
-                funds: funds.as_deref().map_or(Ok(vec![]), |text| coins(text, assets))?,
+            Self::Execute { contract, msg, funds } => {
+                let (contract_addr, mut msg) = (names(contract)?, msg.clone());
+                if let Some(terms) = msg.get_mut("set_route")
+                    && names(hyperlane::KEY).is_ok_and(|address| address == contract_addr)
+                {
+                    hyperlane::terms::encode(terms)?;
+                }
+                let funds = funds.as_deref().map_or(Ok(vec![]), |text| coins(text, assets))?;
+                WasmMsg::Execute { contract_addr, msg: json(&msg)?, funds }.into()
             }
-            .into(),
             Self::CallDao { contract, msg } => {
                 let call = treasury::ExecuteMsg::CallDao { contract: names(contract)?, msg: json(msg)? };
                 WasmMsg::Execute { contract_addr: names("treasury")?, msg: binary(&call)?, funds: vec![] }
@@ -232,6 +236,8 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "gateway-sweep",
     "stage-2",
     "reserve-limits",
+    "hyperlane",
+    "hyperlane-route",
 ];
 
 #[cfg(test)]

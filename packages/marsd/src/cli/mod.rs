@@ -147,7 +147,7 @@ pub enum Command {
     Invoice(invoice::Invoice),
     /// Sign and send transactions
     #[command(subcommand)]
-    Tx(tx::Tx),
+    Tx(Box<tx::Tx>),
     /// Check contract code without a chain
     #[command(subcommand)]
     Wasm(wasm::check::Wasm),

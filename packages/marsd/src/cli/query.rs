@@ -6,8 +6,8 @@ use mars_types::Contract;
 use crate::account;
 use crate::context::Context;
 use crate::contracts::{
-    airdrop, bridge, collector, delegator, gateway, gov, incentives, membership, notes, oracle, payments,
-    raise, staking, swap, token, treasury, vesting,
+    airdrop, bridge, collector, delegator, gateway, gov, hyperlane, incentives, membership, notes, oracle,
+    payments, raise, staking, swap, token, treasury, vesting,
 };
 use crate::cosmos::{auth, bank, block, ibc, transaction, wasm};
 use crate::failure::Outcome;
@@ -98,6 +98,9 @@ pub enum Noun {
     /// USDM and XMS on other chains
     #[command(subcommand)]
     Bridge(bridge::query::Bridge),
+    /// USDM on Ethereum and other chains outside Cosmos
+    #[command(subcommand)]
+    Hyperlane(hyperlane::query::Hyperlane),
     /// Mint and sell USDM from other chains
     #[command(subcommand)]
     Gateway(Box<gateway::query::Gateway>),
@@ -155,6 +158,7 @@ impl Query {
             Noun::Ibc(ibc) => ibc.run(&chain).await,
             Noun::Gateway(gateway) => gateway.run(context, &chain).await,
             Noun::Delegator(delegator) => delegator.run(context, &chain).await,
+            Noun::Hyperlane(hyperlane) => hyperlane.run(context, &chain).await,
             Noun::Bridge(bridge) => bridge.run(context, &chain).await,
         }
     }

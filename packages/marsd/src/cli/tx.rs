@@ -5,8 +5,8 @@ use mars_types::Contract;
 
 use crate::context::Context;
 use crate::contracts::{
-    airdrop, bridge, collector, delegator, gateway, gov, incentives, membership, notes, oracle, payments,
-    raise, staking, swap, token, trade, treasury, vesting,
+    airdrop, bridge, collector, delegator, gateway, gov, hyperlane, incentives, membership, notes, oracle,
+    payments, raise, staking, swap, token, trade, treasury, vesting,
 };
 use crate::cosmos::{authz, bank, ibc, wasm};
 use crate::failure::Outcome;
@@ -75,6 +75,9 @@ pub enum Tx {
     /// Manage the USDM and XMS bridge
     #[command(subcommand)]
     Bridge(bridge::tx::Bridge),
+    /// Send USDM to Ethereum and other chains outside Cosmos
+    #[command(subcommand)]
+    Hyperlane(hyperlane::tx::Hyperlane),
     /// Place orders with the gateway, withdraw their refunds, and manage it
     #[command(subcommand)]
     Gateway(gateway::tx::Gateway),
@@ -101,6 +104,7 @@ impl Tx {
             Self::Collector(_) => Contract::Collector,
             Self::Delegator(_) => Contract::Delegator,
             Self::Gov(_) => Contract::Governance,
+            Self::Hyperlane(_) => Contract::Hyperlane,
             Self::Membership(_) => Contract::Membership,
             Self::Notes(_) => Contract::FixedIncome,
             Self::Payments(_) => Contract::Payments,
@@ -135,6 +139,7 @@ impl Tx {
             Self::Sale(sale) => sale.run(context).await,
             Self::Ibc(ibc) => ibc.run(context).await,
             Self::Bridge(bridge) => bridge.run(context).await,
+            Self::Hyperlane(hyperlane) => hyperlane.run(context).await,
             Self::Gateway(gateway) => gateway.run(context).await,
             Self::Delegator(delegator) => delegator.run(context).await,
             Self::PauseAll(args) => args.run(context).await,

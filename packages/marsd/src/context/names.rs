@@ -16,4 +16,5 @@ pub const FIXED_INCOME: &str = "fixed-income";
 pub const MEMBERSHIP: &str = "membership";
 pub const PAYMENTS: &str = "payments";
 pub const BRIDGE: &str = "bridge";
+pub const HYPERLANE: &str = "hyperlane";
 pub const GATEWAY: &str = "gateway";

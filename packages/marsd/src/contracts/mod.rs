@@ -7,6 +7,7 @@ pub mod collector;
 pub mod delegator;
 pub mod gateway;
 pub mod gov;
+pub mod hyperlane;
 pub mod incentives;
 pub mod membership;
 pub mod notes;

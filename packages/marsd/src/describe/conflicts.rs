@@ -1,13 +1,14 @@
 //! Warns when two open proposals give a parameter different values, so that one would undo the other.
 
 use super::messages::describe_all;
-use super::{Description, Facts, Settings};
+use super::{Description, Facts, Settings, routes};
 use crate::context::Context;
 use crate::contracts::gov::open::open_proposals;
 
 /// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
 pub async fn warn(context: &Context, own: Option<u64>, descriptions: &mut [Description]) {
-    let Some(first) = descriptions.iter_mut().find(|description| !description.settings.is_empty()) else {
+    let can_conflict = |it: &&mut Description| !it.settings.is_empty() || !it.routes.is_empty();
+    let Some(first) = descriptions.iter_mut().find(can_conflict) else {
         return;
     };
     let open = open_proposals(context).await.unwrap_or_else(|failure| {
@@ -16,6 +17,12 @@ pub async fn warn(context: &Context, own: Option<u64>, descriptions: &mut [Descr
     });
     for other in open.into_iter().filter(|other| Some(other.proposal) != own) {
         let theirs = describe_all(context, &mut Facts::default(), &other.messages);
+        for theirs in theirs.iter().flat_map(|description| &description.routes) {
+            for Description { routes: ours, warnings, .. } in &mut *descriptions {
+                warnings
+                    .extend(ours.iter().filter_map(|ours| routes::conflict(ours, theirs, other.proposal)));
+            }
+        }
         for theirs in theirs.iter().flat_map(|description| &description.settings) {
             for Description { settings, warnings, .. } in &mut *descriptions {
                 warnings.extend(settings.iter().filter_map(|ours| conflict(ours, theirs, other.proposal)));

@@ -1,18 +1,21 @@
 //! Puts messages into words, without querying the chain.
 
+use std::collections::BTreeMap;
 use std::mem;
 
 use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
 use mars_client::decode::{self, Decoded};
 use mars_types::Contract;
+use mars_types::hyperlane::RouteTerms;
+use serde::Deserialize;
 use serde_json::Value;
 
 use super::parameters::{Parameter, without_indexes};
 use super::text::{quoted, raw};
 use super::values::{all_params, coins, leaves, leaves_in, word};
-use super::{Description, Facts, Settings, omitted};
+use super::{Description, Facts, Settings, omitted, routes};
 use crate::context::Context;
-use crate::context::names::INCENTIVES;
+use crate::context::names::{HYPERLANE, INCENTIVES};
 use crate::submit::gifts::lost_in_proposal;
 
 pub(super) fn describe_all(context: &Context, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
@@ -168,6 +171,11 @@ impl Writer<'_> {
             };
             return format!("patch_params of {}: {settings}", word(self.context, target));
         }
+        if contract == Contract::Hyperlane
+            && let Some(Ok(terms)) = call.get("set_route").map(RouteTerms::deserialize)
+        {
+            return self.route(terms);
+        }
         let body = call.as_object().and_then(|call| call.values().next()).unwrap_or(&Value::Null);
         // Providing liquidity for the incentives contract stakes it.
         let provided_for = call.pointer("/provide/recipient").and_then(Value::as_str);
@@ -235,7 +243,7 @@ impl Writer<'_> {
         Some(format!("msg ({text})"))
     }
 
-    /// Lists parameters. If those in force are known, the changes come first, as `name: old → new`.
+    /// Lists a contract's parameters.
     fn settings(&mut self, address: &str, params: &Value, replaces_all: bool) -> String {
         if params.as_object().is_some_and(serde_json::Map::is_empty) {
             return "no parameters".into();
@@ -244,22 +252,51 @@ impl Writer<'_> {
         let read = if replaces_all { all_params } else { leaves };
         let values = read(self.context, &contract, params);
         let in_force = self.facts.params.entry(address.into()).or_default();
+        let before = in_force.clone();
+        in_force.extend(values.clone());
+        let text = self.changes(&contract, "params", &before, &values);
+        self.notes.settings.push(Settings { contract: address.into(), values });
+        text
+    }
+
+    /// Lists the terms of a Hyperlane route.
+    fn route(&mut self, terms: RouteTerms) -> String {
+        let mut before = BTreeMap::new();
+        if let Some(in_force) = &mut self.facts.routes {
+            let old = in_force.insert(terms.domain, terms.clone());
+            self.notes.warnings.extend(routes::warnings(old.as_ref(), &terms));
+            before.extend(old.iter().flat_map(|old| routes::values(self.context, old)));
+        }
+        self.check_payee(&terms.fee_recipient);
+        let changes = self.changes(HYPERLANE, "set_route", &before, &routes::values(self.context, &terms));
+        let text = format!("set_route to {}: {changes}", word(self.context, &terms.name));
+        self.notes.routes.push(terms);
+        text
+    }
+
+    /// Lists the values below `path`. If those in force are known, the changes come first, as `name: old → new`.
+    fn changes(
+        &mut self,
+        contract: &str,
+        path: &str,
+        in_force: &BTreeMap<String, String>,
+        values: &[(String, String)],
+    ) -> String {
         let (mut changed, mut same) = (Vec::new(), Vec::new());
-        for (name, new) in &values {
-            let old = in_force.insert(name.clone(), new.clone());
-            if old.as_ref() != Some(new)
-                && let Some(parameter) = Parameter::find(&contract, &format!("params.{name}"))
+        for (name, new) in values {
+            let old = in_force.get(name);
+            if old != Some(new)
+                && let Some(parameter) = Parameter::find(contract, &format!("{path}.{name}"))
             {
-                let change = old.as_ref().map_or_else(|| new.clone(), |old| format!("{old} → {new}"));
+                let change = old.map_or_else(|| new.clone(), |old| format!("{old} → {new}"));
                 self.notes.parameters.push(parameter.explain(name, Some(change.as_str())));
             }
             match old {
-                Some(old) if old == *new => same.push(format!("{name} {new}")),
+                Some(old) if old == new => same.push(format!("{name} {new}")),
                 Some(old) => changed.push(format!("{name}: {old} → {new}")),
                 None => changed.push(format!("{name} {new}")),
             }
         }
-        self.notes.settings.push(Settings { contract: address.into(), values });
         if !same.is_empty() {
             changed.push(format!("unchanged: {}", same.join(", ")));
         }

@@ -8,6 +8,7 @@ mod decisions;
 mod messages;
 mod omitted;
 pub mod parameters;
+pub mod routes;
 #[cfg(test)]
 mod tests;
 pub mod text;
@@ -23,12 +24,13 @@ use mars_client::decode::UnknownField;
 use mars_client::proposal::current_params;
 use mars_client::{Error, Kind};
 use mars_types::governance::ProposalResponse;
+use mars_types::hyperlane::{self, RouteTerms, RoutesResponse};
 use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
 use mars_types::{AssetUnchecked, delegator};
 
 use self::messages::describe_all;
 use crate::context::Context;
-use crate::context::names::PAYMENTS;
+use crate::context::names::{HYPERLANE, PAYMENTS};
 use crate::contracts::gov::open::is_open;
 use crate::failure::Failure;
 pub use text::quoted;
@@ -45,6 +47,7 @@ pub struct Description {
     /// An explanation of each parameter that the message changes, for [`legend`].
     parameters: Vec<String>,
     settings: Vec<Settings>,
+    routes: Vec<RouteTerms>,
     code_ids: Vec<u64>,
     merchants: Vec<u32>,
     delegators: Vec<String>,
@@ -82,6 +85,8 @@ struct Settings {
 pub struct Facts {
     /// Formatted parameters, by the contract's address and their path.
     params: BTreeMap<String, BTreeMap<String, String>>,
+    /// The terms of the Hyperlane routes by domain, if they are known.
+    routes: Option<BTreeMap<u32, RouteTerms>>,
     checksums: BTreeMap<u64, String>,
     merchants: BTreeMap<u32, Merchant>,
     /// The asset that each delegator stakes, by its address; `None` if the query fails.
@@ -129,6 +134,14 @@ impl Facts {
                 let name = context.name(&contract);
                 let today = params.iter().flat_map(|params| values::all_params(context, &name, params));
                 self.params.insert(contract, today.collect());
+            }
+            if self.routes.is_none() && !draft.routes.is_empty() {
+                let address = &context.network()?.contract(HYPERLANE)?.address;
+                let found: Option<RoutesResponse> =
+                    existing(chain.smart(address, &hyperlane::QueryMsg::Routes {}).await)?;
+                self.routes = found.map(|found| {
+                    found.routes.into_iter().map(|route| (route.terms.domain, route.terms)).collect()
+                });
             }
             for merchant in draft.merchants {
                 let payments = &context.network()?.contract(PAYMENTS)?.address;

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::hyperlane::registry;
 use mars_client::network::{self, Contract};
 use mars_client::{Error, Kind, delegator};
 use serde::Serialize;
 use serde_json::json;
 
 use crate::context::Context;
+use crate::context::names::HYPERLANE;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::{Table, list};
@@ -53,7 +55,7 @@ async fn update(context: &Context, dry_run: bool) -> Outcome {
             changes.push(Change { name: name.clone(), before, after });
         }
     }
-    let added = add_delegators(&chain, &mut network).await?;
+    let added = add_new_contracts(&chain, &mut network).await?;
     let is_current = changes.is_empty() && added.is_empty();
     let (path, written) = (context.network_path(), !dry_run && !is_current);
     if written {
@@ -70,8 +72,8 @@ async fn update(context: &Context, dry_run: bool) -> Outcome {
     ))
 }
 
-/// Lists the delegators that the MarsDAO has created, and returns the new entries.
-async fn add_delegators(
+/// Lists the delegators and the Hyperlane contract that the MarsDAO has added, and returns the new entries.
+async fn add_new_contracts(
     chain: &Chain,
     network: &mut network::Network,
 ) -> Result<BTreeMap<String, Contract>, Failure> {
@@ -80,6 +82,11 @@ async fn add_delegators(
         if !network.mars.contracts.contains_key(&found.name) {
             added.insert(found.name.clone(), on_chain(chain, &found.name, &found.address).await?);
         }
+    }
+    if network.contract(HYPERLANE).is_err()
+        && let Some(address) = registry::discover(chain, network).await?
+    {
+        added.insert(HYPERLANE.into(), on_chain(chain, HYPERLANE, &address).await?);
     }
     network.mars.contracts.extend(added.clone());
     Ok(added)

@@ -4,7 +4,7 @@ use mars_client::AccountId;
 use mars_types::{AssetUnchecked, Contract};
 
 use crate::context::Context;
-use crate::context::names::{COLLECTOR, DAO, GATEWAY, STAKING, SWAP, TREASURY};
+use crate::context::names::{COLLECTOR, DAO, GATEWAY, HYPERLANE, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
 use crate::input::terms::Gift;
 
@@ -113,6 +113,9 @@ pub fn assert_not_lost(
             }
             (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
             (GATEWAY, _) => "to place an order: marsd tx gateway order",
+            (HYPERLANE, "usdm") => {
+                "to send it to another chain: marsd tx hyperlane send; to donate it to an escrow: marsd tx hyperlane refill"
+            }
             _ => "the contract cannot use it",
         };
         return Err(Failure::Guarded {

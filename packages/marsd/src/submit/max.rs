@@ -11,6 +11,11 @@ use super::{Draft, submit};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 
+/// The asset of an amount like `maxUSDM`.
+pub fn max_of(amount: &str) -> Option<&str> {
+    amount.trim().strip_prefix("max")
+}
+
 /// Submits a transaction that spends `amount`. `draft` gets the amount as it was typed, or what `max` stands for.
 pub async fn submit_spending(
     context: &Context,
@@ -18,7 +23,7 @@ pub async fn submit_spending(
     amount: &str,
     draft: impl AsyncFn(&str) -> Result<Draft, Failure>,
 ) -> Outcome {
-    let Some(asset) = amount.trim().strip_prefix("max") else {
+    let Some(asset) = max_of(amount) else {
         let draft = draft(amount).await?;
         return submit(context, context.chain()?, args, draft).await;
     };

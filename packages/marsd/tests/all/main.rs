@@ -12,6 +12,7 @@ mod doctor;
 mod failures;
 mod fees;
 mod help;
+mod hyperlane;
 mod json;
 mod keeper;
 mod keys;

@@ -202,6 +202,12 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("bridge", "set_guardian", Command("tx bridge set-guardian --none")),
     ("bridge", "update_ownership: transfer_ownership", Command("tx bridge transfer-ownership trader")),
     ("bridge", "update_ownership: accept_ownership", Command("tx bridge accept-ownership")),
+    ("hyperlane", "pause", Command("tx hyperlane pause out:1")),
+    ("hyperlane", "confirm_pause", Command("tx hyperlane confirm-pause home:1")),
+    ("hyperlane", "unpause", Command("tx hyperlane unpause home:1")),
+    ("hyperlane", "set_guardian", Command("tx hyperlane set-guardian --none")),
+    ("hyperlane", "update_ownership: transfer_ownership", Command("tx hyperlane transfer-ownership trader")),
+    ("hyperlane", "update_ownership: accept_ownership", Command("tx hyperlane accept-ownership")),
     ("genesis", "receive: fund", Command("tx genesis fund 1XMS")),
     ("genesis", "deposit", Command("tx genesis deposit 1USDC")),
     ("genesis", "receive: deposit", Command("tx genesis deposit 1USDM")),
@@ -303,7 +309,9 @@ fn commands_send_their_messages() {
     let home = Home::with_network();
     let chain = Running::with(&home, &["--memory"]);
     home.edit_network(|network| {
-        for (name, address) in [("gateway", "mars1gateway"), ("bond", "mars1delegator")] {
+        for (name, address) in
+            [("gateway", "mars1gateway"), ("hyperlane", "mars1hyperlane"), ("bond", "mars1delegator")]
+        {
             network["mars"]["contracts"][name] = json!({"address": address, "code_id": 1, "checksum": ""});
         }
     });

@@ -22,7 +22,9 @@ impl Protocol {
         for folder in ["artifacts", "deploy"] {
             fs::create_dir_all(mars.path(folder)).unwrap();
         }
-        for file in ["deploy/local.toml", "deploy/bridge.toml", "deploy/mainnet.toml"] {
+        for file in
+            ["deploy/local.toml", "deploy/bridge.toml", "deploy/hyperlane.toml", "deploy/mainnet.toml"]
+        {
             fs::copy(root.join(file), mars.path(file)).unwrap();
         }
         let archive = root.join("prebuilt/contracts.tar.xz");

@@ -13,7 +13,7 @@ pub enum Gov {
         kind: Kind,
         /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
         /// ibc/HASH. For fees: the coin to pay, like USDC. For stage-2: the asset to add, like BTC. For guardian: its
-        /// successor
+        /// successor. For hyperlane: this network's permanent domain. For hyperlane-route: the chain whose route changes
         #[arg(value_name = "CONTRACT|COIN|ADDRESS")]
         about: Option<String>,
     },
@@ -121,6 +121,10 @@ pub enum Kind {
     Stage2,
     /// Limit the XMS that redemptions and exits take from the reserve
     ReserveLimits,
+    /// Create the contract that sends USDM to chains outside Cosmos
+    Hyperlane,
+    /// Open or change a route to such a chain
+    HyperlaneRoute,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]

@@ -1,6 +1,7 @@
 //! Templates of proposal files.
 
 use clap::ValueEnum;
+use mars_client::hyperlane::registry::is_registered;
 use mars_client::proposal::{Action, Proposal, TEMPLATES, current_params};
 use mars_client::{Error, guardian};
 use mars_types::AssetUnchecked;
@@ -9,9 +10,10 @@ use mars_types::governance::MAX_MESSAGES;
 use serde_json::json;
 
 use super::args::Kind;
-use crate::context::names::{BRIDGE, COLLECTOR};
+use crate::context::names::{BRIDGE, COLLECTOR, HYPERLANE};
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::client;
+use crate::contracts::hyperlane;
 use crate::contracts::oracle::reports::sources;
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::describe::parameters::Parameter;
@@ -24,9 +26,15 @@ use crate::output::Output;
 /// guardian with its successor.
 pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> Outcome {
     match (kind, about) {
-        // The bridge takes the place of the least important contract.
+        // The bridge or Hyperlane takes the place of the least important contract.
         (Kind::Guardian, None) if context.network().is_ok_and(|network| network.contract(BRIDGE).is_ok()) => {
             Ok(Output::plain(blank(kind)?.text().replace("membership", BRIDGE)))
+        }
+        (Kind::Guardian, None) if has_registered_hyperlane(context).await? => {
+            Ok(Output::plain(blank(kind)?.text().replace("membership", HYPERLANE)))
+        }
+        (Kind::HyperlaneRoute, chain) => {
+            hyperlane::template::route(context, blank(kind)?.text(), chain.as_deref()).await
         }
         (_, None) => blank(kind),
         (Kind::Params, Some(contract)) => with_params(context, &contract).await,
@@ -34,10 +42,18 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> O
         (Kind::Guardian, Some(successor)) => with_guardian(context, &context.address(&successor)?).await,
         (Kind::Fees, Some(asset)) => paid_in(context, &asset).await,
         (Kind::Stage2, Some(asset)) => with_backing(context, &asset).await,
+        (Kind::Hyperlane, Some(domain)) => {
+            hyperlane::template::creation(context, blank(kind)?.text(), &domain).await
+        }
         _ => Err(Failure::usage(
-            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset and fees, like: template params treasury",
+            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset, fees, hyperlane and hyperlane-route, like: template params treasury",
         )),
     }
+}
+
+async fn has_registered_hyperlane(context: &Context) -> Result<bool, Failure> {
+    let Ok(network) = context.network() else { return Ok(false) };
+    Ok(network.contract(HYPERLANE).is_ok() && is_registered(&context.chain()?, network).await?)
 }
 
 async fn with_coin(context: &Context, denom: &str) -> Outcome {
@@ -96,7 +112,11 @@ async fn with_guardian(context: &Context, address: &str) -> Outcome {
         let Ok(contract) = network.contract(name) else { continue };
         let old = guardian::query(&chain, &contract.address).await?;
         let Some(old) = old.filter(|old| old.address != address && now < old.sunset) else { continue };
-        if messages.len() < MAX_MESSAGES {
+        if name == HYPERLANE && !is_registered(&chain, network).await? {
+            context.warn(
+                "hyperlane is left out: until the MarsDAO registers it, including it would allow a veto",
+            );
+        } else if messages.len() < MAX_MESSAGES {
             let msg = json!({"set_guardian": {"guardian": {"address": address, "sunset": old.sunset}}});
             messages.push(Action::Execute { contract: name.into(), msg, funds: None });
         } else {

@@ -14,7 +14,7 @@ use serde_json::json;
 
 use super::Checkup;
 use super::code::Deployed;
-use crate::context::names::{BRIDGE, DAO};
+use crate::context::names::{BRIDGE, DAO, HYPERLANE};
 use crate::local::test_accounts;
 use crate::output::figures::{span, utc};
 
@@ -145,7 +145,7 @@ fn split(acting: &[(&str, String)]) -> Result<String, String> {
     let (mut strays, mut matters) = (Findings::default(), false);
     for (name, address) in acting.iter().filter(|(_, address)| Some(address) != current) {
         strays.add(name, format!("a different guardian, {address}"));
-        matters |= guardian::ESSENTIAL.contains(name);
+        matters |= guardian::ESSENTIAL.contains(name) || *name == HYPERLANE;
     }
     if strays.0.is_empty() {
         return Ok("no contract has a different one".into());

@@ -9,6 +9,7 @@ mod genesis;
 mod positions;
 pub mod probe;
 mod reserve_limits;
+mod routes;
 
 use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -105,6 +106,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.genesis(context, &chain, network).await;
             checkup.positions(context, &chain, network).await;
             checkup.reserve_limits(context, &chain, network).await;
+            checkup.routes(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;

@@ -116,6 +116,10 @@ fn wasm(file: &ChainFile) -> Result<Value, Failure> {
     let mut codes: Vec<Vec<u8>> = Vec::new();
     for contract in Contract::ALL.into_iter().filter(|contract| *contract != Contract::Bridge) {
         let path = file.artifacts.join(contract.info().wasm);
+        // The artifacts of releases before 0.19.0 lack it.
+        if contract == Contract::Hyperlane && !path.exists() {
+            continue;
+        }
         let code = input::wasm(&path)?;
         if !code.starts_with(b"\0asm") {
             return Err(Failure::config(format!("{} is not a wasm file", path.display())));

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use crate::context::Context;
 use crate::context::names::{
-    AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING, SWAP,
-    TREASURY,
+    AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, HYPERLANE, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING,
+    SWAP, TREASURY,
 };
 use crate::contracts::airdrop::campaigns::campaigns;
 use crate::failure::Failure;
@@ -77,7 +77,7 @@ impl Switch {
 /// Names of the contracts that have switches.
 pub fn contracts(network: &Network) -> Vec<&'static str> {
     // Not every network has these.
-    let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, AIRDROP];
+    let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, HYPERLANE, AIRDROP];
     let optional = optional.into_iter().filter(|contract| network.contract(contract).is_ok());
     [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
 }
@@ -169,6 +169,11 @@ pub fn stops(context: &Context, contract: &str, switch: &str) -> String {
         (BRIDGE, switch) => match switch.split_once(':') {
             Some(("out", channel)) => format!("outbound transfers over {channel}"),
             Some((_, channel)) => format!("inbound transfers over {channel}"),
+            None => switch.into(),
+        },
+        (HYPERLANE, switch) => match switch.split_once(':') {
+            Some(("out", domain)) => format!("Hyperlane transfers to domain {domain}"),
+            Some((_, domain)) => format!("Hyperlane returns from domain {domain}"),
             None => switch.into(),
         },
         (_, switch) => match switch.split_once(':') {

@@ -1,0 +1,47 @@
+//! What the MarsDAO knows of a Hyperlane contract, which is usually added after the launch.
+
+use mars_types::Contract;
+use mars_types::governance::{ConfigResponse, QueryMsg};
+
+use super::KEY;
+use crate::chain::Chain;
+use crate::network::Network;
+use crate::{Error, Result};
+
+const DAO: &str = Contract::Governance.info().key;
+
+/// Whether the network's contract is registered. If not, its guardian can veto its own replacement.
+pub async fn is_registered(chain: &Chain, network: &Network) -> Result<bool> {
+    let address = &network.contract(KEY)?.address;
+    Ok(registered(chain, &network.contract(DAO)?.address).await?.contains(address))
+}
+
+/// The address of the contract that the MarsDAO has registered, or else created.
+pub async fn discover(chain: &Chain, network: &Network) -> Result<Option<String>> {
+    let Ok(dao) = network.contract(DAO) else { return Ok(None) };
+    match only_one(chain, registered(chain, &dao.address).await?).await? {
+        None => only_one(chain, chain.contracts_by_creator(&dao.address).await?).await,
+        found => Ok(found),
+    }
+}
+
+async fn registered(chain: &Chain, dao: &str) -> Result<Vec<String>> {
+    let config: ConfigResponse = chain.smart(dao, &QueryMsg::Config {}).await?;
+    Ok(config.contracts.into_iter().map(|member| member.address.into_string()).collect())
+}
+
+async fn only_one(chain: &Chain, candidates: Vec<String>) -> Result<Option<String>> {
+    let mut found = Vec::new();
+    for address in candidates {
+        if chain.claims_to_be(&address, Contract::Hyperlane).await? {
+            found.push(address);
+        }
+    }
+    if found.len() > 1 {
+        return Err(Error::Config(format!(
+            "the MarsDAO has several Hyperlane contracts: {}; add the right one to the network file under mars.contracts.{KEY}",
+            found.join(", ")
+        )));
+    }
+    Ok(found.pop())
+}
