@@ -21,6 +21,11 @@ tests:
       - { series: 'mars_keeper_alert{kind="spike"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="redemptions"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="vote"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="route_deficit"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="route_unchecked"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="route_unwatched"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="route_burns"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="route_surplus"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="job"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="grant"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="invariant"}', values: 1+0x15 }
@@ -55,6 +60,11 @@ tests:
           - { labels: '{alertname="MarsPriceSpiked",kind="spike"}', value: 1 }
           - { labels: '{alertname="MarsHeavyRedemptions",kind="redemptions"}', value: 1 }
           - { labels: '{alertname="MarsVoteMissing",kind="vote"}', value: 1 }
+          - { labels: '{alertname="MarsRouteDeficit",kind="route_deficit"}', value: 1 }
+          - { labels: '{alertname="MarsRouteUnchecked",kind="route_unchecked"}', value: 1 }
+          - { labels: '{alertname="MarsRouteUnwatched",kind="route_unwatched"}', value: 1 }
+          - { labels: '{alertname="MarsRouteBurnsUnread",kind="route_burns"}', value: 1 }
+          - { labels: '{alertname="MarsRouteSurplus",kind="route_surplus"}', value: 1 }
           - { labels: '{alertname="MarsJobFails",kind="job"}', value: 1 }
           - { labels: '{alertname="MarsGrantEnding",kind="grant"}', value: 1 }
           - { labels: '{alertname="MarsProtocolInDanger",kind="invariant"}', value: 1 }

@@ -133,6 +133,41 @@ groups:
         annotations:
           summary: "{{ $labels.about }}."
 
+      - alert: MarsRouteDeficit
+        expr: mars_keeper_alert{kind="route_deficit"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The route to {{ $labels.about }} lacks USDM. Pause it on the other chain too."
+
+      - alert: MarsRouteUnchecked
+        expr: mars_keeper_alert{kind="route_unchecked"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The route to {{ $labels.about }} has had no verdict for ten minutes."
+
+      - alert: MarsRouteUnwatched
+        expr: mars_keeper_alert{kind="route_unwatched"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The route to {{ $labels.about }} is in use, but not in the guard's file."
+
+      - alert: MarsRouteBurnsUnread
+        expr: mars_keeper_alert{kind="route_burns"} == 1
+        keep_firing_for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Uncounted burns could hide a theft from the route to {{ $labels.about }}."
+
+      - alert: MarsRouteSurplus
+        expr: mars_keeper_alert{kind="route_surplus"} == 1
+        keep_firing_for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Transfers over the route to {{ $labels.about }} have waited for six hours."
+
       - alert: MarsJobFails
         expr: mars_keeper_alert{kind="job"} == 1
         for: 2m
@@ -159,6 +194,7 @@ groups:
       - alert: MarsKeeperNeedsAttention
         expr: >-
           mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike|redemptions",
+          kind!~"route_(deficit|unchecked|unwatched|burns|surplus)",
           kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
         keep_firing_for: 10m

@@ -17,6 +17,7 @@ use crate::keeper::Finding;
 use crate::markets::Sample;
 use crate::node::{self, clock};
 use crate::prices::is_beyond;
+use crate::routes::{self, Route};
 use crate::shared::Shared;
 use crate::{feed, grant};
 
@@ -61,9 +62,12 @@ pub async fn check(
             .map(|(_, account)| AsRef::<str>::as_ref(&account.address))
     };
     if let Some(guard) = guard {
-        found
-            .push(finding("role of the guardian", grant::check(view, guard, &shared.watcher.metrics).await?));
+        found.push(finding("role of the guardian", grant::check(shared, view, guard).await?));
         found.extend(unguarded_pegs(shared, view).await?);
+        let unwatched = routes::unwatched(view, &shared.routes).await?;
+        found.extend(
+            unwatched.into_iter().map(|alert| finding(format!("guard of {}", alert.about), Err(alert.text))),
+        );
     }
     for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
         let pool = peg::pool(view, limits).await.map(|pool| format!("pool {pool}"));
@@ -76,7 +80,18 @@ pub async fn check(
         found.push(finding("funds of peg", funds));
     }
     found.extend(assets(shared, view, &of_role("feeder").collect::<Vec<_>>()).await?);
+    found.extend(join_all(shared.routes.iter().map(|route| escrow(shared, route))).await);
     Ok(found)
+}
+
+async fn escrow(shared: &Shared, route: &Route) -> Finding {
+    let verdict = route.audit_once(&shared.watcher).await.map_err(|error| error.to_string());
+    let found = verdict.and_then(|verdict| {
+        let caveat = verdict.caveat.as_ref().map(|why| format!(", but {why}")).unwrap_or_default();
+        let text = format!("{verdict}{caveat}");
+        if verdict.deficit() == 0 { Ok(text) } else { Err(text) }
+    });
+    finding(format!("route {}", route.domain), found)
 }
 
 /// Compares the assets of the file with those of the oracle, in both directions.

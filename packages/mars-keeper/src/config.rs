@@ -1,5 +1,6 @@
 //! The keeper's configuration file.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use mars_client::{AccountId, Error, Result, decimal, document, moment};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 
+use crate::guard::{CONFIRMATION, ROUND};
 use crate::source::{Endpoints, Reader, Source};
 
 /// A file with every setting.
@@ -28,6 +30,7 @@ pub struct Settings {
     /// Currencies that sources quote in. Their prices are not reported.
     pub(crate) quotes: Vec<AssetConfig>,
     pub(crate) endpoints: Endpoints,
+    pub(crate) routes: Vec<RouteConfig>,
 }
 
 /// [`Settings`] as they are written. With `#[serde(flatten)]`, errors would lose their line.
@@ -47,6 +50,8 @@ struct File {
     #[serde(default)]
     endpoints: Endpoints,
     peg: Option<PegConfig>,
+    #[serde(default)]
+    route: Vec<RouteConfig>,
 }
 
 #[derive(Deserialize)]
@@ -57,7 +62,9 @@ struct GuardSection {
 }
 
 impl From<File> for Settings {
-    fn from(File { chain, watch, feed, guard, liquidate, asset, quote, endpoints, peg }: File) -> Self {
+    fn from(
+        File { chain, watch, feed, guard, liquidate, asset, quote, endpoints, peg, route }: File,
+    ) -> Self {
         let guard_on_behalf_of = guard.as_ref().and_then(|guard| guard.on_behalf_of.clone());
         let guard = guard.map(|guard| KeyName { key: guard.key });
         Self {
@@ -66,13 +73,21 @@ impl From<File> for Settings {
             guard_on_behalf_of,
             quotes: quote,
             endpoints,
+            routes: route,
         }
     }
 }
 
 impl From<Config> for Settings {
     fn from(config: Config) -> Self {
-        Self { config, peg: None, guard_on_behalf_of: None, quotes: vec![], endpoints: Endpoints::new() }
+        Self {
+            config,
+            peg: None,
+            guard_on_behalf_of: None,
+            quotes: vec![],
+            endpoints: Endpoints::new(),
+            routes: vec![],
+        }
     }
 }
 
@@ -114,7 +129,11 @@ impl Settings {
                 ));
             }
         }
-        Ok(())
+        let mut domains = BTreeSet::new();
+        if let Some(repeated) = self.routes.iter().find(|route| !domains.insert(route.domain)) {
+            return wrong(format!("route {} is listed twice", repeated.domain));
+        }
+        self.routes.iter().try_for_each(RouteConfig::check)
     }
 }
 
@@ -150,7 +169,7 @@ pub struct ChainConfig {
     #[serde(default, deserialize_with = "duration")]
     pub wait: Duration,
     /// A node whose latest block is older is not used.
-    #[serde(default = "max_block_age", deserialize_with = "duration")]
+    #[serde(default = "seconds::<30>", deserialize_with = "duration")]
     pub max_block_age: Duration,
     /// US dollars per whole fee coin; 0: every reward is worth its fee.
     #[serde(default, deserialize_with = "price")]
@@ -205,6 +224,40 @@ pub struct PegConfig {
     /// Other assets that count as payment of an exit, each until the keeper holds this much, like `0.5BTC`.
     #[serde(default)]
     pub accept: Vec<String>,
+}
+
+/// A Hyperlane route whose escrow the keeper checks.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct RouteConfig {
+    pub domain: u32,
+    /// JSON-RPC address of a node of that chain.
+    pub node: String,
+    #[serde(default = "seconds::<ROUND>", deserialize_with = "duration")]
+    pub interval: Duration,
+    /// For how long a deficit must last.
+    #[serde(default = "seconds::<CONFIRMATION>", deserialize_with = "duration")]
+    pub confirmation: Duration,
+    /// How far back a starting keeper searches for unpaid burns.
+    #[serde(default = "seconds::<{ 30 * 86_400 }>", deserialize_with = "duration")]
+    pub lookback: Duration,
+    /// Like `100USDM`.
+    #[serde(default = "max_surplus")]
+    pub max_surplus: String,
+}
+
+impl RouteConfig {
+    fn check(&self) -> Result<()> {
+        for (name, value, max) in
+            [("interval", self.interval, 60), ("confirmation", self.confirmation, 3_600)]
+        {
+            let seconds = value.as_secs();
+            if !(1..=max).contains(&seconds) {
+                return wrong(format!("route {}: {name} is {seconds} s, expected 1 to {max} s", self.domain));
+            }
+        }
+        Ok(())
+    }
 }
 
 /// The price sources for one asset.
@@ -280,8 +333,12 @@ fn margin_bp() -> u16 {
     2
 }
 
-fn max_block_age() -> Duration {
-    Duration::from_secs(30)
+fn max_surplus() -> String {
+    "100USDM".into()
+}
+
+fn seconds<const N: u64>() -> Duration {
+    Duration::from_secs(N)
 }
 
 fn duration<'de, D: Deserializer<'de>>(file: D) -> Result<Duration, D::Error> {
@@ -323,9 +380,12 @@ mod tests {
             Some(rest) if is_setting(rest) => rest.to_string(),
             _ => line.to_string(),
         };
-        let Settings { config: all, peg, guard_on_behalf_of, .. } =
+        let Settings { config: all, peg, guard_on_behalf_of, routes, .. } =
             read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
         assert!(guard_on_behalf_of.is_some());
+        let defaults: RouteConfig =
+            toml::from_str(&format!("domain = 1\nnode = '{}'", routes[0].node)).unwrap();
+        assert_eq!(format!("{routes:?}"), format!("[{defaults:?}]"));
         let peg = peg.unwrap();
         assert_eq!((peg.min_trade, peg.max_trade, peg.margin_bp), (min_trade(), max_trade(), margin_bp()));
         assert_eq!((all.assets[0].sources.len(), all.assets[0].min_sources), (3, 2));
@@ -374,6 +434,9 @@ mod tests {
             ),
             ("[[quote]]\nname = 'USDT'\nmin_sources = 1\nsources = ['okx']", "not quote in US dollars"),
             ("[endpoints]\nkrakn = 'http://127.0.0.1:1'", "unknown variant `krakn`"),
+            ("[[route]]\ndomain = 1\nnode = 'a'\n[[route]]\ndomain = 1\nnode = 'b'", "listed twice"),
+            ("[[route]]\ndomain = 1\nnode = 'a'\ninterval = '0s'", "interval is 0 s, expected 1 to 60 s"),
+            ("[[route]]\ndomain = 1\nnode = 'a'\nconfirmation = '2h'", "confirmation is 7200 s"),
             ("[watch]\nmetric = 'x'", "metric"),
             ("[peg]\nmax_trade = '9USDM'", "missing field `coin`"),
             ("[peg]\ncoin = 'USDC'\nmargin = 2", "unknown field `margin`"),

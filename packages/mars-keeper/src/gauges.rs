@@ -40,6 +40,14 @@ pub const CLIENT_END: Gauge =
     gauge("client_end_timestamp_seconds", &["client"], "When an IBC client expires.");
 pub const CLIENT_LIFE: Gauge = gauge("client_expires_seconds", &["client"], "Time until a client expires.");
 
+// Hyperlane routes.
+pub const ROUTE_SUPPLY: Gauge = gauge("route_supply", &["domain"], "Tokens on the other chain, uusdm.");
+pub const ROUTE_UNPAID: Gauge = gauge("route_unpaid", &["domain"], "Burned there and not yet paid, uusdm.");
+pub const ROUTE_ESCROW: Gauge = gauge("route_escrow", &["domain"], "Coins locked for a route, uusdm.");
+pub const ROUTE_DEFICIT: Gauge = gauge("route_deficit", &["domain"], "What the escrow lacks, uusdm.");
+pub const ROUTE_VERDICT_TIME: Gauge =
+    gauge("route_verdict_timestamp_seconds", &["domain"], "Time of a route's latest verdict.");
+
 // The keeper itself.
 pub const JOB_FAILING: Gauge = gauge("job_failing", &["job"], "1 if a job's last round failed.");
 pub const GRANT_END: Gauge =

@@ -2,40 +2,58 @@
 
 use mars_client::moment::utc;
 use mars_client::{Error, Kind, Result};
-use mars_types::treasury::{ConfigResponse, ExecuteMsg, QueryMsg, SwitchUnchecked};
+use mars_types::Guardian;
+use mars_types::hyperlane::Switch;
+use mars_types::treasury::SwitchUnchecked;
+use serde::Deserialize;
+use serde_json::json;
 
 use crate::account::Account;
-use crate::gauges;
 use crate::jobs::{Call, View};
-use crate::metrics::Metrics;
+use crate::shared::Shared;
+use crate::{gauges, routes};
 
 /// The time that the guardian's signers get to renew a grant, seconds.
 const NOTICE: u64 = 14 * 86_400;
 
-/// Says until when the account may pause the treasury, as the guardian or with its grant. The inner error means that
-/// it cannot, or soon will not.
-pub async fn check(view: View<'_>, guard: &Account, metrics: &Metrics) -> Result<Result<String, String>> {
-    let config: ConfigResponse = view.ask("treasury", &QueryMsg::Config {}).await?;
-    let (sender, own) = (guard.sender(), guard.address.as_ref());
-    let guardian =
-        config.guardian.filter(|known| known.address.as_str() == sender && view.now < known.sunset);
+/// The part of `config` that all contracts with a guardian share.
+#[derive(Deserialize)]
+struct Roles {
+    guardian: Option<Guardian>,
+}
+
+/// Says until when the account may pause the treasury and its routes, as the guardian or with its grant. The inner
+/// error means that it cannot, or soon will not.
+pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<Result<String, String>> {
+    let (sender, own, metrics) = (guard.sender(), guard.address.as_ref(), &shared.watcher.metrics);
     let lost = |why| {
         metrics.set(gauges::GRANT_END, &[], 0);
         Ok(Err(why))
     };
-    let Some(guardian) = guardian else { return lost(format!("{sender} is not the treasury's guardian")) };
-    let pause = Call::new("treasury", &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }, "")?;
-    match guard.cost(view.chain, &guard.messages(view.chain, view.network, &pause).await?).await {
-        Ok(_) => {}
-        // The call has reached the treasury, where minting is paused already.
-        Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}
-        Err(error) if error.kind() == Kind::Unreachable => return Err(error),
-        Err(error) => return lost(format!("cannot pause for {sender}: {error}")),
+    let treasury = ("treasury", "the treasury", json!(SwitchUnchecked::Mint));
+    let route = shared
+        .routes
+        .first()
+        .map(|route| (routes::CONTRACT, "the Hyperlane contract", json!(Switch::Out(route.domain))));
+    let mut sunset = u64::MAX;
+    for (contract, name, switch) in std::iter::once(treasury).chain(route) {
+        let Roles { guardian } = view.ask(contract, &json!({"config": {}})).await?;
+        let guardian = guardian.filter(|known| known.address.as_str() == sender && view.now < known.sunset);
+        let Some(guardian) = guardian else { return lost(format!("{sender} is not {name}'s guardian")) };
+        sunset = sunset.min(guardian.sunset);
+        let pause = Call::new(contract, &json!({"pause": {"switch": switch}}), "")?;
+        match guard.cost(view.chain, &guard.messages(view.chain, view.network, &pause).await?).await {
+            Ok(_) => {}
+            // The call has reached the contract, where the switch is paused already.
+            Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}
+            Err(error) if error.kind() == Kind::Unreachable => return Err(error),
+            Err(error) => return lost(format!("cannot pause for {sender} in {name}: {error}")),
+        }
     }
     let expiry = if sender == own { None } else { view.chain.grant_expiry(sender, own).await? };
     let (end, cause) = match expiry {
-        Some(expiry) if expiry < guardian.sunset => (expiry, "its grant expires"),
-        _ => (guardian.sunset, "the guardian's term ends"),
+        Some(expiry) if expiry < sunset => (expiry, "its grant expires"),
+        _ => (sunset, "the guardian's term ends"),
     };
     metrics.set(gauges::GRANT_END, &[], end);
     let text = format!("may pause until {cause} at {}", utc(end));

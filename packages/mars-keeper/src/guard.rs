@@ -18,7 +18,7 @@ pub const CONFIRMATION: u64 = 60;
 pub const ROUND: u64 = 10;
 /// Seconds without a danger that make up for one with it. If one true report cleared the suspicion, feeders could lie
 /// for most of every minute. The oracle's anchor also rises five times as slowly as it falls.
-const FADE: u64 = 5;
+pub(crate) const FADE: u64 = 5;
 /// How far the keeper's price of a stablecoin may be from the oracle's median, bp.
 pub(crate) const STABLE_TOLERANCE: u128 = 30;
 /// Age from which feeders count as silent, seconds.

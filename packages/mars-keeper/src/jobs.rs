@@ -39,6 +39,7 @@ pub enum Job {
     /// Reports prices.
     Feed,
     /// Pauses the treasury if a price is wrong or old, or a coin can no longer be sent back to its chain.
+    /// Pauses a Hyperlane route whose escrow has a deficit.
     Guard,
     /// Withdraws the treasury's liquidity in recovery.
     Unwind,

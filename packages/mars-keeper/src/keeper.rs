@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use mars_client::keyring::Key;
 use mars_client::network::Network;
 use mars_client::{Error, Result};
@@ -13,6 +14,7 @@ use crate::alerts::Alert;
 use crate::config::{Config, Settings};
 use crate::feed::{self, Round};
 use crate::jobs::Job;
+use crate::routes::{self, Route};
 pub use crate::shared::Planned;
 use crate::shared::Shared;
 use crate::turns::Turns;
@@ -24,6 +26,8 @@ use crate::{gauges, grant, guard, node, rounds};
 const REPORT_PERIOD: Duration = Duration::from_secs(3);
 /// Interval between checks for due jobs.
 const JOB_PERIOD: Duration = Duration::from_secs(guard::ROUND);
+/// Interval between checks for alerts about routes, which need no query.
+const VERDICT_PERIOD: Duration = Duration::from_secs(1);
 /// Alert if the fee balance would last fewer than this many days at `max_daily_spend`.
 const MIN_DAYS: u128 = 3;
 
@@ -114,12 +118,25 @@ impl Keeper {
         let keys = watcher.send_alerts("keys", WATCH_PERIOD, async || {
             check_keys(shared, &accounts, guardian.as_ref()).await
         });
+        let audits = join_all(shared.routes.iter().map(|route| route.watch(watcher)));
+        let verdicts = watcher.send_alerts("routes", VERDICT_PERIOD, async || {
+            Some(shared.routes.iter().flat_map(Route::alerts).collect())
+        });
         let health = watcher.send_alerts("jobs", JOB_PERIOD, async || {
             let idle = unconfigured(&shared.config, jobs).into_iter();
             let idle = idle.map(|(job, error)| Alert::new("job", job.to_string(), error.to_string()));
             Some(idle.chain(shared.health.alerts(node::clock())).collect())
         });
-        tokio::join!(watcher.run(), prices, guarding, repeat(shared, payer, &others), keys, health);
+        tokio::join!(
+            watcher.run(),
+            prices,
+            guarding,
+            repeat(shared, payer, &others),
+            keys,
+            health,
+            audits,
+            verdicts
+        );
     }
 
     /// Does what is due now, without waiting for other keepers. If a call fails, the others are still made: then all
@@ -140,16 +157,26 @@ impl Keeper {
             };
             results.extend(done.into_iter().map(|done| (*job, done)));
         }
+        // Last, because a verdict waits for new blocks.
+        if let Some(guardian) = guardian.as_mut().filter(|_| jobs.contains(&Job::Guard)) {
+            let unchecked = audit_routes(shared).await;
+            if shared.routes.iter().any(|route| route.danger().is_some()) {
+                let done = rounds::once(shared, guardian, Job::Guard).await;
+                results.extend(done.into_iter().map(|done| (Job::Guard, done)));
+            }
+            results.extend(unchecked);
+        }
         conclude(shared, results)
     }
 
     /// What [`Keeper::once`] would do, with its cost.
     pub async fn plan(&mut self) -> Result<Vec<Planned>> {
         let shared = &self.shared;
+        let mut results = if self.guardian.is_some() { audit_routes(shared).await } else { vec![] };
         let view = shared.view().await?;
         shared.guard.take();
         shared.markets.forget().await;
-        let (mut due, mut results) = (vec![], vec![]);
+        let mut due = vec![];
         if !self.feeders.is_empty() {
             let round = feed::confirmed_round(shared, &self.feeders).await?;
             for feeder in &self.feeders {
@@ -177,6 +204,12 @@ impl Keeper {
         accounts.extend(self.guardian.iter().map(|guardian| ("guardian", guardian)));
         crate::check::check(&self.shared, &accounts, self.guardian.as_ref()).await
     }
+}
+
+/// Gets a verdict on every route for the guard of a single run, and returns the failures.
+async fn audit_routes(shared: &Shared) -> Vec<(Job, Result<Planned>)> {
+    let verdicts = join_all(shared.routes.iter().map(|route| route.audit_once(&shared.watcher))).await;
+    verdicts.into_iter().filter_map(|verdict| Some((Job::Guard, Err(verdict.err()?)))).collect()
 }
 
 /// The safety jobs that were asked for by name, but lack their section of the file.
@@ -232,7 +265,7 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
     }
 }
 
-/// Checks the balances of the keys, and the guard's right to pause.
+/// Checks the balances of the keys, the guard's right to pause, and that it knows every route.
 async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Account>) -> Option<Vec<Alert>> {
     let view = shared.view().await.ok()?;
     let mut alerts = vec![];
@@ -247,10 +280,11 @@ async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Accoun
         alerts.extend(or_unanswered(address, check_balance(shared, address).await));
     }
     if let Some(guard) = guard {
-        let found = grant::check(view, guard, &shared.watcher.metrics).await.map(|verdict| {
+        let found = grant::check(shared, view, guard).await.map(|verdict| {
             verdict.err().map(|why| Alert::new("grant", guard.address.as_ref(), why)).into_iter().collect()
         });
         alerts.extend(or_unanswered("grant", found));
+        alerts.extend(or_unanswered("routes", routes::unwatched(view, &shared.routes).await));
     }
     Some(alerts)
 }

@@ -27,6 +27,7 @@ mod pool;
 pub mod price_list;
 mod prices;
 mod rounds;
+mod routes;
 mod shared;
 mod source;
 mod spending;

@@ -16,12 +16,14 @@ use crate::health::Health;
 use crate::jobs::{Call, Job, View, is_worth, peg};
 use crate::markets::Markets;
 use crate::node::BlockClock;
+use crate::routes::Route;
 use crate::watcher::Watcher;
 
 pub struct Shared {
     pub config: Config,
     pub watcher: Watcher,
     pub markets: Markets,
+    pub routes: Vec<Route>,
     pub health: Health,
     /// None in a single run, which cannot wait to confirm a danger.
     pub guard: RefCell<Option<Guard>>,
@@ -75,10 +77,13 @@ impl Shared {
         let (chain, outputs) = (&config.chain, config.watch.clone());
         let watcher = Watcher::new(network, &chain.nodes, chain.max_block_age, outputs, log)?;
         let markets = Markets::new(&settings, &watcher.network, &watcher.chain)?;
+        let routes =
+            settings.routes.iter().map(|route| Route::new(route, &watcher)).collect::<Result<_>>()?;
         Ok(Self {
             config,
             watcher,
             markets,
+            routes,
             health: Health::default(),
             guard: RefCell::default(),
             max_daily_spend,

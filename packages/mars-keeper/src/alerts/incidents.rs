@@ -165,6 +165,9 @@ impl Incident {
             // After a restart, their checks need 15 minutes and an hour to find them again.
             "transit" if self.is_inherited => 25 * MINUTE,
             "vote" if self.is_inherited => 70 * MINUTE,
+            // Likewise, ten minutes and six hours.
+            "route_burns" | "route_deficit" | "route_unchecked" if self.is_inherited => 20 * MINUTE,
+            "route_surplus" if self.is_inherited => 6 * HOUR + 10 * MINUTE,
             _ => 10 * MINUTE,
         }
     }

@@ -1,8 +1,10 @@
-//! Pauses minting and redemption where they would take value from the holders of USDM or XMS.
+//! Pauses minting and redemption where they would take value from the holders of USDM or XMS, and routes that
+//! have been robbed.
 
 pub mod assets;
 mod clients;
 mod prices;
+mod routes;
 
 use std::time::Duration;
 
@@ -22,6 +24,10 @@ use crate::pool;
 use crate::shared::Shared;
 
 pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
+    combine([treasury(shared, view).await, routes::due(&shared.routes, view).await])
+}
+
+async fn treasury(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
     let (mut dangers, errors) = find(shared, view).await?;
     let pauses: PausesResponse<Switch> = view.ask("treasury", &QueryMsg::Pauses {}).await?;
     let paused: Vec<Switch> =

@@ -13,6 +13,7 @@ use mars_client::network::Network;
 use mars_client::rpc::is_local;
 use mars_client::{http, text};
 use reqwest::{Client, StatusCode, Url};
+use serde_json::Value;
 use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::time::{Instant, timeout};
 
@@ -39,7 +40,7 @@ pub enum Origin {
     Pool(String),
 }
 
-/// A GET request. Its address and headers can name variables of the environment.
+/// An HTTP request. Its address and headers can name variables of the environment.
 #[derive(Debug)]
 pub struct Request {
     pub url: String,
@@ -68,7 +69,7 @@ impl Origin {
     pub async fn fetch(&self, clients: &Clients) -> Result<(Decimal, Option<u64>), String> {
         let fetch = async {
             match self {
-                Self::Url(request, fields) => fields.read(&clients.get(request).await?),
+                Self::Url(request, fields) => fields.read(&clients.send(request, None, MAX_BYTES).await?),
                 Self::File(file, fields) => read_file(file, fields).await,
                 Self::List(list, name) => {
                     let prices = price_list::read(list).map_err(|error| error.to_string())?;
@@ -78,8 +79,12 @@ impl Origin {
                 Self::Pool(name) => Ok((clients.pool_average(name).await?, None)),
             }
         };
-        timeout(TIMEOUT, fetch).await.map_err(|_| format!("no response within {} s", TIMEOUT.as_secs()))?
+        in_time(fetch).await
     }
+}
+
+async fn in_time<T>(fetch: impl Future<Output = Result<T, String>>) -> Result<T, String> {
+    timeout(TIMEOUT, fetch).await.map_err(|_| format!("no response within {} s", TIMEOUT.as_secs()))?
 }
 
 /// The clients for the chain and for servers. The latter follow no redirects, so a source cannot send them and their
@@ -114,18 +119,32 @@ impl Clients {
         Ok(averages.ok_or_else(|| format!("the oracle has no pool that prices {name}"))?.half_hour)
     }
 
-    async fn get(&self, Request { url, headers, service }: &Request) -> Result<Vec<u8>, String> {
+    /// Posts JSON, with the time limit and backoff of a price source.
+    pub async fn post(&self, request: &Request, body: &Value, max_bytes: usize) -> Result<Vec<u8>, String> {
+        in_time(self.send(request, Some(body), max_bytes)).await
+    }
+
+    async fn send(
+        &self,
+        request: &Request,
+        body: Option<&Value>,
+        max_bytes: usize,
+    ) -> Result<Vec<u8>, String> {
+        let Request { url, headers, service } = request;
         self.require_rested(service)?;
         let url = secure_url(&environment::expand(url)?)?;
         let client = if is_local(&url) { &self.local } else { &self.remote };
-        let mut request = client.get(url);
+        let mut request = match body {
+            Some(body) => client.post(url).json(body),
+            None => client.get(url),
+        };
         for (name, value) in headers {
             request = request.header(name, environment::expand(value)?);
         }
         let response = request.send().await.map_err(http::cause)?;
         let status = response.status();
         if status.is_success() {
-            return http::body(response, MAX_BYTES).await;
+            return http::body(response, max_bytes).await;
         }
         let default = (status == StatusCode::TOO_MANY_REQUESTS).then_some(DEFAULT_REST);
         if let Some(rest) = http::retry_after(response.headers()).or(default) {

@@ -1,5 +1,7 @@
 //! What a keeper and a watcher say when something goes wrong. tests/e2e has the jobs themselves.
 
+mod evm;
+mod routes;
 pub mod service;
 
 use std::fs;
@@ -69,6 +71,14 @@ fn kinds(metrics: &str) -> Vec<&str> {
     kinds
 }
 
+/// The metrics that the rules and the dashboard need.
+fn metrics_in_use() -> impl Iterator<Item = &'static str> {
+    [RULES, DASHBOARD]
+        .into_iter()
+        .flat_map(|file| file.split(|c: char| !c.is_ascii_lowercase() && c != '_'))
+        .filter(|name| name.starts_with("mars_keeper_"))
+}
+
 #[test]
 fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
     let home = Home::empty();
@@ -90,14 +100,13 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
         "mars_keeper_client_end_timestamp_seconds",
     ];
     serde_json::from_str::<Value>(DASHBOARD).unwrap();
-    let names = [RULES, DASHBOARD]
-        .into_iter()
-        .flat_map(|file| file.split(|c: char| !c.is_ascii_lowercase() && c != '_'));
-    for name in names.filter(|name| name.starts_with("mars_keeper_") && !elsewhere.contains(name)) {
+    // Routes have tests of their own.
+    let is_elsewhere = |name: &str| elsewhere.contains(&name) || name.contains("route_");
+    for name in metrics_in_use().filter(|name| !is_elsewhere(name)) {
         assert!(exported.contains(&format!("# TYPE {name} ")), "{name}");
     }
     for kind in RULES.split("{kind=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
-        assert!(kinds(&exported).contains(&kind) || elsewhere.contains(&kind), "{kind}");
+        assert!(kinds(&exported).contains(&kind) || is_elsewhere(kind), "{kind}");
         assert!(MANUAL.contains(&format!("`{kind}`")), "{kind}");
     }
 }

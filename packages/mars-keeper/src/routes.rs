@@ -1,0 +1,164 @@
+//! Checks that each Hyperlane route's escrow covers the tokens abroad. Every route has a loop of its own, and the
+//! guard only reads their results, so a slow node of another chain delays nothing else.
+
+mod audit;
+mod burns;
+mod chains;
+mod evm;
+mod history;
+mod mars;
+mod standing;
+#[cfg(test)]
+mod tests;
+
+use std::cell::RefCell;
+use std::time::Duration;
+
+use cosmwasm_std::HexBinary;
+use mars_client::{Error, Result};
+use mars_types::hyperlane::{ConfigResponse, QueryMsg, RouteResponse, RoutesResponse};
+use tokio::time::timeout;
+
+use self::audit::{Audit, Verdict};
+use self::mars::Snapshot;
+use self::standing::{Limits, Standing};
+use crate::alerts::Alert;
+use crate::config::RouteConfig;
+use crate::gauges;
+use crate::jobs::View;
+use crate::metrics::Metrics;
+use crate::node::clock;
+use crate::shared::usdm;
+use crate::source::Clients;
+use crate::watcher::{Watcher, ticks};
+
+/// The contract's name in the network file.
+pub const CONTRACT: &str = "hyperlane";
+/// How long a single run waits for a verdict, and how often it tries.
+const PATIENCE: Duration = Duration::from_secs(60);
+const RETRY_PERIOD: Duration = Duration::from_secs(2);
+
+/// A `[[route]]` of the keeper file.
+pub struct Route {
+    pub domain: u32,
+    node: evm::Node,
+    interval: Duration,
+    lookback: Duration,
+    limits: Limits,
+    standing: RefCell<Standing>,
+}
+
+/// An audit with the address of its token, which can change until the route is first used.
+type Progress = Option<(HexBinary, Audit)>;
+
+impl Route {
+    pub fn new(config: &RouteConfig, Watcher { chain, network, .. }: &Watcher) -> Result<Self> {
+        let RouteConfig { domain, interval, lookback, .. } = *config;
+        let wrong = |why: String| Error::Config(format!("keeper file: route {domain}: {why}"));
+        network.contract(CONTRACT).map_err(|error| wrong(error.to_string()))?;
+        let clients = Clients::new(chain.clone(), network.clone())
+            .map_err(|error| Error::Internal(error.to_string()))?;
+        let node = evm::Node::new(&config.node, clients).map_err(|why| wrong(format!("node: {why}")))?;
+        let max_surplus =
+            usdm("max_surplus", &config.max_surplus, network).map_err(|error| wrong(error.to_string()))?;
+        let limits = Limits { confirmation: config.confirmation.as_secs(), max_surplus: max_surplus.u128() };
+        Ok(Self { domain, node, interval, lookback, limits, standing: Standing::new(limits, clock()).into() })
+    }
+
+    /// Audits the route at its interval, and never returns.
+    pub async fn watch(&self, watcher: &Watcher) {
+        self.standing.replace(Standing::new(self.limits, clock()));
+        let (mut progress, mut ticks, mut is_failing) = (None, ticks(self.interval), false);
+        loop {
+            ticks.tick().await;
+            let outcome = self.round(watcher, &mut progress).await;
+            match (&outcome, is_failing) {
+                (Err(why), false) => watcher.log(&format!("route {}: no verdict: {why}", self.domain)),
+                (Ok(_), true) => watcher.log(&format!("route {}: it can be read again", self.domain)),
+                _ => {}
+            }
+            is_failing = outcome.is_err();
+            if matches!(outcome, Ok(Some(_))) {
+                watcher.metrics.set(gauges::ROUTE_VERDICT_TIME, &[&self.domain.to_string()], clock());
+            }
+            self.standing.borrow_mut().note(outcome, clock());
+            self.export(&watcher.metrics);
+        }
+    }
+
+    /// Waits for one verdict, which then counts without a confirmation.
+    pub async fn audit_once(&self, watcher: &Watcher) -> Result<Verdict> {
+        let first = async {
+            let (mut progress, mut ticks) = (None, ticks(self.interval.min(RETRY_PERIOD)));
+            loop {
+                ticks.tick().await;
+                match self.round(watcher, &mut progress).await {
+                    Ok(None) => {}
+                    outcome => return outcome,
+                }
+            }
+        };
+        let outcome = timeout(PATIENCE, first).await.unwrap_or(Ok(None));
+        let (mut standing, now) = (self.standing.borrow_mut(), clock());
+        *standing = Standing::new(Limits { confirmation: 0, ..self.limits }, now);
+        standing.note(outcome, now);
+        let unchecked = |why| Error::NotFound(format!("route {} was not checked: {why}", self.domain));
+        standing.verdict(now).cloned().map_err(unchecked)
+    }
+
+    /// The reason to pause the route, if there is one.
+    pub fn danger(&self) -> Option<String> {
+        self.standing
+            .borrow()
+            .confirmed_deficit(clock())
+            .map(|verdict| format!("{}: {verdict}", about(self.domain)))
+    }
+
+    pub fn alerts(&self) -> Vec<Alert> {
+        self.standing.borrow().alerts(&about(self.domain), clock())
+    }
+
+    async fn round(&self, watcher: &Watcher, progress: &mut Progress) -> Result<Option<Verdict>, String> {
+        let text = |error: Error| error.to_string();
+        let view = watcher.view().await.map_err(text)?;
+        let home: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await.map_err(text)?;
+        let snapshot = async || Snapshot::take(view, self.domain).await.map_err(text);
+        let terms = snapshot().await?.route.terms;
+        let token = self.node.token(&terms, home.domain).await?;
+        progress.take_if(|(router, _)| *router != terms.router);
+        let (_, audit) = progress.get_or_insert_with(|| (terms.router, Audit::new(self.lookback.as_secs())));
+        audit.round(&token, snapshot, clock).await
+    }
+
+    fn export(&self, metrics: &Metrics) {
+        let standing = self.standing.borrow();
+        let verdict = standing.verdict(clock()).ok();
+        for (gauge, amount) in [
+            (gauges::ROUTE_SUPPLY, verdict.map(|verdict| verdict.supply)),
+            (gauges::ROUTE_UNPAID, verdict.map(|verdict| verdict.unpaid)),
+            (gauges::ROUTE_ESCROW, verdict.map(|verdict| verdict.escrow)),
+            (gauges::ROUTE_DEFICIT, verdict.map(Verdict::deficit)),
+        ] {
+            metrics.set_or_remove(gauge, &[&self.domain.to_string()], amount);
+        }
+    }
+}
+
+/// An alert for each route that has been used, but is not in the keeper file.
+pub async fn unwatched(view: View<'_>, watched: &[Route]) -> Result<Vec<Alert>> {
+    if !view.has(CONTRACT) {
+        return Ok(vec![]);
+    }
+    let RoutesResponse { mut routes, .. } = view.ask(CONTRACT, &QueryMsg::Routes {}).await?;
+    routes.retain(|route| !route.sent.is_zero() && watched.iter().all(|it| it.domain != route.terms.domain));
+    let alert = |RouteResponse { terms, .. }| {
+        let text = format!("the guard cannot check {}: the file has no such [[route]]", terms.name);
+        Alert::new("route_unwatched", about(terms.domain), text)
+    };
+    Ok(routes.into_iter().map(alert).collect())
+}
+
+/// Alerts identify a route by its domain, because its name can change.
+fn about(domain: u32) -> String {
+    format!("domain {domain}")
+}

@@ -1,0 +1,77 @@
+//! The burns that Mars has yet to pay. Missing one can hide a theft, but never feigns one.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use futures_util::future::try_join_all;
+use mars_types::hyperlane::Word;
+
+use super::chains::{Burn, Escrow};
+
+/// How many unpaid burns are kept between rounds.
+pub const MAX_KEPT: usize = 1_000;
+/// A round stops reading logs once it holds this many burns.
+const MAX_HELD: usize = 5_000;
+const CONCURRENT_QUERIES: usize = 8;
+
+#[derive(Clone, Default)]
+pub struct Burns(BTreeMap<Word, Debt>);
+
+#[derive(Clone, Copy)]
+struct Debt {
+    block: u64,
+    /// An upper bound, until it is refreshed.
+    rest: u128,
+    /// The route's `returned` when `rest` was queried. While that is the same, nothing has been paid.
+    queried_at: Option<u128>,
+}
+
+impl Burns {
+    pub fn add(&mut self, burns: Vec<Burn>) {
+        for Burn { id, block, amount } in burns.into_iter().filter(|burn| burn.amount > 0) {
+            self.0.entry(id).or_insert(Debt { block, rest: amount, queried_at: None });
+        }
+    }
+
+    pub fn forget_from(&mut self, block: u64) {
+        self.0.retain(|_, debt| debt.block < block);
+    }
+
+    pub fn has_room(&self) -> bool {
+        self.0.len() < MAX_HELD
+    }
+
+    /// Whether [`Burns::refresh`] may have dropped some.
+    pub fn is_crowded(&self) -> bool {
+        self.0.len() >= MAX_KEPT
+    }
+
+    /// Keeps the largest unpaid rests, and returns their sum. A burn is dropped only in favor of those that are known
+    /// to be unpaid, so that paid ones cannot crowd it out.
+    pub async fn refresh(&mut self, escrow: &impl Escrow) -> Result<u128, String> {
+        let largest_first = |(_, debt): &(Word, Debt)| Reverse(debt.rest);
+        let mut all = Vec::from_iter(self.0.clone());
+        all.sort_by_key(largest_first);
+        let mut kept: Vec<(Word, Debt)> = vec![];
+        for batch in all.chunks(CONCURRENT_QUERIES) {
+            let floor = kept.get(MAX_KEPT - 1).map_or(0, |(_, debt)| debt.rest);
+            if batch.iter().all(|(_, debt)| debt.rest <= floor) {
+                break;
+            }
+            let current = try_join_all(batch.iter().map(|(id, debt)| refreshed(*id, *debt, escrow))).await?;
+            kept.extend(current.into_iter().filter(|(_, debt)| debt.rest > 0));
+            kept.sort_by_key(largest_first);
+            kept.truncate(MAX_KEPT);
+        }
+        self.0 = kept.into_iter().collect();
+        Ok(self.0.values().map(|debt| debt.rest).fold(0, u128::saturating_add))
+    }
+}
+
+async fn refreshed(id: Word, mut debt: Debt, escrow: &impl Escrow) -> Result<(Word, Debt), String> {
+    let returned = escrow.totals().returned;
+    if debt.queried_at.replace(returned) != Some(returned) {
+        debt.rest = escrow.unpaid(id).await?.unwrap_or(debt.rest);
+    }
+    Ok((id, debt))
+}

@@ -1,0 +1,39 @@
+//! Reads a route from the contract on Mars.
+
+use mars_client::chain::Chain;
+use mars_client::{Error, Result};
+use mars_types::hyperlane::{QueryMsg, RouteResponse, RoutesResponse, UnpaidResponse, Word};
+
+use super::CONTRACT;
+use super::chains::{Escrow, Totals};
+use crate::jobs::View;
+
+/// All of its queries see the same block.
+pub struct Snapshot {
+    pub route: RouteResponse,
+    time: u64,
+    chain: Chain,
+    contract: String,
+}
+
+impl Snapshot {
+    pub async fn take(view: View<'_>, domain: u32) -> Result<Self> {
+        let (chain, contract) = (view.chain.pinned().await?, view.address(CONTRACT)?.to_string());
+        let RoutesResponse { time, routes } = chain.smart(&contract, &QueryMsg::Routes {}).await?;
+        let route = routes.into_iter().find(|route| route.terms.domain == domain);
+        let route = route.ok_or_else(|| Error::NotFound(format!("there is no route to domain {domain}")))?;
+        Ok(Self { route, time, chain, contract })
+    }
+}
+
+impl Escrow for Snapshot {
+    fn totals(&self) -> Totals {
+        Totals { time: self.time, sent: self.route.sent.u128(), returned: self.route.returned.u128() }
+    }
+
+    async fn unpaid(&self, id: Word) -> Result<Option<u128>, String> {
+        let response = self.chain.smart(&self.contract, &QueryMsg::Unpaid { id: id.into() }).await;
+        let UnpaidResponse { unpaid } = response.map_err(|error| error.to_string())?;
+        Ok(unpaid.map(u128::from))
+    }
+}

@@ -1,0 +1,106 @@
+//! A mock of an EVM node, with one Hyperlane token and a block every second.
+
+use std::sync::{Arc, Mutex};
+use std::time::UNIX_EPOCH;
+
+use axum::Router;
+use axum::extract::State;
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tokio::runtime::{Builder, Runtime};
+
+pub const DOMAIN: u32 = 1;
+pub const HOME_DOMAIN: u32 = 7_001;
+pub const TOKEN: u8 = 0xaa;
+pub const API_KEY: &str = "k3y-of-the-provider";
+const MAILBOX: u8 = 0xcc;
+const DISPATCH: &str = "0x769f711d20c679153d382254f59892613b58a97cc876b249134ac25c80f9c814";
+
+#[derive(Clone, Copy)]
+pub enum Fault {
+    WrongChain,
+    EchoesKey,
+    Oversized,
+    Hangs,
+}
+
+struct Chain {
+    genesis: u64,
+    supply: u64,
+    /// The token's messages in hex, all in block 1.
+    burns: Vec<String>,
+    fault: Mutex<Option<Fault>>,
+}
+
+pub struct Node {
+    pub url: String,
+    chain: Arc<Chain>,
+    _runtime: Runtime,
+}
+
+impl Node {
+    pub fn start(supply: u64, burns: Vec<String>) -> Self {
+        let chain = Arc::new(Chain { genesis: now() - 5_000, supply, burns, fault: Mutex::default() });
+        let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
+        let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
+        let url = format!("http://{}/{API_KEY}", listener.local_addr().unwrap());
+        let router = Router::new().fallback(respond).with_state(chain.clone());
+        runtime.spawn(async { axum::serve(listener, router).await });
+        Self { url, chain, _runtime: runtime }
+    }
+
+    pub fn set_fault(&self, fault: Option<Fault>) {
+        *self.chain.fault.lock().unwrap() = fault;
+    }
+}
+
+async fn respond(State(chain): State<Arc<Chain>>, request: String) -> String {
+    let fault = *chain.fault.lock().unwrap();
+    match fault {
+        None => json!({"result": chain.result(&serde_json::from_str(&request).unwrap())}),
+        Some(Fault::WrongChain) => json!({"result": word(56_u8)}),
+        Some(Fault::EchoesKey) => json!({"error": {"code": -32_001, "message": API_KEY}}),
+        Some(Fault::Oversized) => return " ".repeat(5 << 20),
+        Some(Fault::Hangs) => std::future::pending().await,
+    }
+    .to_string()
+}
+
+impl Chain {
+    fn result(&self, request: &Value) -> Value {
+        let argument = &request["params"][0];
+        match (request["method"].as_str().unwrap(), argument["data"].as_str()) {
+            ("eth_call", Some("0x18160ddd")) => word(self.supply),
+            ("eth_call", Some("0x8d3638f4")) => word(DOMAIN),
+            ("eth_call", Some("0xd5438eae")) => word(MAILBOX),
+            ("eth_getBlockByNumber", _) => {
+                let number = match argument.as_str().unwrap() {
+                    "latest" => now() - self.genesis,
+                    tag => u64::from_str_radix(&tag[2..], 16).unwrap(),
+                };
+                let time = self.genesis + number;
+                json!({"number": format!("{number:#x}"), "timestamp": format!("{time:#x}"), "hash": word(number)})
+            }
+            // It ignores the filter, which the keeper must tolerate.
+            ("eth_getLogs", _) => self.burns.iter().map(|message| dispatch(message)).collect(),
+            other => panic!("unexpected request: {other:?}"),
+        }
+    }
+}
+
+fn dispatch(message: &str) -> Value {
+    json!({
+        "address": format!("0x{MAILBOX:040x}"),
+        "topics": [DISPATCH, word(TOKEN), word(HOME_DOMAIN), format!("0x{}", &message[90..154])],
+        "data": format!("0x{:064x}{:064x}{message:0<320}", 32, message.len() / 2),
+        "blockNumber": "0x1",
+    })
+}
+
+fn word(number: impl Into<u64>) -> Value {
+    format!("0x{:064x}", number.into()).into()
+}
+
+fn now() -> u64 {
+    UNIX_EPOCH.elapsed().unwrap().as_secs()
+}
