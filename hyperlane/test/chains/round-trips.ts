@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { before, it } from "node:test";
-import { localWord } from "mars-sdk/hyperlane";
+import { localWord, quoteSend } from "mars-sdk/hyperlane";
 import { pad, parseAbi } from "viem";
 import { enact } from "../../src/dev/dao.ts";
 import { firstTerms, warpRouteId } from "../../src/dev/routes.ts";
@@ -99,10 +99,9 @@ export function roundTrips(world: World): void {
     ]);
     const home = new MarsEnd(mars.client, await world.state("solana"), mars.relayer);
 
-    const hash = await world.marsd(
-      `tx hyperlane send 100USDM solana ${solana.holder} --from minter --yes --quiet`,
-    );
-    const [dispatch] = (await home.dispatchesIn(prefixed(hash.trim()))) ?? [];
+    const request = { chain: "solana", recipient: solana.holder, amount: "100 USDM" };
+    const { hash } = await world.user.send(await quoteSend(mars.client, network, request));
+    const [dispatch] = (await home.dispatchesIn(prefixed(hash))) ?? [];
     assert(dispatch);
     const sent = { ...dispatch, to: solana };
     await cheatAround(sent, mars.validators, ON_SOLANA, () => submit(sent, mars.validators.keys));
@@ -118,7 +117,7 @@ export function roundTrips(world: World): void {
   });
 
   it("backing and coverage have not moved, and the contract holds all three escrows", async () => {
-    assert.notEqual(untouched.coverage ?? null, null);
+    assert(Number(untouched.coverage) > 0, "the treasury had no prices");
     assert.deepEqual(await treasury(), untouched);
     assert.equal(await world.balance(network.address("hyperlane")), 180n * USDM);
   });
