@@ -121,6 +121,18 @@ test("while minting is closed, orders buy USDM and pay invoices through the pool
   assert.equal(await place(payment, "USDM"), payment.change.amount);
 });
 
+test("a loose minimum that was meant for a mint does not expose a purchase", async (t) => {
+  await revertAfter(t);
+  await marsd("tx treasury pause mint --from guardian");
+  const guarded = await actionOf("mint-memo 100USDC --way swap --slippage 1");
+  for (const loose of ["--min-out 1USDM", "--min-out 1USDM --max-loss 1", "--slippage 20"])
+    assert.deepEqual(await actionOf(`mint-memo 100USDC ${loose}`), guarded);
+  const request = { pay: usdc, get: usdm, amount: 100_000_000n, tolerance: 2_000n };
+  assert.deepEqual((await quoteGateway(mars, network, request)).best?.action, guarded);
+  const asked = await actionOf("mint-memo 100USDC --way swap --min-out 1USDM");
+  assert.equal("buy" in asked && asked.buy.min_out, "1000000");
+});
+
 /** Places each kind of order first in a new epoch, with the 1,000,000 gas of a callback. No code is pinned. */
 async function everyOrderFits(t: TestContext, prices?: string): Promise<void> {
   const { link } = await invoice(`${await mars.now()}`);

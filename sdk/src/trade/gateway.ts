@@ -13,6 +13,9 @@ import type { Comparison } from "./index.js";
 import { amountOf, netValue } from "./value.js";
 import { swapOffer, type TradeRequest, toleranceOf, type Way } from "./ways.js";
 
+/** In basis points. A looser tolerance may have been meant for a mint, whose price no other trader can move. */
+const MAX_PURCHASE_SLIPPAGE = 100n;
+
 export type GatewayQuote = Omit<TradeQuote, "calls"> & {
   action: GatewayAction;
   /** The rest of an exit's basket, which stays in the treasury. `lossOf` counts it as lost. */
@@ -135,11 +138,13 @@ function withLimits(
   const { way, route, pays, gets, lead } = quote;
   // A swap that beats the treasury may slip only by its lead, which `exact: "get"` counts in the paid asset.
   const maxSlip = lead !== undefined && exact === "get" ? (lead * amountOf(get, gets)) / pays.amount : lead;
-  const { minReceived } = swapOffer(network, { ...request, exact: "pay" }, quote, maxSlip);
+  const buys = way === "swap" && get.key === network.asset("USDM").key;
+  const asked = toleranceOf(request);
+  const tolerance = buys && asked > MAX_PURCHASE_SLIPPAGE ? MAX_PURCHASE_SLIPPAGE : asked;
+  const { minReceived } = swapOffer(network, { ...request, tolerance, exact: "pay" }, quote, maxSlip);
   const amount = amountOf(get, minReceived) || 1n;
   const min_out = `${amount}`;
-  const swap =
-    get.key === network.asset("USDM").key ? { buy: { route, min_out } } : { sell: { route, min_out } };
+  const swap = buys ? { buy: { route, min_out } } : { sell: { route, min_out } };
   const action =
     way === "mint" ? { mint: { min_out } } : way === "exit" ? { exit: { asset: get.id, min_out } } : swap;
   return { ...quote, maxPaid: pays, minReceived: [{ asset: get, amount }], action };

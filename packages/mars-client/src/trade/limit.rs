@@ -1,5 +1,6 @@
 //! The limits on a trade's price, and the choice of a way within them.
 
+use cosmwasm_std::{Decimal, Uint128};
 use mars_types::{Refusal, RefusalCode};
 
 use super::{Comparison, Quote, Unavailable, Way};
@@ -10,6 +11,8 @@ pub const WARN_LOSS: i64 = 100;
 pub const MAX_LOSS: i64 = 500;
 /// The default limit on the loss of an exit that forfeits assets, in basis points.
 const MAX_FORFEIT: i64 = 50;
+/// The most that a gateway swap may slip if the client chose it in place of the treasury's way.
+const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
 
 /// What the user asked for, which decides the default limits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -60,6 +63,21 @@ impl Limits {
         Self { purpose, way: None, max_loss: None, max_impact: None, has_minimum: false }
     }
 
+    /// The least that a gateway order must demand, however loose the user's minimum or slippage is. Those may have
+    /// been meant for the treasury, whose price no other trader can move.
+    pub fn order_floor(&self, all: &Comparison, quote: &Quote) -> Uint128 {
+        let floors = self.is_unasked_swap(all, quote).then(|| quote.floors(MAX_UNASKED_SLIPPAGE));
+        floors.into_iter().flatten().map(|floor| floor.least).sum()
+    }
+
+    /// Whether the quote is a swap that stands in for a mint, for a declined way, or for an exit in doubt.
+    fn is_unasked_swap(&self, all: &Comparison, quote: &Quote) -> bool {
+        let is_second = all.candidates(None).next().is_some_and(|best| best.offer.way != Way::Swap);
+        quote.offer.way == Way::Swap
+            && self.way.is_none()
+            && (self.purpose == Purpose::Purchase || is_second || all.is_exit_in_doubt())
+    }
+
     /// The table of defaults. None accepts any loss.
     fn default_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
         let for_swap =
@@ -82,10 +100,10 @@ impl Limits {
         }
         let default = self.default_loss(all, quote)?;
         let named = self.max_impact.unwrap_or(default);
-        // A loose minimum must not turn a declined exit into a far worse swap.
-        let is_best = all.candidates(self.way).next().is_some_and(|best| best.offer.way == quote.offer.way);
         match (self.purpose, quote.offer.way) {
-            (Purpose::Sale | Purpose::Payment, Way::Swap) if !is_best => Some(default.min(named)),
+            (Purpose::Sale | Purpose::Payment, _) if self.is_unasked_swap(all, quote) => {
+                Some(default.min(named))
+            }
             (Purpose::Sale | Purpose::Payment, Way::Swap) => {
                 (!self.has_minimum).then_some(default.max(named))
             }
@@ -262,6 +280,16 @@ mod tests {
         let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(Purpose::Sale) };
         assert!(matches!(all.within(&loose), Err(Declined::PoorPrice { loss: 100, max_loss: 50 })));
         assert_eq!(all.within(&Limits { way: Some(Way::Swap), ..loose }).unwrap().loss(), 2_000);
+    }
+
+    #[test]
+    fn loose_limits_do_not_lift_the_limit_of_a_swap_while_the_exit_is_in_doubt() {
+        let all = comparison(&json!({
+            "prices": {"a": [6, "1"], "b": [6, "1"]}, "pays": ["a", "100"], "wants": "b",
+            "offers": [{"way": "exit", "gets": {"b": "92"}, "forfeits": {"c": "8"}}, {"way": "swap", "gets": {"b": "96"}}],
+        }));
+        let loose = Limits { max_impact: Some(500), has_minimum: true, ..Limits::of(Purpose::Sale) };
+        assert!(matches!(all.within(&loose), Err(Declined::PoorPrice { loss: 400, max_loss: 100 })));
     }
 
     /// Only `marsd` has limits on price impact.

@@ -82,7 +82,11 @@ impl OrderArgs {
         Ok((order, terms))
     }
 
-    fn min_out(&self, context: &Context, Quoted { gets, quote, .. }: &Quoted) -> Result<Uint128, Failure> {
+    fn min_out(
+        &self,
+        context: &Context,
+        Quoted { gets, quote, floor, .. }: &Quoted,
+    ) -> Result<Uint128, Failure> {
         let min_out = match &self.quote.min_out {
             Some(text) => amount_of_asset(context, text, &(&gets.asset).into())?,
             None => quote.floors(self.slippage.fraction()).iter().map(|floor| floor.least).sum(),
@@ -90,6 +94,12 @@ impl OrderArgs {
         if min_out > gets.value {
             context
                 .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
+        }
+        if min_out < *floor {
+            context.say_before_asking(
+                "note: this order swaps, so its minimum was raised; --way swap keeps yours",
+            );
+            return Ok(*floor);
         }
         // The gateway rejects an exit without a minimum.
         Ok(if quote.offer.way == Way::Exit { min_out.max(Uint128::one()) } else { min_out })

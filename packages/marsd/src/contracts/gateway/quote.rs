@@ -1,6 +1,7 @@
 //! Chooses the way of an order for the gateway.
 
 use clap::{Args, ValueEnum};
+use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
@@ -20,6 +21,8 @@ pub struct Quoted {
     pub pays: Amount,
     pub gets: Amount,
     pub quote: Quote,
+    /// The lowest `min_out` that the order may have.
+    pub floor: Uint128,
 }
 
 #[derive(Debug, Args)]
@@ -76,7 +79,7 @@ impl QuoteArgs {
         let goal = format!("turn {pays} into {} through the gateway", asset.symbol);
         let quote = price::choose(context, &all, &limits, &goal)?.clone();
         let gets = Amount { value: quote.offer.amount_of(&trusted((&asset).into())), asset };
-        Ok(Quoted { pays, gets, quote })
+        Ok(Quoted { pays, gets, floor: limits.order_floor(&all, &quote), quote })
     }
 
     /// The way that the user named. Fails if the gateway is too old for it.

@@ -23,7 +23,7 @@ use crate::output::{Output, escape_json};
 
 pub fn terms(context: &Context, order: &Order, quoted: &Quoted, min_out: Uint128) -> Output {
     let Order { deadline, owner, forward, .. } = order;
-    let Quoted { pays, gets, quote } = quoted;
+    let Quoted { pays, gets, quote, .. } = quoted;
     let Offer { way, forfeits, .. } = &quote.offer;
     let mut rows = vec![
         ("transfer", amount_text(pays.value, &pays.asset)),
