@@ -53,10 +53,10 @@ async function main() {
   if (isNew) await checked;
 
   console.log(await listen(shop, settings.port));
-  void rates?.refresh();
   notifier?.start();
   const collect = follow(mars, merchant, books);
   for (;;) {
+    void rates?.refresh();
     await collect().catch((error) => console.error(error.message)); // tried again
     await sleep(POLL_EVERY_MS);
   }

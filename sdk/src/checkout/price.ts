@@ -27,7 +27,7 @@ export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice 
   priceAt(rate, now, ({ decimals, mark }) => {
     const [, group = ""] = /^[1-9]\d{0,2}\.(\d{3})$/.exec(plain) ?? [];
     // Elsewhere, this is an ordinary total with tax, such as 21.638 USD.
-    const mayBeGrouped = mark === "," || decimals === 0;
+    const mayBeGrouped = decimals === 0 || (mark !== "." && rate.currency.toUpperCase() !== "USD");
     if (mayBeGrouped && Number(group.slice(decimals)) > 0) {
       throw new CheckoutError(
         "decimals",

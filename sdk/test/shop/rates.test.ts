@@ -40,6 +40,13 @@ test("one request serves all orders, and its rates outlast a restart, but not a 
   expect(await charge("MXN")).toContain("does not have USD as its base");
 });
 
+test("the server retries a source without waiting for an order", async () => {
+  const { source, url } = await newSource();
+  source.status = 503;
+  await runningShop("--rate-source", url);
+  await expect.poll(() => source.requests, { timeout: 20_000 }).toBeGreaterThan(1);
+});
+
 test("a rate is renewed every hour, and kept for seven days of an outage", async () => {
   const { source, url } = await newSource();
   const { Rates } = await import(pathOf("../../../examples/shop/rates.mjs"));

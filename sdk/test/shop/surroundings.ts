@@ -10,7 +10,8 @@ import type { PaymentResponse } from "../../src/schema/payments.js";
 import { decodeFields, encodeFields, fromHex, toText } from "../../src/wire.js";
 import { abci, node, type Request } from "../node.js";
 
-export type Payment = Pick<PaymentResponse, "invoice" | "payer" | "usdm" | "refunded"> & Partial<PaymentResponse>;
+export type Payment = Pick<PaymentResponse, "invoice" | "payer" | "usdm" | "refunded"> &
+  Partial<PaymentResponse>;
 export type Merchant = {
   key: string;
   payout: string;
