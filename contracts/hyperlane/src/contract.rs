@@ -42,9 +42,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::ConfirmPause { switch } => {
             Ok(mars_control::confirm_pause(deps.storage, env, sender, &switch.to_string())?)
         }
-        ExecuteMsg::Unpause { switch } => {
-            Ok(mars_control::unpause(deps.storage, env, sender, &switch.to_string())?)
-        }
+        ExecuteMsg::Unpause { switch } => routes::unpause(deps.storage, env, sender, switch),
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, sender, guardian)?),
         ExecuteMsg::UpdateOwnership(action) => Ok(mars_control::update_ownership(deps, env, sender, action)?),
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
-use cosmwasm_std::{Addr, HexBinary, Uint128};
+use cosmwasm_std::{HexBinary, Uint128};
 use cw_ownable::Action;
 
 use crate::bucket::TokenBucket;
@@ -97,7 +97,7 @@ pub enum ExecuteMsg {
     Pause { switch: Switch },
     /// Owner: extends a guardian's pause until the owner lifts it.
     ConfirmPause { switch: Switch },
-    /// Owner: lifts a pause. The guardian can end a time-limited pause, with an hour's delay.
+    /// Owner: lifts a pause, if there is one. The guardian can end a time-limited pause, with an hour's delay.
     Unpause { switch: Switch },
     /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
@@ -110,7 +110,7 @@ pub enum ExecuteMsg {
 pub struct RouteTerms {
     /// The other chain's domain, such as 1 for Ethereum.
     pub domain: u32,
-    /// Must exceed the revision in force, so that an older proposal cannot undo a newer one.
+    /// Rises when the validators, threshold or tree change, so that an older proposal cannot restore them.
     pub revision: u32,
     /// What clients call the chain, such as `ethereum`: a lowercase letter, then up to 31 letters, digits or hyphens.
     pub name: String,
@@ -152,6 +152,14 @@ impl RouteTerms {
         // Otherwise, round trips could use up the whole inbound limit for ever.
         InvalidInput::unless_within("out", self.out.u128(), 0, self.home.u128() / 2)?;
         InvalidInput::unless_within("fee", self.fee, zero, MAX_AMOUNT)
+    }
+
+    /// The lowest revision with which these terms can replace `old`. A change of limits keeps the revision, so it can
+    /// neither undo nor block a change of validators.
+    pub fn min_revision(&self, old: &Self) -> u64 {
+        let same =
+            self.validators == old.validators && self.threshold == old.threshold && self.tree == old.tree;
+        u64::from(old.revision) + u64::from(!same)
     }
 
     /// Rejects a recipient that the other chain cannot pay, or that could never spend the tokens.
@@ -229,7 +237,7 @@ pub enum QueryMsg {
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
-    #[returns(cw_ownable::Ownership<Addr>)]
+    #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
     /// All routes, with their terms, totals, current limits and pauses.
     #[returns(RoutesResponse)]

@@ -51,14 +51,16 @@ fn revise(
     change: impl FnOnce(&mut RouteTerms),
 ) -> Result<AppResponse, Refusal> {
     let mut terms = mars.hyperlane_route(domain).terms;
-    terms.revision += 1;
     change(&mut terms);
     mars.tell_hyperlane(Owner, &ExecuteMsg::SetRoute(terms))
 }
 
 fn appoint(mars: &mut Mars, domain: u32, validators: &[Validator]) {
-    revise(mars, domain, |terms| terms.validators = validators.iter().map(|each| each.address()).collect())
-        .unwrap();
+    revise(mars, domain, |terms| {
+        terms.revision += 1;
+        terms.validators = validators.iter().map(|each| each.address()).collect();
+    })
+    .unwrap();
 }
 
 /// Returns the installment that was paid.

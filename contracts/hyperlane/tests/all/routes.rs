@@ -7,7 +7,7 @@ use mars_types::hyperlane::{ExecuteMsg, QueryMsg, RouteTerms, Switch};
 use mars_types::InvariantsResponse;
 use mars_types::RefusalCode::{Duplicate, InvalidInput, NotFound, Paused, RouteLimit, TooMany};
 
-use crate::{appoint, deliver, opened, revise, used_for, DAY, ONE, SUCCESSORS};
+use crate::{deliver, opened, revise, used_for, DAY, ONE, SUCCESSORS};
 
 #[test]
 fn every_term_is_checked() {
@@ -71,12 +71,32 @@ fn only_a_transfer_makes_the_router_permanent() {
 }
 
 #[test]
-fn an_older_proposal_cannot_restore_dismissed_validators() {
+fn a_routine_proposal_neither_blocks_nor_undoes_a_change_of_validators() {
     let mut mars = opened();
-    let older = ExecuteMsg::SetRoute(RouteTerms { revision: 2, fee: (2 * ONE).into(), ..terms(ETHEREUM) });
-    appoint(&mut mars, ETHEREUM, &SUCCESSORS);
-    refused(mars.tell_hyperlane(Owner, &older), InvalidInput, 2, "more than 2");
-    revise(&mut mars, ETHEREUM, |terms| terms.revision = 10).unwrap();
+    let routine = ExecuteMsg::SetRoute(RouteTerms { out: 0u128.into(), ..terms(ETHEREUM) });
+    let validators = SUCCESSORS.map(Validator::address).into();
+    let repair = ExecuteMsg::SetRoute(RouteTerms { revision: 2, validators, ..terms(ETHEREUM) });
+    for msg in [&routine, &repair] {
+        mars.tell_hyperlane(Owner, msg).unwrap();
+    }
+    refused(mars.tell_hyperlane(Owner, &routine), InvalidInput, 1, "at least 3");
+    refused(revise(&mut mars, ETHEREUM, |terms| terms.revision = 1), InvalidInput, 1, "at least 2");
+    refused(revise(&mut mars, ETHEREUM, |terms| terms.threshold = 2), InvalidInput, 2, "at least 3");
+    refused(revise(&mut mars, ETHEREUM, |terms| terms.tree = evm_address(2)), InvalidInput, 2, "at least 3");
+}
+
+#[test]
+fn a_repair_that_unpauses_succeeds_after_the_pause_has_lapsed() {
+    let (mut mars, switch) = (opened(), Switch::Home(ETHEREUM));
+    mars.tell_hyperlane(Guardian, &ExecuteMsg::Pause { switch }).unwrap();
+    mars.advance(14 * DAY);
+    refused(
+        mars.tell_hyperlane(Guardian, &ExecuteMsg::Unpause { switch }),
+        NotFound,
+        switch,
+        "an active pause",
+    );
+    mars.tell_hyperlane(Owner, &ExecuteMsg::Unpause { switch }).unwrap();
 }
 
 #[test]

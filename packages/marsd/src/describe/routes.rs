@@ -6,15 +6,11 @@ use mars_client::hyperlane::address;
 use mars_types::hyperlane::RouteTerms;
 use serde_json::json;
 
-use super::Facts;
-use super::messages::describe_all;
 use super::values::leaves;
 use crate::context::Context;
 use crate::context::names::HYPERLANE;
-use crate::contracts::gov::open::open_proposals;
-use crate::failure::Failure;
 
-/// Revisions never fall, so a much larger step could use them up and freeze the route's terms.
+/// Revisions never fall, so a much larger step could use them up and freeze the route's validators.
 const MAX_REVISION_STEP: u32 = 1_000;
 
 /// The name and the formatted value of every term. Addresses are written as on the other chain, unless their length
@@ -42,7 +38,7 @@ pub(super) fn warnings(old: Option<&RouteTerms>, new: &RouteTerms) -> Vec<String
     let mut warnings = Vec::new();
     if revision.saturating_sub(in_force) > MAX_REVISION_STEP {
         warnings.push(format!(
-            "the revision jumps to {revision}; once it is {}, the route can no longer be changed",
+            "the revision jumps to {revision}; once it is {}, the validators can no longer be changed",
             u32::MAX
         ));
     }
@@ -50,10 +46,15 @@ pub(super) fn warnings(old: Option<&RouteTerms>, new: &RouteTerms) -> Vec<String
         warnings.push("this allows transfers, and the first one makes the router permanent".into());
     }
     let Some(old) = old else { return warnings };
-    if revision <= in_force {
+    let min = new.min_revision(old);
+    if u64::from(revision) < min {
         warnings.push(format!(
-            "revision {revision} is stale: the route has {in_force}, so this message will fail"
+            "revision {revision} is stale: these terms need at least {min}, so this message will fail"
         ));
+    } else if revision > in_force && min == u64::from(in_force) {
+        warnings.push(
+            "the revision rises without new validators, so this can undo or block their replacement".into(),
+        );
     }
     if new.router != old.router {
         warnings.push("the router changes, which fails once the route has been used".into());
@@ -71,6 +72,9 @@ pub(super) fn warnings(old: Option<&RouteTerms>, new: &RouteTerms) -> Vec<String
 pub(super) fn conflict(ours: &RouteTerms, theirs: &RouteTerms, proposal: u64) -> Option<String> {
     let outcome = match theirs.revision.cmp(&ours.revision) {
         Ordering::Less => "it fails if this one is executed first",
+        Ordering::Equal if ours.min_revision(theirs) == u64::from(ours.revision) => {
+            "the last to be executed prevails"
+        }
         Ordering::Equal => "only the first to be executed succeeds",
         Ordering::Greater => "if it is executed, its terms prevail",
     };
@@ -80,18 +84,4 @@ pub(super) fn conflict(ours: &RouteTerms, theirs: &RouteTerms, proposal: u64) ->
             theirs.revision
         )
     })
-}
-
-/// A revision above the route's and those of open proposals. A proposal with an absurd one is not outbid.
-pub async fn next_revision(context: &Context, current: &RouteTerms) -> Result<u32, Failure> {
-    let open = open_proposals(context).await?;
-    let highest = open
-        .iter()
-        .flat_map(|proposal| describe_all(context, &mut Facts::default(), &proposal.messages))
-        .flat_map(|description| description.routes)
-        .filter(|terms| terms.domain == current.domain)
-        .map(|terms| terms.revision)
-        .filter(|revision| revision.saturating_sub(current.revision) <= MAX_REVISION_STEP)
-        .fold(current.revision, u32::max);
-    Ok(highest.saturating_add(1))
 }

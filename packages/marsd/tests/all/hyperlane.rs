@@ -110,20 +110,25 @@ fn open_route(mars: &Protocol) {
     assert_eq!(guardian_proposal(mars), (true, true));
 }
 
-/// An older proposal for the same route is still open.
+/// A proposal to change the validators is still open.
 fn raise_limit(mars: &Protocol) {
     let change = |edits: &[(&str, &str)]| write(mars, "hyperlane-route ethereum", edits);
-    change(&[("threshold = 3", "threshold = 4"), (TREE, ALICE)]);
+    refuses(mars, 6, &change(&[(TREE, ALICE)]), "revision");
+    change(&[("revision = 1", "revision = 2"), ("threshold = 3", "threshold = 4"), (TREE, ALICE)]);
     let rival = format!("query gov proposal {}", mars.queue("proposal.toml"));
     says(mars, &rival, &["threshold: 3 → 4", "quorum of validators changes", "the tree changes"]);
-    let freezing = change(&[("revision = 3", "revision = 4294967295")]);
-    says(mars, &format!("{freezing} --dry-run"), &["can no longer be changed", "is open too"]);
+    let freezing = change(&[("revision = 1", "revision = 4294967295")]);
+    says(
+        mars,
+        &format!("{freezing} --dry-run"),
+        &["can no longer be changed", "without new validators", "is open too"],
+    );
 
     let raise = change(&[("out = \"0\"", "out = \"1000000000\"")]);
-    let shown = ["out: 0 USDM → 1,000 USDM, revision: 1 → 3, unchanged", "makes the router permanent"];
+    let shown = ["out: 0 USDM → 1,000 USDM, unchanged", "makes the router permanent"];
     says(mars, &format!("{raise} --dry-run"), &shown);
     mars.enact("proposal.toml");
-    says(mars, &rival, &["revision 2 is stale"]);
+    says(mars, &rival, &["revision: 1 → 2"]);
     // A raised limit fills over a day.
     mars.run("dev mine 2 --step 1d");
 }

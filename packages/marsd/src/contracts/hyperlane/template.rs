@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 
 use crate::context::Context;
 use crate::context::names::{DAO, HYPERLANE};
-use crate::describe::routes::next_revision;
 use crate::failure::{Failure, Outcome};
 use crate::operate::deploy::built_in::CONTRACTS;
 use crate::output::Output;
@@ -59,7 +58,7 @@ pub async fn route(context: &Context, blank: &str, name: Option<&str>) -> Outcom
         let current = &contract.route(name)?.terms;
         let title = format!("Change the Hyperlane route to {}", current.name);
         text = fill(&text, &terms::written(current))?;
-        text = fill(&text, &json!({"title": title, "revision": next_revision(context, current).await?}))?;
+        text = fill(&text, &json!({"title": title}))?;
     }
     if let Ok(network) = context.network()
         && network.contract(HYPERLANE).is_ok()
