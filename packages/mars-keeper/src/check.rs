@@ -89,7 +89,7 @@ async fn escrow(shared: &Shared, route: &Route) -> Finding {
     let found = verdict.and_then(|verdict| {
         let caveat = verdict.caveat.as_ref().map(|why| format!(", but {why}")).unwrap_or_default();
         let text = format!("{verdict}{caveat}");
-        if verdict.deficit() == 0 { Ok(text) } else { Err(text) }
+        if route.danger().is_none() { Ok(text) } else { Err(text) }
     });
     finding(format!("route {}", route.domain), found)
 }

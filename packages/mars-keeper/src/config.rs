@@ -244,6 +244,8 @@ pub(crate) struct RouteConfig {
     /// Like `100USDM`.
     #[serde(default = "max_surplus")]
     pub max_surplus: String,
+    /// A past loss that nobody will refill.
+    pub accepted_deficit: Option<String>,
 }
 
 impl RouteConfig {

@@ -59,9 +59,16 @@ impl Route {
         let clients = Clients::new(chain.clone(), network.clone())
             .map_err(|error| Error::Internal(error.to_string()))?;
         let node = evm::Node::new(&config.node, clients).map_err(|why| wrong(format!("node: {why}")))?;
-        let max_surplus =
-            usdm("max_surplus", &config.max_surplus, network).map_err(|error| wrong(error.to_string()))?;
-        let limits = Limits { confirmation: config.confirmation.as_secs(), max_surplus: max_surplus.u128() };
+        let amount =
+            |name, text| usdm(name, text, network).map(u128::from).map_err(|error| wrong(error.to_string()));
+        let limits = Limits {
+            confirmation: config.confirmation.as_secs(),
+            max_surplus: amount("max_surplus", &config.max_surplus)?,
+            accepted_deficit: config
+                .accepted_deficit
+                .as_ref()
+                .map_or(Ok(0), |text| amount("accepted_deficit", text))?,
+        };
         Ok(Self { domain, node, interval, lookback, limits, standing: Standing::new(limits, clock()).into() })
     }
 

@@ -14,6 +14,8 @@ use super::history::History;
 
 /// For how long a reading waits for the other chain's node to catch up, seconds.
 const MAX_LAG: u64 = 300;
+/// The most requests for logs in one round.
+const MAX_REQUESTS: usize = 50;
 
 /// The result of a comparison, in uusdm.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,6 +44,9 @@ struct Claims {
 
 pub struct Audit {
     history: History,
+    /// The next round's requests for logs. A failed round may have hit the node's rate limit, so this then starts
+    /// again from one.
+    requests: usize,
     /// Recent values of `returned`, each with the time at which it was read.
     returned: Vec<(u64, u128)>,
     waiting: Vec<Claims>,
@@ -51,7 +56,13 @@ pub struct Audit {
 
 impl Audit {
     pub fn new(lookback: u64) -> Self {
-        Self { history: History::new(lookback), returned: vec![], waiting: vec![], judged: None }
+        Self {
+            history: History::new(lookback),
+            requests: MAX_REQUESTS,
+            returned: vec![],
+            waiting: vec![],
+            judged: None,
+        }
     }
 
     /// Reads the token and then the escrow. Returns none while it waits for a newer block of either chain.
@@ -71,7 +82,8 @@ impl Audit {
         // A copy, so that a round that fails leaves no burns of an abandoned fork behind.
         let mut history = self.history.clone();
         history.follow(token, head).await?;
-        let unread = history.search(token, head, &clock).await.err();
+        let requests = std::mem::replace(&mut self.requests, 1);
+        let unread = history.search(token, head, requests, &clock).await.err();
         if token.block(Some(head.number)).await? != head {
             return Err(format!("block {} was replaced while it was read", head.number));
         }
@@ -79,8 +91,9 @@ impl Audit {
         let (totals, totals_read_at) = (escrow.totals(), clock());
         let unpaid = history.burns.refresh(&escrow).await?;
         let crowded =
-            history.burns.is_crowded().then(|| format!("only the {MAX_KEPT} largest unpaid burns count"));
+            history.burns.has_overflowed.then(|| format!("only the {MAX_KEPT} largest unpaid burns count"));
         self.history = history;
+        self.requests = (requests + 1).min(MAX_REQUESTS);
 
         self.expire(read_at);
         if let Some(returned) = self.returned_before(head.time)

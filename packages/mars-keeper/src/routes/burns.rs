@@ -15,7 +15,11 @@ const MAX_HELD: usize = 5_000;
 const CONCURRENT_QUERIES: usize = 8;
 
 #[derive(Clone, Default)]
-pub struct Burns(BTreeMap<Word, Debt>);
+pub struct Burns {
+    debts: BTreeMap<Word, Debt>,
+    /// Whether [`Burns::refresh`] may have dropped some. They are not read again, so this lasts until a reload.
+    pub has_overflowed: bool,
+}
 
 #[derive(Clone, Copy)]
 struct Debt {
@@ -29,28 +33,23 @@ struct Debt {
 impl Burns {
     pub fn add(&mut self, burns: Vec<Burn>) {
         for Burn { id, block, amount } in burns.into_iter().filter(|burn| burn.amount > 0) {
-            self.0.entry(id).or_insert(Debt { block, rest: amount, queried_at: None });
+            self.debts.entry(id).or_insert(Debt { block, rest: amount, queried_at: None });
         }
     }
 
     pub fn forget_from(&mut self, block: u64) {
-        self.0.retain(|_, debt| debt.block < block);
+        self.debts.retain(|_, debt| debt.block < block);
     }
 
     pub fn has_room(&self) -> bool {
-        self.0.len() < MAX_HELD
-    }
-
-    /// Whether [`Burns::refresh`] may have dropped some.
-    pub fn is_crowded(&self) -> bool {
-        self.0.len() >= MAX_KEPT
+        self.debts.len() < MAX_HELD
     }
 
     /// Keeps the largest unpaid rests, and returns their sum. A burn is dropped only in favor of those that are known
     /// to be unpaid, so that paid ones cannot crowd it out.
     pub async fn refresh(&mut self, escrow: &impl Escrow) -> Result<u128, String> {
         let largest_first = |(_, debt): &(Word, Debt)| Reverse(debt.rest);
-        let mut all = Vec::from_iter(self.0.clone());
+        let mut all = Vec::from_iter(self.debts.clone());
         all.sort_by_key(largest_first);
         let mut kept: Vec<(Word, Debt)> = vec![];
         for batch in all.chunks(CONCURRENT_QUERIES) {
@@ -63,8 +62,9 @@ impl Burns {
             kept.sort_by_key(largest_first);
             kept.truncate(MAX_KEPT);
         }
-        self.0 = kept.into_iter().collect();
-        Ok(self.0.values().map(|debt| debt.rest).fold(0, u128::saturating_add))
+        self.has_overflowed |= kept.len() == MAX_KEPT;
+        self.debts = kept.into_iter().collect();
+        Ok(self.debts.values().map(|debt| debt.rest).fold(0, u128::saturating_add))
     }
 }
 

@@ -9,8 +9,7 @@ use super::chains::{Block, Token};
 const UNSETTLED_BLOCKS: u64 = 64;
 /// Maximum number of blocks per request.
 const MAX_SPAN: u64 = 2_000;
-/// A round stops reading after this many requests or seconds.
-const MAX_REQUESTS: usize = 50;
+/// A round stops reading after this many seconds.
 const MAX_SECONDS: u64 = 5;
 
 #[derive(Clone)]
@@ -58,11 +57,12 @@ impl History {
         &mut self,
         token: &impl Token,
         head: Block,
+        requests: usize,
         clock: &impl Fn() -> u64,
     ) -> Result<(), String> {
         let (deadline, mut last_request) = (clock().saturating_add(MAX_SECONDS), Ok(()));
         self.span = (self.span * 2).min(MAX_SPAN);
-        for _ in 0..MAX_REQUESTS {
+        for _ in 0..requests {
             last_request = self.read_newest(token).await;
             let is_hopeless = last_request.is_err() && self.span == 1;
             if self.unread.is_empty() || is_hopeless || !self.burns.has_room() || clock() > deadline {

@@ -21,6 +21,8 @@ pub struct Limits {
     pub confirmation: u64,
     /// uusdm.
     pub max_surplus: u128,
+    /// A past loss that nobody will refill, in uusdm.
+    pub accepted_deficit: u128,
 }
 
 pub struct Standing {
@@ -71,12 +73,19 @@ impl Standing {
         let elapsed = now.saturating_sub(self.judged_at);
         let Some(previous) = self.latest.as_ref().filter(|_| elapsed <= MAX_AGE) else { return 0 };
         // An outage counts as one round. If it counted as none, a flaky node could never confirm a deficit.
-        let observed =
-            if self.failure.is_none() && verdict.deficit() > 0 { elapsed } else { elapsed.min(ROUND) };
-        match previous.deficit() {
+        let observed = if self.failure.is_none() && self.new_deficit(verdict) > 0 {
+            elapsed
+        } else {
+            elapsed.min(ROUND)
+        };
+        match self.new_deficit(previous) {
             0 => self.seconds_in_deficit.saturating_sub(elapsed.div_ceil(FADE)),
             _ => self.seconds_in_deficit.saturating_add(observed).min(self.limits.confirmation + ROUND),
         }
+    }
+
+    fn new_deficit(&self, verdict: &Verdict) -> u128 {
+        verdict.deficit().saturating_sub(self.limits.accepted_deficit)
     }
 
     /// The verdict in force, or why there is none.
@@ -91,7 +100,7 @@ impl Standing {
     /// The verdict in force, if it is a reason to pause.
     pub fn confirmed_deficit(&self, now: u64) -> Option<&Verdict> {
         let has_lasted = self.seconds_in_deficit >= self.limits.confirmation;
-        self.verdict(now).ok().filter(|verdict| has_lasted && verdict.deficit() > 0)
+        self.verdict(now).ok().filter(|verdict| has_lasted && self.new_deficit(verdict) > 0)
     }
 
     pub fn alerts(&self, about: &str, now: u64) -> Vec<Alert> {
@@ -139,7 +148,8 @@ mod tests {
     /// Plays a round every ten seconds, and returns the kinds of alerts after the last. Rounds are `.` sound,
     /// `D` deficit, `S` surplus, `?` incomplete, `x` failed, or `-` without a new block.
     fn after(rounds: &str) -> String {
-        let mut standing = Standing::new(Limits { confirmation: 60, max_surplus: 100 }, 0);
+        let mut standing =
+            Standing::new(Limits { confirmation: 60, max_surplus: 100, accepted_deficit: 0 }, 0);
         let mut now = 0;
         for round in rounds.chars() {
             let verdict = |supply, caveat| Ok(Some(Verdict { supply, unpaid: 100, escrow: 500, caveat }));
@@ -164,6 +174,15 @@ mod tests {
         }
         for rounds in ["...DDDDDD", "DDDDDDD.", "D---------", "DxxxxxxxxxD", &"......D".repeat(50)] {
             assert_eq!(after(rounds), "", "{rounds}");
+        }
+    }
+
+    #[test]
+    fn only_a_deficit_beyond_the_accepted_one_counts() {
+        let mut standing = Standing::new(Limits { confirmation: 0, max_surplus: 0, accepted_deficit: 70 }, 0);
+        for (supply, pauses) in [(70, false), (71, true)] {
+            standing.note(Ok(Some(Verdict { supply, ..Verdict::default() })), 0);
+            assert_eq!(standing.confirmed_deficit(0).is_some(), pauses);
         }
     }
 

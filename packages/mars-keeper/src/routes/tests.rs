@@ -77,7 +77,7 @@ fn a_restart_reads_the_newest_burns_first_and_stops_at_the_lookback() {
 fn neither_dust_nor_paid_burns_crowd_out_an_unpaid_one() {
     let mut bench = Bench::new(0);
     let world = bench.world();
-    world.burn(50);
+    let large = world.burn(50);
     for _ in 0..1_200 {
         let [paid, ..] = [100, 1, 1].map(|amount| world.burn(amount));
         world.pay(paid, 100);
@@ -87,6 +87,20 @@ fn neither_dust_nor_paid_burns_crowd_out_an_unpaid_one() {
     assert_eq!(verdict.unpaid, 50 + 999);
     assert_eq!(verdict.caveat.unwrap(), "only the 1000 largest unpaid burns count");
     assert_eq!(bench.world().mars.queries.get(), 1_200 + 1_000, "none for dropped dust, and none twice");
+    bench.world().pay(large, 50);
+    assert!(bench.verdict().caveat.is_some(), "the dropped burns are still unpaid");
+}
+
+#[test]
+fn a_rate_limit_only_slows_the_search() {
+    let mut bench = Bench::new(0);
+    let world = bench.world();
+    world.max_searches = 2;
+    world.burn(9);
+    world.pass(15_000);
+    assert_eq!(bench.round(), Err("rate limit".into()));
+    let complete = (0..40).filter_map(|_| bench.round().ok()?).find(|verdict| verdict.caveat.is_none());
+    assert_eq!(complete.unwrap().unpaid, 9);
 }
 
 #[test]

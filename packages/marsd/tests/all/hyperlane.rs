@@ -96,7 +96,7 @@ fn open_route(mars: &Protocol) {
             (ZERO, TREE),
             (blank.as_str(), validators.as_str()),
             ("threshold = 1", "threshold = 3"),
-            ("fee = \"0\"", "fee = \"500000\""),
+            ("fee = \"5000000\"", "fee = \"500000\""),
             ("mars1address-of-the-relayer", "${keeper}"),
         ];
         write(mars, "hyperlane-route", &edits)

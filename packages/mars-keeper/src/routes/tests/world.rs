@@ -39,6 +39,9 @@ pub struct World {
     pub skew: [u64; 2],
     /// The node refuses to search more blocks than this.
     pub max_span: u64,
+    /// After more searches than this in one round, the node refuses all requests.
+    pub max_searches: usize,
+    searches: usize,
     pub is_frozen: bool,
 }
 
@@ -58,6 +61,8 @@ impl World {
             lag: [0; 2],
             skew: [0; 2],
             max_span: u64::MAX,
+            max_searches: usize::MAX,
+            searches: 0,
             is_frozen: false,
         };
         world.mars.totals.sent = world.minted;
@@ -116,6 +121,9 @@ impl World {
 
     /// Transfers are minted at once, so that none in transit can mask a false deficit.
     fn before_read(&mut self) -> Result<(), String> {
+        if self.searches > self.max_searches {
+            return Err("rate limit".into());
+        }
         while self.is_busy && self.rng.gen_ratio(1, 2) {
             let amount = self.rng.gen_range(1..1_000);
             match self.rng.gen_range(0..40) {
@@ -155,6 +163,7 @@ impl Bench {
 
     pub fn round(&mut self) -> Result<Option<Verdict>, String> {
         self.world().pass(2);
+        self.world().searches = 0;
         let world = &self.world;
         let escrow = async || {
             let world = &mut *world.borrow_mut();
@@ -190,6 +199,7 @@ impl Token for RefCell<World> {
     async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>, String> {
         let mut world = self.borrow_mut();
         world.before_read()?;
+        world.searches += 1;
         if blocks.end() - blocks.start() >= world.max_span {
             return Err("too many blocks".into());
         }
