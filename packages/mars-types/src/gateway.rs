@@ -148,6 +148,7 @@ impl Forward {
 }
 
 #[cw_serde]
+#[allow(clippy::large_enum_variant, reason = "callers construct `Order(order)`, which a box would break")]
 pub enum ExecuteMsg {
     /// Internal callback: pays out the current order's output.
     Deliver {},
