@@ -131,6 +131,13 @@ test("a loose minimum that was meant for a mint does not expose a purchase", asy
   assert.deepEqual((await quoteGateway(mars, network, request)).best?.action, guarded);
   const asked = await actionOf("mint-memo 100USDC --way swap --min-out 1USDM");
   assert.equal("buy" in asked && asked.buy.min_out, "1000000");
+
+  const { link, signed } = await invoice("loose");
+  const payment = await quoteGatewayPayment(mars, network, signed, usdc, { tolerance: 2_000n });
+  assert.deepEqual(payment, await quoteGatewayPayment(mars, network, signed, usdc, { tolerance: 100n }));
+  const terms = (slippage: number) =>
+    result<object>(`query gateway pay-memo ${link} USDC --owner minter --slippage ${slippage}`);
+  assert.deepEqual(await terms(20), await terms(1));
 });
 
 /** Places each kind of order first in a new epoch, with the 1,000,000 gas of a callback. No code is pinned. */

@@ -14,7 +14,15 @@ import type { Ways } from "../trade/choose.js";
 import { compareWays, type TradeQuote, type Unavailable } from "../trade/compare.js";
 import { assertCoin, gatewayFeatures } from "../trade/gateway.js";
 import { amountOf } from "../trade/value.js";
-import { NoRoute, type Offer, swap, type TradeRequest, toleranceOf, type Way } from "../trade/ways.js";
+import {
+  NoRoute,
+  type Offer,
+  purchaseTolerance,
+  swap,
+  type TradeRequest,
+  toleranceOf,
+  type Way,
+} from "../trade/ways.js";
 import { type InvoiceDetails, invoiceDetails } from "./details.js";
 
 type Options = Pick<TradeRequest, "tolerance" | "maxLoss">;
@@ -86,7 +94,7 @@ async function swapWithMargin(
 ): Promise<Purchase> {
   const get = network.asset("USDM");
   const cost = await swap(chain, network, { pay, get, amount: due, exact: "get" });
-  const amount = maxIn(cost.pays.amount, toleranceOf(options));
+  const amount = maxIn(cost.pays.amount, purchaseTolerance(options));
   const { way, route, impact, pays, gets } = await swap(chain, network, { pay, get, amount });
   // A block between the two simulations may have moved the pool.
   if (amountOf(get, gets) < due) throw new NoRoute(pay, get);
@@ -207,8 +215,10 @@ export async function gatewayPaymentWays(
   const inPools = () =>
     swapWithMargin(chain, network, pay, BigInt(invoice.usdm), options).catch(() => undefined);
   if (!mint && !canBuy) return { quotes: [], unavailable, direct: (await inPools())?.pays };
+  // A swap must not beat the mint just because its margin is capped.
+  const maySwap = canBuy && (!mint || purchaseTolerance(options) === toleranceOf(options));
   const offers = cheapestFirst(
-    [mint, canBuy ? await inPools() : undefined].filter((each) => each !== undefined),
+    [mint, maySwap ? await inPools() : undefined].filter((each) => each !== undefined),
   );
   const market = await marketUnder(chain, network, offers, options.maxLoss);
   const quotes = offers.map((offer) => ({

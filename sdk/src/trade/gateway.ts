@@ -11,10 +11,7 @@ import { chooseWay } from "./choose.js";
 import { compareWays, type TradeQuote } from "./compare.js";
 import type { Comparison } from "./index.js";
 import { amountOf, netValue } from "./value.js";
-import { swapOffer, type TradeRequest, toleranceOf, type Way } from "./ways.js";
-
-/** In basis points. A looser tolerance may have been meant for a mint, whose price no other trader can move. */
-const MAX_PURCHASE_SLIPPAGE = 100n;
+import { purchaseTolerance, swapOffer, type TradeRequest, toleranceOf, type Way } from "./ways.js";
 
 export type GatewayQuote = Omit<TradeQuote, "calls"> & {
   action: GatewayAction;
@@ -139,8 +136,7 @@ function withLimits(
   // A swap that beats the treasury may slip only by its lead, which `exact: "get"` counts in the paid asset.
   const maxSlip = lead !== undefined && exact === "get" ? (lead * amountOf(get, gets)) / pays.amount : lead;
   const buys = way === "swap" && get.key === network.asset("USDM").key;
-  const asked = toleranceOf(request);
-  const tolerance = buys && asked > MAX_PURCHASE_SLIPPAGE ? MAX_PURCHASE_SLIPPAGE : asked;
+  const tolerance = buys ? purchaseTolerance(request) : toleranceOf(request);
   const { minReceived } = swapOffer(network, { ...request, tolerance, exact: "pay" }, quote, maxSlip);
   const amount = amountOf(get, minReceived) || 1n;
   const min_out = `${amount}`;

@@ -69,6 +69,12 @@ export function toleranceOf({ tolerance = 50n }: Pick<Sale, "tolerance">): bigin
   throw new RangeError(`A tolerance of ${tolerance} basis points is not between 0 and 9999.`);
 }
 
+/** At most 1% for a gateway purchase. More may have been meant for a mint, whose price no other trader can move. */
+export function purchaseTolerance(options: Pick<Sale, "tolerance">): bigint {
+  const asked = toleranceOf(options);
+  return asked < 100n ? asked : 100n;
+}
+
 function offerOf(way: Way, sale: Sale, gets: AssetAmount[], call: (terms: Terms) => Message): Offer {
   const tolerance = toleranceOf(sale);
   const pays = { asset: sale.pay, amount: sale.amount };

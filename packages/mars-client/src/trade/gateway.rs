@@ -4,6 +4,7 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_types::gateway::Action;
 use mars_types::{AssetAmount, AssetUnchecked};
 
+use super::limit::MAX_UNASKED_SLIPPAGE;
 use super::payment::{Sources, mint_with_margin, plus_slippage};
 use super::{Comparison, Offer, Quote, SwapQuote, Way, quote_swap, rank, survey, token, trade, trusted};
 use crate::amount::Amount;
@@ -106,10 +107,13 @@ pub async fn compare_gateway_payments(
     {
         *least = more;
     }
-    if !gateway_buys(chain, network).await? {
+    // A front-runner can take a swap's whole margin, so it is capped. That alone must not make it beat the mint.
+    let margin = slippage.min(MAX_UNASKED_SLIPPAGE);
+    let can_mint = mint.as_ref().is_some_and(|mint| mint.receipt.is_some());
+    if (can_mint && margin < slippage) || !gateway_buys(chain, network).await? {
         swap = None;
     } else if let Some(least) = swap.as_ref().and_then(SwapQuote::deal) {
-        let sent = Goal::Sell(plus_slippage(least.pays.amount, slippage).u128());
+        let sent = Goal::Sell(plus_slippage(least.pays.amount, margin).u128());
         swap = quote_swap(chain, network, &asset, &token(network, "usdm")?.into(), sent).await?;
         // Without a margin, rounding can leave the swap short of the invoice.
         swap =

@@ -12,7 +12,7 @@ pub const MAX_LOSS: i64 = 500;
 /// The default limit on the loss of an exit that forfeits assets, in basis points.
 const MAX_FORFEIT: i64 = 50;
 /// The most that a gateway swap may slip if the client chose it in place of the treasury's way.
-const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
+pub(super) const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
 
 /// What the user asked for, which decides the default limits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -101,6 +101,9 @@ impl OrderArgs {
             );
             return Ok(*floor);
         }
+        if quote.lead.is_some_and(|lead| min_out < gets.value.saturating_sub(lead)) {
+            context.warn("this order swaps, and its minimum is below what an exit pays; a front-runner can take the rest");
+        }
         // The gateway rejects an exit without a minimum.
         Ok(if quote.offer.way == Way::Exit { min_out.max(Uint128::one()) } else { min_out })
     }
