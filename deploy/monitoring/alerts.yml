@@ -157,7 +157,7 @@ groups:
       - alert: MarsRouteBurnsUnread
         expr: mars_keeper_alert{kind="route_burns"} == 1
         keep_firing_for: 10m
-        labels: { severity: warning }
+        labels: { severity: critical }
         annotations:
           summary: "Uncounted burns could hide a theft from the route to {{ $labels.about }}."
 

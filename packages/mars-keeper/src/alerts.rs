@@ -14,7 +14,7 @@ const MAX_TEXT_BYTES: usize = 1_000;
 const ELLIPSIS: &str = "...";
 
 /// The kinds for which somebody should be woken.
-const CRITICAL: [&str; 19] = [
+const CRITICAL: [&str; 20] = [
     "grant",
     "guard",
     "invariant",
@@ -27,6 +27,7 @@ const CRITICAL: [&str; 19] = [
     "redemptions",
     "report",
     "role",
+    "route_burns",
     "route_deficit",
     "route_unchecked",
     "route_unwatched",

@@ -58,7 +58,8 @@ impl Standing {
             Ok(Some(verdict)) => {
                 self.seconds_in_deficit = self.counted(&verdict, now);
                 // Unpaid burns do not excuse a surplus, so that withheld returns raise this alert too.
-                let has_surplus = verdict.escrow.saturating_sub(verdict.supply) > self.limits.max_surplus;
+                let covered = verdict.escrow.saturating_add(self.limits.accepted_deficit);
+                let has_surplus = covered.saturating_sub(verdict.supply) > self.limits.max_surplus;
                 self.surplus_since = has_surplus.then(|| self.surplus_since.unwrap_or(now));
                 if verdict.caveat.is_none() {
                     self.complete_at = now;
