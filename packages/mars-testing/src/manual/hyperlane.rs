@@ -1,27 +1,28 @@
 //! Sample messages of the Hyperlane contract, and their setup.
 
 use cosmwasm_std::Coin;
-use mars_types::hyperlane::{ExecuteMsg, RouteTerms, Switch};
+use mars_types::hyperlane::{ExecuteMsg, Switch};
 
 use super::samples::{Sample, Samples, guardian};
 use super::world::Role;
-use crate::actors::Actor::{Guardian, Keeper};
+use crate::actors::Actor::{Guardian, Keeper, Owner};
 use crate::contract::Contract;
 use crate::deploy::Mars;
 use crate::hyperlane::{ETHEREUM, VALIDATORS, evm_address, terms};
 
 const ONE: u128 = 1_000_000;
-const SWITCH: Switch = Switch::Home(ETHEREUM);
+/// That of a second route. It is paused from the start, because only the owner can unpause a switch that is not.
+const SWITCH: Switch = Switch::Home(43_114);
 
 pub fn prepare(mars: &mut Mars) {
     mars.open_hyperlane();
     let (anyone, usdm) = (mars.who(Role::Anyone), mars.usdm.clone());
     mars.pay_coins(&anyone, &anyone, &usdm, 4 * ONE).unwrap();
     mars.send_abroad(anyone, ETHEREUM, ONE).unwrap();
-}
-
-pub fn paused(mars: &mut Mars) {
-    mars.tell_hyperlane(Guardian, &ExecuteMsg::Pause { switch: SWITCH }).unwrap();
+    mars.tell_hyperlane(Owner, &ExecuteMsg::SetRoute(terms(SWITCH.domain()))).unwrap();
+    for switch in [SWITCH, Switch::Out(SWITCH.domain())] {
+        mars.tell_hyperlane(Guardian, &ExecuteMsg::Pause { switch }).unwrap();
+    }
 }
 
 pub(super) fn samples(mars: &Mars) -> Vec<Sample> {
@@ -32,7 +33,7 @@ pub(super) fn samples(mars: &Mars) -> Vec<Sample> {
         .add(&mars.burn_abroad(ETHEREUM, 0, Keeper, ONE).signed_by(&VALIDATORS[..3]))
         .add(&mars.announcement(VALIDATORS[0], "s3://checkpoints/us-east-1"))
         .paying(Coin::new(ONE, "uusdm"), &ExecuteMsg::Refill { domain: ETHEREUM })
-        .add(&ExecuteMsg::SetRoute(RouteTerms { revision: 2, ..terms(ETHEREUM) }))
+        .add(&ExecuteMsg::SetRoute(terms(ETHEREUM)))
         .add(&ExecuteMsg::Pause { switch: SWITCH })
         .add(&ExecuteMsg::ConfirmPause { switch: SWITCH })
         .add(&ExecuteMsg::Unpause { switch: SWITCH })

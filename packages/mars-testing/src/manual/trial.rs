@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cosmwasm_std::CosmosMsg;
 use cw_multi_test::AppResponse;
 use mars_types::Refusal;
+use mars_types::events::EVENTS;
 use mars_types::pause::PausesResponse;
 use serde_json::{Value, json};
 
@@ -109,7 +110,8 @@ impl<'a> Trial<'a> {
 
     fn events(&self, response: &AppResponse) -> Vec<(Contract, String)> {
         let events = response.events.iter().filter_map(|event| {
-            let name = event.ty.strip_prefix("wasm-")?;
+            let name =
+                event.ty.strip_prefix("wasm-").filter(|name| EVENTS.iter().any(|kind| kind.name == *name))?;
             let emitted = |contract: &Contract| {
                 address(&self.world.mars, *contract).as_str() == event.attributes[0].value
             };

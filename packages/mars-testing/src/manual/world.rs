@@ -307,7 +307,6 @@ fn paused(mars: &mut Mars) {
     launch::paused(mars);
     income::paused(mars);
     bridge::paused(mars);
-    hyperlane::paused(mars);
 }
 
 fn epoch_is_due(mars: &mut Mars) {
