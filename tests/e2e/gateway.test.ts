@@ -128,7 +128,10 @@ test("a loose minimum that was meant for a mint does not expose a purchase", asy
   for (const loose of ["--min-out 1USDM", "--min-out 1USDM --max-loss 1", "--slippage 20"])
     assert.deepEqual(await actionOf(`mint-memo 100USDC ${loose}`), guarded);
   const request = { pay: usdc, get: usdm, amount: 100_000_000n, tolerance: 2_000n };
-  assert.deepEqual((await quoteGateway(mars, network, request)).best?.action, guarded);
+  const { best } = await quoteGateway(mars, network, request);
+  assert(best && "buy" in best.action);
+  const quoted = best.gets[0]?.amount ?? assert.fail("nothing is quoted");
+  assert.equal(BigInt(best.action.buy.min_out), quoted - quoted / 100n);
   const asked = await actionOf("mint-memo 100USDC --way swap --min-out 1USDM");
   assert.equal("buy" in asked && asked.buy.min_out, "1000000");
 
