@@ -30,6 +30,7 @@ export function ReturnReview({ quote: { route, request, transaction }, confirm, 
           <Row name={t("Delivery fee")} value={formatGasCoin(route, BigInt(transaction.value))} />
           <Row name={t("Network fee")} value={t("Shown in your wallet")} />
         </dl>
+        <p className="dim">{t("There are no refunds.")}</p>
         <Warning of={terms} verb={t("Continue")} agreed={agreed} agree={agree} />
       </div>
       <div className="sheet-foot stack">
