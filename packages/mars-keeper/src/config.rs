@@ -244,7 +244,7 @@ pub(crate) struct RouteConfig {
     /// Like `100USDM`.
     #[serde(default = "max_surplus")]
     pub max_surplus: String,
-    /// A past loss that nobody will refill.
+    /// A past loss that nobody will refill. It applies only while the route's `out` is 0.
     pub accepted_deficit: Option<String>,
 }
 

@@ -85,6 +85,9 @@ impl Route {
                 _ => {}
             }
             is_failing = outcome.is_err();
+            if is_failing && let Some((_, audit)) = &mut progress {
+                audit.slow_down();
+            }
             if matches!(outcome, Ok(Some(_))) {
                 watcher.metrics.set(gauges::ROUTE_VERDICT_TIME, &[&self.domain.to_string()], clock());
             }
@@ -133,7 +136,9 @@ impl Route {
         let terms = snapshot().await?.route.terms;
         let token = self.node.token(&terms, home.domain).await?;
         progress.take_if(|(router, _)| *router != terms.router);
-        let (_, audit) = progress.get_or_insert_with(|| (terms.router, Audit::new(self.lookback.as_secs())));
+        let (_, audit) = progress.get_or_insert_with(|| {
+            (terms.router, Audit::new(self.lookback.as_secs(), self.limits.max_surplus))
+        });
         audit.round(&token, snapshot, clock).await
     }
 

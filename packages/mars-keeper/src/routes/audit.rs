@@ -8,6 +8,8 @@
 //!
 //! Nodes lag, so these reads can be rounds apart. Each chain's time is compared only with the keeper's clock.
 
+use mars_client::amount::decimal_text;
+
 use super::burns::MAX_KEPT;
 use super::chains::{Escrow, Token, Totals};
 use super::history::History;
@@ -23,6 +25,7 @@ pub struct Verdict {
     pub supply: u128,
     pub unpaid: u128,
     pub escrow: u128,
+    pub is_retired: bool,
     /// Why `unpaid` may be too low.
     pub caveat: Option<String>,
 }
@@ -44,8 +47,9 @@ struct Claims {
 
 pub struct Audit {
     history: History,
-    /// The next round's requests for logs. A failed round may have hit the node's rate limit, so this then starts
-    /// again from one.
+    /// How much of the unpaid burns may go uncounted without a caveat, in uusdm. Anyone can burn dust.
+    max_uncounted: u128,
+    /// The next round's requests for logs.
     requests: usize,
     /// Recent values of `returned`, each with the time at which it was read.
     returned: Vec<(u64, u128)>,
@@ -55,14 +59,20 @@ pub struct Audit {
 }
 
 impl Audit {
-    pub fn new(lookback: u64) -> Self {
+    pub fn new(lookback: u64, max_uncounted: u128) -> Self {
         Self {
             history: History::new(lookback),
+            max_uncounted,
             requests: MAX_REQUESTS,
             returned: vec![],
             waiting: vec![],
             judged: None,
         }
+    }
+
+    /// To be called after any failure, because that may be due to the node's rate limit.
+    pub fn slow_down(&mut self) {
+        self.requests = 1;
     }
 
     /// Reads the token and then the escrow. Returns none while it waits for a newer block of either chain.
@@ -82,18 +92,15 @@ impl Audit {
         // A copy, so that a round that fails leaves no burns of an abandoned fork behind.
         let mut history = self.history.clone();
         history.follow(token, head).await?;
-        let requests = std::mem::replace(&mut self.requests, 1);
-        let unread = history.search(token, head, requests, &clock).await.err();
+        let unread = history.search(token, head, self.requests, &clock).await.err();
         if token.block(Some(head.number)).await? != head {
             return Err(format!("block {} was replaced while it was read", head.number));
         }
         let escrow = escrow().await?;
         let (totals, totals_read_at) = (escrow.totals(), clock());
         let unpaid = history.burns.refresh(&escrow).await?;
-        let crowded =
-            history.burns.has_overflowed.then(|| format!("only the {MAX_KEPT} largest unpaid burns count"));
         self.history = history;
-        self.requests = (requests + 1).min(MAX_REQUESTS);
+        self.requests = (self.requests + 1).min(MAX_REQUESTS);
 
         self.expire(read_at);
         if let Some(returned) = self.returned_before(head.time)
@@ -101,10 +108,19 @@ impl Audit {
         {
             // The minimum keeps rule 2 if the keeper has switched to a node of Mars that is behind.
             let returned = returned.min(totals.returned);
-            self.waiting.push(Claims { read_at, returned, supply, unpaid, caveat: unread.or(crowded) });
+            let caveat = self.crowding().or(unread);
+            self.waiting.push(Claims { read_at, returned, supply, unpaid, caveat });
         }
         self.returned.push((totals_read_at, totals.returned));
         Ok(self.conclude(totals))
+    }
+
+    fn crowding(&self) -> Option<String> {
+        let uncounted = self.history.burns.uncounted();
+        (uncounted > self.max_uncounted).then(|| {
+            let usdm = decimal_text(uncounted.into(), 6);
+            format!("up to {usdm} USDM of unpaid burns are not among the {MAX_KEPT} largest")
+        })
     }
 
     fn expire(&mut self, now: u64) {
@@ -117,9 +133,9 @@ impl Audit {
     }
 
     /// Judges the newest claims that are older than this block of Mars.
-    fn conclude(&mut self, Totals { time, sent, .. }: Totals) -> Option<Verdict> {
+    fn conclude(&mut self, Totals { time, sent, is_retired, .. }: Totals) -> Option<Verdict> {
         let newest = self.waiting.iter().rposition(|claims| claims.read_at < time)?;
         let Claims { returned, supply, unpaid, caveat, .. } = self.waiting.drain(..=newest).next_back()?;
-        Some(Verdict { supply, unpaid, escrow: sent.saturating_sub(returned), caveat })
+        Some(Verdict { supply, unpaid, escrow: sent.saturating_sub(returned), is_retired, caveat })
     }
 }

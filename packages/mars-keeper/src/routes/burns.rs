@@ -17,8 +17,8 @@ const CONCURRENT_QUERIES: usize = 8;
 #[derive(Clone, Default)]
 pub struct Burns {
     debts: BTreeMap<Word, Debt>,
-    /// Whether [`Burns::refresh`] may have dropped some. They are not read again, so this lasts until a reload.
-    pub has_overflowed: bool,
+    /// What [`Burns::refresh`] has dropped, by block, because the newest blocks are read again.
+    dropped: BTreeMap<u64, u128>,
 }
 
 #[derive(Clone, Copy)]
@@ -39,6 +39,14 @@ impl Burns {
 
     pub fn forget_from(&mut self, block: u64) {
         self.debts.retain(|_, debt| debt.block < block);
+        self.dropped.retain(|at, _| *at < block);
+        // One entry for all older blocks bounds the memory. At worst, a lagging node has some counted twice.
+        self.dropped = BTreeMap::from([(0, self.uncounted())]);
+    }
+
+    /// The most that the dropped burns are owed. They are not queried again, so only a reload sees their payment.
+    pub fn uncounted(&self) -> u128 {
+        self.dropped.values().copied().fold(0, u128::saturating_add)
     }
 
     pub fn has_room(&self) -> bool {
@@ -51,18 +59,22 @@ impl Burns {
         let largest_first = |(_, debt): &(Word, Debt)| Reverse(debt.rest);
         let mut all = Vec::from_iter(self.debts.clone());
         all.sort_by_key(largest_first);
-        let mut kept: Vec<(Word, Debt)> = vec![];
+        let (mut kept, mut dropped): (Vec<(Word, Debt)>, _) = (vec![], vec![]);
         for batch in all.chunks(CONCURRENT_QUERIES) {
             let floor = kept.get(MAX_KEPT - 1).map_or(0, |(_, debt)| debt.rest);
             if batch.iter().all(|(_, debt)| debt.rest <= floor) {
-                break;
+                dropped.extend_from_slice(batch);
+                continue;
             }
             let current = try_join_all(batch.iter().map(|(id, debt)| refreshed(*id, *debt, escrow))).await?;
             kept.extend(current.into_iter().filter(|(_, debt)| debt.rest > 0));
             kept.sort_by_key(largest_first);
-            kept.truncate(MAX_KEPT);
+            dropped.extend(kept.drain(kept.len().min(MAX_KEPT)..));
         }
-        self.has_overflowed |= kept.len() == MAX_KEPT;
+        for (_, Debt { block, rest, .. }) in dropped {
+            let sum = self.dropped.entry(block).or_default();
+            *sum = sum.saturating_add(rest);
+        }
         self.debts = kept.into_iter().collect();
         Ok(self.debts.values().map(|debt| debt.rest).fold(0, u128::saturating_add))
     }

@@ -40,4 +40,6 @@ pub struct Totals {
     pub time: u64,
     pub sent: u128,
     pub returned: u128,
+    /// Whether the DAO has set `out` to 0.
+    pub is_retired: bool,
 }

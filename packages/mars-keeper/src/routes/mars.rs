@@ -28,7 +28,13 @@ impl Snapshot {
 
 impl Escrow for Snapshot {
     fn totals(&self) -> Totals {
-        Totals { time: self.time, sent: self.route.sent.u128(), returned: self.route.returned.u128() }
+        let RouteResponse { sent, returned, terms, .. } = &self.route;
+        Totals {
+            time: self.time,
+            sent: sent.u128(),
+            returned: returned.u128(),
+            is_retired: terms.out.is_zero(),
+        }
     }
 
     async fn unpaid(&self, id: Word) -> Result<Option<u128>, String> {

@@ -85,8 +85,10 @@ impl Standing {
         }
     }
 
+    /// Only a retired route may have a deficit. On any other, new senders would pay for the old loss.
     fn new_deficit(&self, verdict: &Verdict) -> u128 {
-        verdict.deficit().saturating_sub(self.limits.accepted_deficit)
+        let accepted = if verdict.is_retired { self.limits.accepted_deficit } else { 0 };
+        verdict.deficit().saturating_sub(accepted)
     }
 
     /// The verdict in force, or why there is none.
@@ -153,7 +155,9 @@ mod tests {
             Standing::new(Limits { confirmation: 60, max_surplus: 100, accepted_deficit: 0 }, 0);
         let mut now = 0;
         for round in rounds.chars() {
-            let verdict = |supply, caveat| Ok(Some(Verdict { supply, unpaid: 100, escrow: 500, caveat }));
+            let verdict = |supply, caveat| {
+                Ok(Some(Verdict { supply, unpaid: 100, escrow: 500, is_retired: false, caveat }))
+            };
             let outcome = match round {
                 '.' => verdict(400, None),
                 'D' => verdict(401, None),
@@ -179,10 +183,10 @@ mod tests {
     }
 
     #[test]
-    fn only_a_deficit_beyond_the_accepted_one_counts() {
+    fn a_deficit_is_accepted_only_up_to_its_limit_and_on_a_retired_route() {
         let mut standing = Standing::new(Limits { confirmation: 0, max_surplus: 0, accepted_deficit: 70 }, 0);
-        for (supply, pauses) in [(70, false), (71, true)] {
-            standing.note(Ok(Some(Verdict { supply, ..Verdict::default() })), 0);
+        for (supply, is_retired, pauses) in [(70, true, false), (71, true, true), (70, false, true)] {
+            standing.note(Ok(Some(Verdict { supply, is_retired, ..Verdict::default() })), 0);
             assert_eq!(standing.confirmed_deficit(0).is_some(), pauses);
         }
     }

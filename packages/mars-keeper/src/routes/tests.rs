@@ -60,7 +60,7 @@ fn a_burn_on_an_abandoned_fork_is_forgotten() {
 #[test]
 fn a_restart_reads_the_newest_burns_first_and_stops_at_the_lookback() {
     let mut bench = Bench::new(0);
-    bench.audit = Audit::new(3_000);
+    bench.audit = Audit::new(3_000, 0);
     bench.world().max_span = 10;
     for (amount, seconds) in [(100, 2_000), (20, 2_800), (3, 100)] {
         bench.world().burn(amount);
@@ -85,10 +85,28 @@ fn neither_dust_nor_paid_burns_crowd_out_an_unpaid_one() {
     world.pass(100);
     let verdict = bench.verdict();
     assert_eq!(verdict.unpaid, 50 + 999);
-    assert_eq!(verdict.caveat.unwrap(), "only the 1000 largest unpaid burns count");
+    assert_eq!(verdict.caveat.unwrap(), "up to 0.001401 USDM of unpaid burns are not among the 1000 largest");
     assert_eq!(bench.world().mars.queries.get(), 1_200 + 1_000, "none for dropped dust, and none twice");
     bench.world().pay(large, 50);
     assert!(bench.verdict().caveat.is_some(), "the dropped burns are still unpaid");
+}
+
+#[test]
+fn uncounted_burns_matter_by_their_amount_however_often_they_are_read() {
+    let mut bench = Bench::new(0);
+    bench.audit = Audit::new(u64::MAX, 100);
+    bench.world().pass(100);
+    for _ in 0..1_100 {
+        bench.world().burn(1);
+    }
+    // Until their block is no longer among the newest.
+    for _ in 0..15 {
+        assert_eq!(bench.verdict().caveat, None);
+    }
+    bench.world().burn(1);
+    assert!(bench.verdict().caveat.unwrap().starts_with("up to 0.000101 USDM"));
+    bench.world().reorganize(150);
+    assert_eq!(bench.verdict().caveat, None);
 }
 
 #[test]

@@ -154,7 +154,7 @@ pub struct Bench {
 
 impl Bench {
     pub fn new(seed: u64) -> Self {
-        Self { world: World::new(seed).into(), audit: Audit::new(u64::MAX) }
+        Self { world: World::new(seed).into(), audit: Audit::new(u64::MAX, 0) }
     }
 
     pub fn world(&mut self) -> &mut World {
@@ -171,7 +171,8 @@ impl Bench {
             let lag = world.rng.gen_range(0..=world.lag[0]);
             Ok(world.past[world.past.len().saturating_sub(lag + 1)].clone())
         };
-        self.audit.round(world, escrow, || world.borrow().now).now_or_never().unwrap()
+        let outcome = self.audit.round(world, escrow, || world.borrow().now).now_or_never().unwrap();
+        outcome.inspect_err(|_| self.audit.slow_down())
     }
 
     /// The verdict on the present state, whose reads span three rounds.
