@@ -1,5 +1,6 @@
 // A buyer whose USDC is on another chain, while late prices have closed minting.
 
+import type { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
 import { formatUnits, Mars } from "mars-sdk";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -33,9 +34,8 @@ afterAll(() => stage?.end());
 async function visit(
   path: string,
 ): Promise<{ page: Page; confirm(): Promise<{ action: object; paid: bigint }> }> {
-  const page = await stage.open("/network.json");
-  const signed = await pretendIssuer(page, stage.chain);
-  await page.goto(stage.url + path);
+  const signed: MsgTransfer[] = [];
+  const page = await stage.open(path, { prepare: (blank) => pretendIssuer(blank, stage.chain, signed) });
   const confirm = async () => {
     await press(page, "Confirm");
     await expect.poll(() => signed.length, { timeout: 60_000 }).toBe(1);

@@ -40,9 +40,8 @@ const ANSWERS: Record<string, Uint8Array> = {
 
 type Call = { id: number; params?: { path?: string; tx?: string } };
 
-/** Shows the page both chains. Returns a list to which the transfers that it signs are added. */
-export async function pretendIssuer(page: Page, chain: Chain): Promise<MsgTransfer[]> {
-  const signed: MsgTransfer[] = [];
+/** Shows the page both chains. Adds the transfers that it signs to `signed`. */
+export async function pretendIssuer(page: Page, chain: Chain, signed: MsgTransfer[]): Promise<void> {
   await page.route(`${chain.rpc}/**`, async (route) => {
     const calls: Call[] = [route.request().postDataJSON()].flat();
     const tx = calls.find(({ params }) => params?.tx)?.params?.tx;
@@ -66,5 +65,4 @@ export async function pretendIssuer(page: Page, chain: Chain): Promise<MsgTransf
       await route.abort().catch(() => {});
     }
   });
-  return signed;
 }

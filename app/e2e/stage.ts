@@ -16,6 +16,8 @@ export type Visitor = {
   /** The browser's language and region. */
   locale?: string;
   theme?: "light" | "dark";
+  /** Runs before the page loads, for example to intercept its requests. */
+  prepare?: (page: Page) => Promise<void>;
 };
 
 export const BROWSER_ARGUMENTS = [
@@ -87,7 +89,7 @@ export class Stage<C extends AnyChain = Chain> {
   /** Opens a page as a new visitor, whose wallet is already connected. */
   async open(
     path: string,
-    { wallet = {}, width = 1280, theme = "light", locale = "en-US" }: Visitor = {},
+    { wallet = {}, width = 1280, theme = "light", locale = "en-US", prepare }: Visitor = {},
   ): Promise<Page> {
     const viewport = { width, height: width < 600 ? 740 : 800 };
     const context = await this.browser.newContext({
@@ -116,6 +118,7 @@ export class Stage<C extends AnyChain = Chain> {
       );
       await page.addInitScript({ path: join(inject("stage"), "wallet.js") });
     }
+    await prepare?.(page);
     await page.goto(this.url + path);
     return page;
   }
