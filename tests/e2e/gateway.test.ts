@@ -129,9 +129,10 @@ test("a loose minimum that was meant for a mint does not expose a purchase", asy
     assert.deepEqual(await actionOf(`mint-memo 100USDC ${loose}`), guarded);
   const request = { pay: usdc, get: usdm, amount: 100_000_000n, tolerance: 2_000n };
   const { best } = await quoteGateway(mars, network, request);
-  assert(best && "buy" in best.action);
+  assert(best && "buy" in guarded);
   const quoted = best.gets[0]?.amount ?? assert.fail("nothing is quoted");
-  assert.equal(BigInt(best.action.buy.min_out), quoted - quoted / 100n);
+  // The package rounds a minimum up, and marsd rounds it down.
+  assert.deepEqual(best.action, { buy: { ...guarded.buy, min_out: `${quoted - quoted / 100n}` } });
   const asked = await actionOf("mint-memo 100USDC --way swap --min-out 1USDM");
   assert.equal("buy" in asked && asked.buy.min_out, "1000000");
 

@@ -133,6 +133,7 @@ test("another chain, another account and a refusal burn nothing", async () => {
   const [page, wallet] = await openDeposit(account, "10");
   const duringReview = async (change: () => Promise<void>) => {
     await press(page, "Send 10 USDM");
+    await sees(page, "Delivery fee");
     await sees(page, "There are no refunds.");
     await change();
     await press(page, "Confirm");
