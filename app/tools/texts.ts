@@ -56,8 +56,11 @@ export function findTexts(): { uses: Use[]; strays: string[] } {
         if (text?.type !== "Literal") strays.push(`${file}: a text that is not a literal`);
         else uses.push({ text: String(text.value), markup: callee.name === "rich", values: keysOf(values) });
       },
+      TemplateElement({ value, tail }) {
+        if (!tail && value.raw.endsWith("$")) strays.push(`${file}: a dollar sign that bypasses inDollars`);
+      },
       JSXText({ value }) {
-        if (isWords(value)) strays.push(`${file}: ${value.trim()}`);
+        if (isWords(value) || value.includes("$")) strays.push(`${file}: ${value.trim()}`);
       },
       JSXAttribute({ name, value }) {
         if (SPOKEN.includes(String(name.name)) && value?.type === "Literal" && isWords(value.value))

@@ -3,7 +3,7 @@
 import { type Asset, type LastPrices, type LoanHealth, loanHealth } from "mars-sdk";
 import type { CollateralTerms, Loan, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
-import { format, formatPrice, percent, UNKNOWN } from "../money/amount";
+import { format, formatPrice, inDollars, percent, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import type { Fact, Outcome } from "./exchange";
 
@@ -25,7 +25,7 @@ export function healthOf({ asset, terms, prices, current }: Collateral, loan: Lo
 
 /** A price in units of 10^-18 dollars. */
 export const dollars = (price: bigint | undefined): string =>
-  price === undefined ? UNKNOWN : `$${price < 10n ** 19n ? formatPrice(price) : format(price, 18)}`;
+  price === undefined ? UNKNOWN : inDollars(price < 10n ** 19n ? formatPrice(price) : format(price, 18));
 
 export const formatHealth = (health: bigint | undefined): string =>
   health === undefined ? UNKNOWN : format(health, 4);

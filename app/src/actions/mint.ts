@@ -1,7 +1,7 @@
 import { type Asset, minOut, mintCall, type Network } from "mars-sdk";
 import type { AssetEntry, EpochResponse, MintReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
-import { formatExact, formatPrice, max } from "../money/amount";
+import { formatExact, formatPrice, inDollars, max } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
 
@@ -23,7 +23,7 @@ export function mint(network: Network, assets: Asset[]): Exchange {
       facts: [
         {
           name: t("Price of {symbol}", { symbol: asset.symbol }),
-          value: `$${formatPrice(receipt.price)}`,
+          value: inDollars(formatPrice(receipt.price)),
           source: network.query("oracle", { inspect: { asset: asset.id } }),
         },
         { name: t("Fee"), value: fee === 0n ? t("None") : `${formatExact(fee, usdm.decimals)} USDM` },

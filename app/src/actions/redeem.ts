@@ -1,7 +1,7 @@
 import { minOut, type Network, redeemCall, redemptionDeal } from "mars-sdk";
 import type { EpochResponse, RedeemReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
-import { format, formatExact, formatPrice, parseDecimal } from "../money/amount";
+import { format, formatExact, formatPrice, inDollars, parseDecimal } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
 
@@ -15,7 +15,10 @@ export function redeem(network: Network): Exchange {
     const waits = BigInt(receipt.queued);
     const now = typed.amount - waits;
     const facts = [
-      { name: t("Price of XMS"), value: receipt.price ? `$${formatPrice(receipt.price)}` : t("Unavailable") },
+      {
+        name: t("Price of XMS"),
+        value: receipt.price ? inDollars(formatPrice(receipt.price)) : t("Unavailable"),
+      },
       { name: t("Fee"), value: `${formatExact(BigInt(receipt.fee), xms.decimals)} XMS` },
       {
         name: t("Minimum received"),

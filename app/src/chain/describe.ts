@@ -2,7 +2,7 @@
 
 import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
 import { listOf, t, translate } from "../i18n";
-import { formatSignificant, percent } from "../money/amount";
+import { formatSignificant, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
 import meanings from "./schema/events.json";
 import { capitalize } from "./words";
@@ -126,7 +126,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     t("{who} reported {asset} at {price}", {
       who: who(s.feeder),
       asset: sum(s.asset),
-      price: `$${s.price}`,
+      price: inDollars(s.price ?? ""),
     }),
   mars_raise_deposit: (s, { who }) => t("{who} made a deposit", { who: who(s.account) }),
   mars_raise_claim: (s, { who, usdm, xms }) => {

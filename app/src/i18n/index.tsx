@@ -3,6 +3,7 @@
 import { IntlMessageFormat } from "intl-messageformat";
 import { cloneElement, createElement, Fragment, isValidElement, type ReactNode } from "react";
 
+import { localizeDollars } from "../money/amount";
 import { dateLocale, language } from "./language";
 
 const CATALOGS = import.meta.glob<string>("./catalogs/*.json", {
@@ -22,7 +23,7 @@ const catalog: Record<string, string> =
 const compiled = new Map<string, IntlMessageFormat>();
 
 /** Translates a text that comes from data, which tools/texts.ts has to list. */
-export const translate = (text: string) => catalog[text] || text;
+export const translate = (text: string): string => localizeDollars(catalog[text] || text);
 
 function compile(text: string): IntlMessageFormat {
   const message = compiled.get(text) ?? new IntlMessageFormat(translate(text), language);

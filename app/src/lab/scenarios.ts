@@ -2,7 +2,7 @@
 
 import results from "../../../docs/protocol/stability/results.json";
 import { t, translate } from "../i18n";
-import { formatDollars, formatFloat } from "../money/amount";
+import { formatDollars, formatFloat, inDollars } from "../money/amount";
 
 const PLOTS = import.meta.glob<string>("../../../docs/protocol/stability/*.svg", {
   eager: true,
@@ -24,7 +24,7 @@ export type Scenario = {
   plot?: string;
 };
 
-export const dollars = (price: number) => `$${formatFloat(price, 4)}`;
+export const dollars = (price: number) => inDollars(formatFloat(price, 4));
 
 export const scenarios: Scenario[] = results.map(
   ({ name, title, stage, unlimited, usual, keeper, rivals }) => {
@@ -52,7 +52,7 @@ export const scenarios: Scenario[] = results.map(
         { name: t("Minting was closed for"), value: `${usual.hours_without_mint} h` },
         {
           name: t("Assets at the end"),
-          value: t("{price} per USDM", { price: `$${formatFloat(usual.assets, 3)}` }),
+          value: t("{price} per USDM", { price: inDollars(formatFloat(usual.assets, 3)) }),
         },
         { name: t("XMS left in the reserve"), value: t("{reserve} million", { reserve: usual.reserve }) },
       ],

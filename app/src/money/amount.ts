@@ -34,9 +34,27 @@ export function format(units: bigint, decimals: number, places = 2): string {
 /** Stands for a figure that is not known, which must never look like 0. */
 export const UNKNOWN = "–";
 
+/** Without the direction marks of Arabic and Hebrew, which would reorder the text around it. */
+const ONE_DOLLAR = (1)
+  .toLocaleString(numberLocale, {
+    style: "currency",
+    currency: "USD",
+    maximumFractionDigits: 0,
+    numberingSystem: "latn",
+  })
+  .replace(/\p{Cf}/gu, "");
+
+/** Adds the locale's sign for US dollars to a formatted number: $5, but USD 5 in Mexico, where $ means pesos. */
+export const inDollars = (number: string): string =>
+  number.replace(/\d.*/, (digits) => ONE_DOLLAR.replace("1", digits));
+
+/** Gives each amount such as $0.99 in a text the locale's sign. US$0.99 stays as it is. */
+export const localizeDollars = (text: string): string =>
+  text.replace(/\B\$(\d+(?:[.,]\d+)*)/g, (_, number) => inDollars(number));
+
 /** Millionths of a dollar: $1,234.50 */
 export function formatDollars(value: bigint | undefined, places = 2): string {
-  return value === undefined ? UNKNOWN : format(value, 6, places).replace(/\d/, (digit) => `$${digit}`);
+  return value === undefined ? UNKNOWN : inDollars(format(value, 6, places));
 }
 
 /** A float of a chart or a simulation, rounded to the nearest. */

@@ -9,7 +9,7 @@ import { ReserveLimitRows } from "../features/treasury/reserve-limits";
 import { TreasuryAssets } from "../features/treasury/treasury-assets";
 import { formatBacking, soleCoin, useBacking } from "../features/treasury/use-backing";
 import { listOf, t } from "../i18n";
-import { format, formatSignificant } from "../money/amount";
+import { format, formatSignificant, inDollars } from "../money/amount";
 import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
 import { type Column, Table } from "../ui/table";
@@ -45,7 +45,7 @@ export default function Treasury() {
               />
               <Row
                 name={t("Spending limit left today")}
-                value={books.unpriced.length === 0 ? `$${whole(books.spend_left)}` : t("Unknown")}
+                value={books.unpriced.length === 0 ? inDollars(whole(books.spend_left)) : t("Unknown")}
               />
             </dl>
             <div className="more">
@@ -100,7 +100,7 @@ function Positions() {
     { name: t("Backs USDM"), text: ({ position }) => (isBacking(position) ? t("Yes") : t("No")) },
     { name: t("Worth"), text: ({ position, fair }) => fairText(network, position, fair) },
     { name: t("USDM minted"), number: true, text: ({ position }) => whole(position.minted) },
-    { name: t("Cap"), number: true, text: ({ position }) => `$${whole(position.cap)}` },
+    { name: t("Cap"), number: true, text: ({ position }) => inDollars(whole(position.cap)) },
   ];
   if (positions.length === 0) return null;
   return (

@@ -4,7 +4,7 @@ import type { AssetId, Network } from "mars-sdk";
 
 import table from "../../../packages/mars-types/meanings/units.json";
 import { t } from "../i18n";
-import { formatCount, formatExact, percent } from "../money/amount";
+import { formatCount, formatExact, inDollars, percent } from "../money/amount";
 import { formatExactDuration, formatExactTime } from "../money/time";
 import type { EntryUnit } from "./entry";
 import { DURATIONS } from "./entry";
@@ -96,7 +96,7 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
         (value % NANOS ? ` ${t("and {value} ns", { value: Number(value % NANOS) })}` : "")
       );
     case "usd":
-      return `$${formatExact(value, 6)}`;
+      return inDollars(formatExact(value, 6));
     case "usdm":
     case "xms":
     case "lp":

@@ -1,7 +1,7 @@
 import { useState } from "react";
-
 import { capitalize } from "../../chain/words";
 import { rich, t } from "../../i18n";
+import { localizeDollars } from "../../money/amount";
 import { after, type Params } from "../../proposal/params";
 import { changesOf, followsMigration, type Reading, type Row } from "../../proposal/read";
 import { useCurrentParams } from "./use-reading";
@@ -62,7 +62,7 @@ function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & 
   );
   return (
     <>
-      {doc !== undefined && <p className="dim">{withoutSender(doc)}</p>}
+      {doc !== undefined && <p className="dim">{localizeDollars(withoutSender(doc))}</p>}
       {undecoded && (
         <>
           <p className="note bad">
@@ -98,7 +98,7 @@ function Rows({ rows, before }: Compared & { rows: Row[] }) {
         <div key={name ?? label}>
           <dt>
             <b>{label}</b> {name !== undefined && <code className="dim">{name}</code>}
-            {doc !== undefined && <span>{doc}</span>}
+            {doc !== undefined && <span>{localizeDollars(doc)}</span>}
           </dt>
           {inner ? (
             <dd className="inner">

@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { useId, useState } from "react";
 import { humanize } from "../../chain/words";
 import { t } from "../../i18n";
+import { localizeDollars } from "../../money/amount";
 import { isObject, type Json, parseExact } from "../../proposal/json";
 import { parameterAt, parametersWithin } from "../../proposal/parameters";
 import { boundsOf, type Shape } from "../../proposal/shapes";
@@ -91,7 +92,7 @@ function Input(props: Props) {
   const id = useId();
   const path = place.path.map(String);
   const parameter = parameterAt(place.contract, path);
-  const doc = parameter?.effect ?? shape.doc;
+  const doc = parameter?.effect ?? (shape.doc && localizeDollars(shape.doc));
   // In the message, parameters are below `params`; their bounds are not.
   const bounds = parameter?.range ?? boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
   const means = formatValue(value, shape, place);

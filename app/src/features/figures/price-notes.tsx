@@ -1,6 +1,6 @@
 import { type Asset, reliability } from "mars-sdk";
 import { listOf, t } from "../../i18n";
-import { formatPrice } from "../../money/amount";
+import { formatPrice, inDollars } from "../../money/amount";
 import { formatDuration } from "../../money/time";
 import { usePrices } from "../../state/use-prices";
 
@@ -37,7 +37,7 @@ export function PriceNotes({ assets }: { assets: Asset[] }) {
         <p key={key} className="dim">
           {t("Mars assumes that {symbol} is worth {price}, whatever it trades at.", {
             symbol,
-            price: `$${formatPrice(price.usd)}`,
+            price: inDollars(formatPrice(price.usd)),
           })}
         </p>
       )

@@ -5,7 +5,7 @@ import { rewardClaim } from "../../actions/claim";
 import { explain } from "../../actions/explain";
 import { rich, t } from "../../i18n";
 import { dateLocale } from "../../i18n/language";
-import { format } from "../../money/amount";
+import { format, inDollars } from "../../money/amount";
 import { useAccount, useAnswers, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
 import { Answer, together } from "../figures/answer";
 import { ActionButton, ActionStatus } from "../forms/action-button";
@@ -15,7 +15,7 @@ const DAY = 86_400;
 const MAX_DAYS = 31;
 
 const date = new Intl.DateTimeFormat(dateLocale, { day: "numeric", month: "short", timeZone: "UTC" });
-const dollars = (amount: string) => `$${format(BigInt(amount), 6)}`;
+const dollars = (amount: string) => inDollars(format(BigInt(amount), 6));
 
 /** What the trades of this account earned, day by day. */
 export function TradeRewards() {

@@ -2,7 +2,14 @@ import { allSources, assetKey } from "mars-sdk";
 import type { SourceBaseOfAddr as PriceSource } from "mars-sdk/schema/oracle";
 import type { AssetEntry } from "mars-sdk/schema/treasury";
 import { listOf, t } from "../../i18n";
-import { formatDollars, formatExact, formatPrice, formatSignificant, UNKNOWN } from "../../money/amount";
+import {
+  formatDollars,
+  formatExact,
+  formatPrice,
+  formatSignificant,
+  inDollars,
+  UNKNOWN,
+} from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -37,7 +44,7 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
     {
       name: t("Price"),
       number: true,
-      text: ({ price }) => (price ? `$${formatPrice(price.usd)}` : UNKNOWN),
+      text: ({ price }) => (price ? inDollars(formatPrice(price.usd)) : UNKNOWN),
     },
     {
       name: t("Price age"),

@@ -1,7 +1,7 @@
 import { allPools } from "mars-sdk";
 import { Link } from "wouter";
 import { listOf, rich, t } from "../../i18n";
-import { format, formatPrice, formatSignificant, percent } from "../../money/amount";
+import { format, formatPrice, formatSignificant, inDollars, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -22,7 +22,7 @@ function headline({ backing, usdm, gets, rate, stale }: Payout): string {
     return t("1 USDM pays {list}", { list: listOf(each) });
   }
   if (rate === undefined) return t("1 USDM pays a share of the assets");
-  const price = `$${format(rate, 4, 4)}`;
+  const price = inDollars(format(rate, 4, 4));
   return stale
     ? t("1 USDM pays {price} at the last prices", { price })
     : t("1 USDM pays {price} now", { price });

@@ -4,7 +4,7 @@ import { sampleEvents } from "../../chain/history";
 import { queryPast, sampleState } from "../../chain/past";
 import { t } from "../../i18n";
 import { numberLocale } from "../../i18n/language";
-import { formatFloat, percent } from "../../money/amount";
+import { formatFloat, inDollars, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";
 import { useApp, useLoad } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
@@ -77,7 +77,9 @@ function Price({ pool, quote }: Market) {
     <StateChart
       of={points}
       name={inCoin ? t("Price of USDM in {symbol}", { symbol: quote.symbol }) : t("Price of USDM in dollars")}
-      label={(price) => `${inCoin ? "" : "$"}${formatFloat(price, 3)}`}
+      label={(price) =>
+        inCoin ? `${formatFloat(price, 3)} ${quote.symbol}` : inDollars(formatFloat(price, 3))
+      }
       includes={[0.99, 1.01]}
     />
   );

@@ -3,7 +3,7 @@ import type { Market } from "mars-sdk/schema/oracle";
 import type { Outcome } from "../../actions/exchange";
 import { uncoveredText } from "../../actions/price-limits";
 import { t } from "../../i18n";
-import { formatPrice, parseDecimal } from "../../money/amount";
+import { formatPrice, inDollars, parseDecimal } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
 import { useBacking } from "./use-backing";
 
@@ -15,7 +15,7 @@ function redemptionWarning({ mint, twap_24h }: Pick<Market, "mint" | "twap_24h">
   return {
     text: t(
       "XMS has fallen to {now}, but redemptions still value it higher, and the queue can take a day or longer. An exit pays the treasury's assets at once.",
-      { now: `$${formatPrice(mint)}` },
+      { now: inDollars(formatPrice(mint)) },
     ),
     severe: false,
   };
