@@ -1,12 +1,15 @@
-import { type Invoice, type Network, pay } from "mars-sdk";
+import { DETAILS_MARK, type Invoice, type Network, pay } from "mars-sdk";
 import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, preview } from "./exchange";
-import { usdm } from "./notes";
 
 /** 12.50 USDM, or all digits if there are more. */
 export const invoiceAmount = ({ usdm: units }: { usdm: string }) =>
-  BigInt(units) % 10_000n === 0n ? usdm(units) : `${formatExact(BigInt(units), 6)} USDM`;
+  `${formatExact(BigInt(units), 6, 2)} USDM`;
+
+/** An invoice's id as the shop chose it, without the mark that says it has details. */
+export const invoiceName = (id: string): string =>
+  id.endsWith(DETAILS_MARK) ? id.slice(0, -DETAILS_MARK.length) : id;
 
 /** Identifies the transaction that pays an invoice. */
 export const invoicePlace = ({ merchant, id }: Invoice) => `pay ${merchant} ${id}`;
@@ -36,7 +39,7 @@ export function refund(
           gets: [],
           facts: [
             { name: t("Goes to"), value: receipt.refund_to },
-            { name: t("Left to refund"), value: usdm(receipt.left) },
+            { name: t("Left to refund"), value: invoiceAmount({ usdm: receipt.left }) },
           ],
           calls: () => [
             pay(

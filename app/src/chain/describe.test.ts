@@ -101,3 +101,12 @@ test("verbs agree with the reader", () => {
   expect(describe(network, [loan], "mars1me")[0]).toContain("and owe 0");
   expect(describe(network, [loan])[0]).toContain("and owes 0");
 });
+
+const payment = (said: Record<string, string>): string | undefined =>
+  describe(network, [event("mars_payment", { usdm: "4500000", merchant: "1", ...said })], "mars1me")[0];
+
+test("an invoice is named without the mark of its details", () => {
+  expect(payment({ payer: "mars1me", invoice: "a._d1._d" })).toBe(
+    "You paid 4.5 USDM for invoice a._d1 of shop no. 1",
+  );
+});

@@ -1,6 +1,7 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
 import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
+import { invoiceName } from "../actions/pay-invoice";
 import { listOf, t, translate } from "../i18n";
 import { formatSignificant, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
@@ -221,7 +222,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
       who: who(s.payer),
       amount: usdm(s.usdm),
-      invoice: s.invoice,
+      invoice: invoiceName(s.invoice ?? ""),
       merchant: s.merchant,
     }),
   mars_refund: (s, { usdm }) =>

@@ -4,7 +4,7 @@ import { type Asset, type Event, findEvents, Network, TRANSFER_PORT } from "mars
 import { useRef } from "react";
 import { voucher } from "../../actions/channels";
 import { explain } from "../../actions/explain";
-import { invoiceAmount } from "../../actions/pay-invoice";
+import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import { chainName } from "../../chain/name";
 import { type Fate, fateOf, orderOf, type Packet, packetsIn, refusalOf } from "../../chain/packets";
@@ -159,7 +159,10 @@ function OrderResult({ packet, events }: { packet: Packet; events: Event[] }) {
     return (
       <p>
         <b>
-          {t("You paid {amount} for invoice {id}", { amount: invoiceAmount(payment), id: payment.invoice })}
+          {t("You paid {amount} for invoice {id}", {
+            amount: invoiceAmount(payment),
+            id: invoiceName(payment.invoice),
+          })}
         </b>{" "}
         {order.amount !== "0" && t("Your change of {amount} is on {to}.", { amount, to })}
       </p>
