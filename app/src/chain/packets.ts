@@ -65,6 +65,18 @@ export const packetsIn = (events: Event[]): Packet[] =>
       }
     });
 
+/** When a transfer can no longer succeed: at its timeout, or when its invoice expires. Infinite without either. */
+export function deadlineOf({ timeout, memo }: Packet): number {
+  const last = timeout || Infinity;
+  try {
+    const { pay, buy_and_pay } = JSON.parse(memo).mars.action;
+    return Math.min(last, (pay ?? buy_and_pay).invoice.expiry) || last;
+  } catch {
+    // It pays no invoice.
+    return last;
+  }
+}
+
 /** The bank emits `message` events too, but only that of a signed message has an `action`. */
 const isSignedBy = (account: string, events: Event[]): boolean =>
   events

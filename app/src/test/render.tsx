@@ -12,6 +12,8 @@ import { network } from "./network";
 export type Answers = Record<string, Record<string, unknown>>;
 type Scene = {
   answers: Answers;
+  /** What `useLoad` gives, by the first part of its key. */
+  loads?: Record<string, unknown>;
   now: number;
   address?: string;
   hash?: string;
@@ -24,7 +26,7 @@ type Scene = {
 /** The HTML of a page, where the contracts answer like this at the time `now`. */
 export function markupOf(
   page: ReactNode,
-  { answers, now, address, hash = "", path = "/", listsTokens, version = "0.17.0" }: Scene,
+  { answers, loads = {}, now, address, hash = "", path = "/", listsTokens, version = "0.17.0" }: Scene,
 ): string {
   const answer = (key: string) => {
     if (key.startsWith("coins "))
@@ -56,7 +58,10 @@ export function markupOf(
         initialData: query.key.endsWith(" decimals") ? price(query) : answer(query.key),
       }),
       followed: (key: string) => ({ queryKey: [key] }),
-      loaded: (queryKey: unknown[]) => ({ queryKey }),
+      loaded: (queryKey: [string]) => ({
+        queryKey,
+        initialData: queryKey[0] in loads ? { value: loads[queryKey[0]] } : undefined,
+      }),
       block: { height: 1, time: now },
       connection: "live",
     },

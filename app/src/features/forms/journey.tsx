@@ -1,13 +1,21 @@
 // A transfer from the current chain, followed to a receipt that says what arrived where.
 
-import { type Asset, type Event, findEvents, Network, TRANSFER_PORT } from "mars-sdk";
+import { type Asset, type Event, findEvents, Network, type RefusalCode, TRANSFER_PORT } from "mars-sdk";
 import { useRef } from "react";
 import { voucher } from "../../actions/channels";
 import { explain } from "../../actions/explain";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import { chainName } from "../../chain/name";
-import { type Fate, fateOf, orderOf, type Packet, packetsIn, refusalOf } from "../../chain/packets";
+import {
+  deadlineOf,
+  type Fate,
+  fateOf,
+  orderOf,
+  type Packet,
+  packetsIn,
+  refusalOf,
+} from "../../chain/packets";
 import { withNode } from "../../chain/reach";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
@@ -18,6 +26,12 @@ import { appOf, OnChain, useHome } from "../account/other-chains";
 
 /** How often a transfer that is on its way is looked up, in milliseconds. */
 const EVERY = 3_000;
+
+/** The refusals that have a narrower meaning for an order. */
+const REASONS: Partial<Record<RefusalCode, string>> = {
+  deadline_passed: t("The order or its invoice had expired."),
+  duplicate: t("The invoice was already paid."),
+};
 
 /** `network` is known if the network file describes the chain, and `app` if it also names a node. */
 type Destination = { name: string; network?: Network | undefined; app?: App | undefined };
@@ -76,26 +90,25 @@ export function Journey({ packet }: { packet: Packet }) {
   const from = chainName(network);
   const isOrder = home?.network.contractAt(packet.receiver) === "gateway";
   const stage = fate?.stage ?? "sent";
+  const deadline = deadlineOf(packet);
   const refusal = fate && refusalOf(fate);
   const reason =
     stage === "expired"
       ? t("No relayer delivered it in time.")
-      : refusal?.code === "deadline_passed"
-        ? t("The order or its invoice had expired.")
-        : refusal
-          ? explain(refusal, now).problem
-          : t("{to} rejected it.", { to: to.name });
+      : refusal
+        ? (REASONS[refusal.code] ?? explain(refusal, now).problem)
+        : t("{to} rejected it.", { to: to.name });
   return (
     <div className="journey">
       <p className="dim">{t("{amount} to {to}, from {from}", { amount, from, to: to.name })}</p>
       {stage === "sent" && fate === undefined && <p>{error ?? "…"}</p>}
       {stage === "sent" && fate && (
         <p>
-          {now < packet.timeout || packet.timeout === 0 ? (
+          {now < deadline ? (
             <>
               <b>{t("On its way")}</b>{" "}
-              {packet.timeout > 0 &&
-                t("Refunded unless it arrives by {time}", { time: formatTime(packet.timeout, now) })}
+              {deadline < Infinity &&
+                t("Refunded unless it arrives by {time}", { time: formatTime(deadline, now) })}
             </>
           ) : (
             rich("<b>Overdue</b> Unless it has arrived, it is refunded as soon as a relayer reports that.")

@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import type { Fate } from "../../chain/packets";
+import { formatTime } from "../../money/time";
+import { textOf } from "../../test/render";
+import { Journey } from "./journey";
+
+const NOW = 1_800_000_000;
+const packet = {
+  channel: "channel-0",
+  farChannel: "channel-1",
+  sequence: "1",
+  denom: "uusdc",
+  amount: 4_500_000n,
+  sender: "noble1me",
+  receiver: "mars1gateway",
+  timeout: NOW + 2_400,
+};
+const shown = (memo: string, fate: Fate = { stage: "sent", events: [] }): string =>
+  textOf(<Journey packet={{ ...packet, memo }} />, {
+    answers: {},
+    loads: { reach: { chains: [] }, fate },
+    now: NOW,
+  });
+const paying = (action: string, expiry: unknown): string =>
+  JSON.stringify({ mars: { action: { [action]: { invoice: { expiry } } } } });
+
+test.each(["pay", "buy_and_pay"])("an order to %s must arrive before its invoice expires", (action) => {
+  expect(shown(paying(action, NOW + 300))).toContain(`arrives by ${formatTime(NOW + 300, NOW)}`);
+  expect(shown(paying(action, NOW - 1))).toContain("Overdue");
+});
+
+test.each(["", "null", paying("pay", "soon"), paying("pay", NOW + 9_000)])(
+  "the timeout holds for the memo '%s'",
+  (memo) => {
+    expect(shown(memo)).toContain(`arrives by ${formatTime(packet.timeout, NOW)}`);
+  },
+);
+
+test("the refund of a second payment says that the invoice was paid", () => {
+  const value = "duplicate: a payment for this invoice already exists (value tea, limit once)";
+  const events = [{ type: "ibc_dest_callback", attributes: [{ key: "callback_error", value }] }];
+  expect(shown("", { stage: "refunded", events })).toContain(
+    "Refunded The invoice was already paid. 4.5 USDC went back",
+  );
+});
