@@ -101,3 +101,44 @@ test("with an older gateway, both pages offer the two steps", async () => {
   await firstStep(page).click();
   await sees(page, "Send 100 USDC");
 });
+
+test("Portfolio sells USDM for USDC on the chain that issues it", async () => {
+  const { page } = await visit("/portfolio");
+  await page.getByRole("link", { name: "Sell USDM" }).click();
+  await page
+    .getByLabel("You get: asset")
+    .filter({ hasText: /USDC.*Noble/ })
+    .waitFor();
+});
+
+test("Portfolio lists an invoice that the gateway paid without change", async () => {
+  await stage.chain.feed();
+  onTestFinished(async () => void (await stage.chain.dev("increaseTime", { seconds: 200 })));
+  const [{ page, confirm }, before] = [await visitInvoice("cake"), await held()];
+  await press(page, "Pay 4.50 USDM");
+  await confirm();
+  expect(await held()).toBe(before);
+  await sees((await visit("/portfolio")).page, "You paid 4.5 USDM for invoice cake");
+});
+
+test("Portfolio shows USDC from the other chain until it arrives", async () => {
+  const sender = await stage.chain.addressOf("minter");
+  const data = JSON.stringify({ denom: "uusdc", amount: "1000000000", sender, receiver: sender });
+  const attributes = Object.entries({
+    packet_data_hex: Buffer.from(data).toString("hex"),
+    packet_src_channel: "channel-1",
+    packet_sequence: "1",
+  }).map(([key, value]) => ({ key, value }));
+  const events = [
+    { type: "ibc_transfer", attributes: [] },
+    { type: "send_packet", attributes },
+  ];
+  const page = await stage.open(PURCHASE, {
+    prepare: (blank) => pretendIssuer(blank, stage.chain, [], events),
+  });
+  await sees(page, "On its way");
+  await page.goto(`${stage.url}/portfolio`);
+  await sees(page, /1,000 USDC to .*, from Noble/);
+  events.push({ type: "acknowledge_packet", attributes });
+  await page.getByText("from Noble").waitFor({ state: "detached" });
+});

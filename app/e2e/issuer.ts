@@ -3,7 +3,7 @@
 
 import { Tx } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
-import type { NetworkFile } from "mars-sdk";
+import type { Event, NetworkFile } from "mars-sdk";
 import { fromBase64, toBase64 } from "mars-sdk/wire";
 import type { Page } from "playwright-core";
 import { channel, clientOf, message } from "../../sdk/test/protobuf";
@@ -38,10 +38,15 @@ const ANSWERS: Record<string, Uint8Array> = {
   Simulate: message([1, message([2, 100_000])]),
 };
 
-type Call = { id: number; params?: { path?: string; tx?: string } };
+type Call = { id: number; params?: { path?: string; tx?: string; query?: string } };
 
-/** Shows the page both chains. Adds the transfers that it signs to `signed`. */
-export async function pretendIssuer(page: Page, chain: Chain, signed: MsgTransfer[]): Promise<void> {
+/** Shows the page both chains. Adds the transfers that it signs to `signed`. Searches on Noble find `events`. */
+export async function pretendIssuer(
+  page: Page,
+  chain: Chain,
+  signed: MsgTransfer[],
+  events: Event[] = [],
+): Promise<void> {
   await page.route(`${chain.rpc}/**`, async (route) => {
     const calls: Call[] = [route.request().postDataJSON()].flat();
     const tx = calls.find(({ params }) => params?.tx)?.params?.tx;
@@ -56,7 +61,10 @@ export async function pretendIssuer(page: Page, chain: Chain, signed: MsgTransfe
       const chainId = route.request().url().includes("noble") ? "noble-1" : "mars-local-1";
       const json = JSON.parse((await response.text()).replaceAll("mars-local-1", chainId));
       for (const reply of [json].flat()) {
-        const value = ANSWERS[calls.find(({ id }) => id === reply.id)?.params?.path?.split("/")[2] ?? ""];
+        const { path, query } = calls.find(({ id }) => id === reply.id)?.params ?? {};
+        if (chainId === "noble-1" && events.some(({ type }) => query?.startsWith(type)))
+          reply.result.txs = [{ hash: "00", height: "1", tx_result: { code: 0, events } }];
+        const value = ANSWERS[path?.split("/")[2] ?? ""];
         if (value) Object.assign(reply.result.response, { code: 0, value: toBase64(value) });
       }
       await route.fulfill({ response, json });

@@ -110,3 +110,8 @@ test("an invoice is named without the mark of its details", () => {
     "You paid 4.5 USDM for invoice a._d1 of shop no. 1",
   );
 });
+
+test("the gateway pays for the owner of the order", () => {
+  expect(payment({ payer: "mars1gateway", refund_to: "mars1me" })).toMatch(/^You paid/);
+  expect(payment({ payer: "mars1carol", refund_to: "mars1me" })).toMatch(/^…carol paid/);
+});

@@ -16,6 +16,7 @@ type Formatters = {
   whom: (address?: string) => string;
   /** Whether it is the reader, for the form of a verb. */
   person: (address?: string) => "you" | "other";
+  isGateway: (address?: string) => boolean;
   sum: (asset: string | undefined, amount?: string) => string;
   usdm: (amount?: string) => string;
   xms: (amount?: string) => string;
@@ -218,9 +219,9 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     }),
   mars_merchant: (s) =>
     t('Shop {merchant}, "{name}", was set up', { merchant: s.merchant, name: `\u2068${s.name}\u2069` }),
-  mars_payment: (s, { who, usdm }) =>
+  mars_payment: (s, { who, isGateway, usdm }) =>
     t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
-      who: who(s.payer),
+      who: who(isGateway(s.payer) ? s.refund_to : s.payer),
       amount: usdm(s.usdm),
       invoice: invoiceName(s.invoice ?? ""),
       merchant: s.merchant,
@@ -306,6 +307,7 @@ export function describe(network: Network, events: Event[], you?: string): strin
     who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
     whom: (address = "") => (address === you ? t("you") : nameOf(network, address)),
     person: (address) => (address === you ? "you" : "other"),
+    isGateway: (address = "") => network.contractAt(address) === "gateway",
     sum: (asset = "", units) =>
       amount(
         asset.startsWith("native:")

@@ -41,9 +41,14 @@ export const loanSearch = (
 ): string =>
   `wasm-${name}.borrower='${borrower}' AND wasm-${name}._contract_address='${network.address("fixed-income")}'`;
 
-/** Find what an account sent, the tokens and coins that it received, and what happened to its loans. */
+/** Find what an account sent, the tokens and coins that it received, its orders, and what happened to its loans. */
 export const accountSearches = (network: Network, address: string): string[] => [
   ...["message.sender", "wasm.to", "transfer.recipient"].map((key) => `${key}='${address}'`),
+  ...(network.has("gateway")
+    ? [
+        `wasm-mars_gateway_order.owner='${address}' AND wasm-mars_gateway_order._contract_address='${network.address("gateway")}'`,
+      ]
+    : []),
   ...(network.has("fixed-income")
     ? [loanSearch(network, "mars_liquidated", address), loanSearch(network, "mars_repaid", address)]
     : []),

@@ -1,6 +1,6 @@
 // The same asset on different chains: "USDC on Noble".
 
-import { type Asset, assetKey, type Channel, type NetworkFile } from "mars-sdk";
+import { type Asset, assetKey, type Channel, type Network, type NetworkFile } from "mars-sdk";
 import { t } from "../i18n";
 import type { Backed } from "./dollars";
 
@@ -28,3 +28,11 @@ export const labelOf = (asset: Asset): string =>
 /** The asset's name in a link: `USDC`, or `USDC@noble-1`. */
 export const linkName = (asset: Asset): string =>
   isForeign(asset) ? `${asset.symbol}@${asset.chain.file.chain_id}` : asset.symbol;
+
+/** Whether forms may offer assets on other chains. */
+export const tradesAbroad = (network: Network): boolean =>
+  network.has("gateway") && Boolean(network.file.mars.chains?.length);
+
+/** The form that sells USDM for dollars on the chain that issues them. */
+export const sellLink = (network: Network): string =>
+  tradesAbroad(network) ? "/gateway?pay=USDM" : "/swap?pay=USDM&get=USDC";

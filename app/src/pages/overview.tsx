@@ -6,6 +6,7 @@ import { UsdmCard } from "../features/treasury/usdm-card";
 import { UsdmHistory } from "../features/treasury/usdm-history";
 import { t } from "../i18n";
 import { usdmMarket } from "../money/dollars";
+import { sellLink } from "../money/located";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import type { IconName } from "../ui/marks";
 import { Icon } from "../ui/marks";
@@ -77,7 +78,7 @@ function Overview() {
             <Link href="/mint" className="button main">
               {t("Get USDM")}
             </Link>
-            <Link href="/swap?pay=USDM&get=USDC" className="button">
+            <Link href={sellLink(network)} className="button">
               {t("Sell USDM")}
             </Link>
           </div>

@@ -5,7 +5,6 @@ import { formatRounded } from "../actions/preview";
 import { accountSearches } from "../chain/history";
 import { Connect } from "../features/account/connect";
 import { Funding } from "../features/account/funding";
-import { History } from "../features/activity/history";
 import { Answer } from "../features/figures/answer";
 import { PriceNotes } from "../features/figures/price-notes";
 import UnseenTokens from "../features/forms/unseen-tokens";
@@ -15,6 +14,7 @@ import { UsdmNotice } from "../features/treasury/usdm-card";
 import { t } from "../i18n";
 import { formatDollars, UNKNOWN } from "../money/amount";
 import { dollarValue } from "../money/dollars";
+import { sellLink, tradesAbroad } from "../money/located";
 import type { Holding } from "../portfolio/holdings";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
@@ -23,6 +23,8 @@ import { AssetMark } from "../ui/marks";
 import { Row } from "../ui/row";
 import { SheetButton } from "../ui/sheet-button";
 
+const History = lazy(async () => ({ default: (await import("../features/activity/history")).History }));
+const InFlight = lazy(() => import("../features/transfers/in-flight"));
 const Receive = lazy(() => import("../features/account/receive"));
 
 export default function Portfolio() {
@@ -76,6 +78,11 @@ function Yours({ address }: { address: string }) {
       <UsdmNotice />
       <div className="beside portfolio">
         <div className="slip stack">
+          {tradesAbroad(network) && (
+            <Suspense>
+              <InFlight />
+            </Suspense>
+          )}
           <Attention holdings={all} />
           <PriceNotes assets={[...assets.values()]} />
           {prices && total !== undefined && <Breakdown sections={sections} prices={prices} />}
@@ -83,7 +90,7 @@ function Yours({ address }: { address: string }) {
             <SheetButton name={t("Add funds")}>
               <Funding />
             </SheetButton>
-            <Link href="/swap?pay=USDM&get=USDC" className="button quiet">
+            <Link href={sellLink(network)} className="button quiet">
               {t("Sell USDM")}
             </Link>
           </div>
@@ -128,7 +135,9 @@ function Yours({ address }: { address: string }) {
           </p>
           <section className="slip">
             <h2>{t("Your history")}</h2>
-            <History queries={accountSearches(network, address)} pageSize={5} />
+            <Suspense>
+              <History queries={accountSearches(network, address)} pageSize={5} />
+            </Suspense>
           </section>
         </div>
       </div>

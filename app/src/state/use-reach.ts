@@ -1,5 +1,5 @@
 import type { Reach } from "../chain/reach";
-import type { Foreign } from "../money/located";
+import { type Foreign, tradesAbroad } from "../money/located";
 import { type Answered, useApp, useLoad } from "./hooks";
 
 /** The chains that the protocol's chain is connected to. */
@@ -14,7 +14,7 @@ export function useReach(wanted = true): Answered<Reach> {
 export function useForeignAssets(): Foreign[] | undefined {
   const app = useApp();
   const { network } = app.home ?? app;
-  const offered = network.has("gateway") && Boolean(network.file.mars.chains?.length);
+  const offered = tradesAbroad(network);
   const { value, error } = useReach(offered);
   return offered ? (value?.foreign ?? (error === undefined ? undefined : [])) : [];
 }
