@@ -1,4 +1,4 @@
-import { allSources, assetKey } from "mars-sdk";
+import { allSources, assetKey, type Simulation } from "mars-sdk";
 import type { SourceBaseOfAddr as PriceSource } from "mars-sdk/schema/oracle";
 import type { AssetEntry } from "mars-sdk/schema/treasury";
 import { listOf, t } from "../../i18n";
@@ -12,7 +12,7 @@ import {
 } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
-import { useAnswer, useApp } from "../../state/hooks";
+import { useAnswer, useAnswers, useApp } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 import { type Column, Table } from "../../ui/table";
 import { Source } from "../figures/source";
@@ -28,12 +28,25 @@ function sourceText(source: PriceSource): string {
     .reduce((first, next) => t("{first}, checked by: {next}", { first, next }));
 }
 
+function acceptance({ refusal }: Simulation<unknown>): string {
+  if (!refusal) return t("Yes");
+  return refusal.code === "paused" ? t("Paused") : t("No");
+}
+
 /** Every asset that the treasury holds or accepts, with its price. */
 export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
   const { network } = useApp();
   const prices = usePrices(held.map(({ asset }) => network.assetOf(asset))).value;
   const sources = useAnswer(allSources(network)).value?.sources ?? [];
-  const rows = held.map((entry) => ({ ...entry, price: prices?.get(assetKey(entry.asset)) }));
+  // Pauses, caps, limits and prices all decide, so the treasury is asked whether it would mint 1 USDM.
+  const trials = useAnswers(
+    held.map(({ asset }) => network.query("treasury", { required_for_mint: { asset, usdm: "1000000" } })),
+  );
+  const rows = held.map((entry, at) => ({
+    ...entry,
+    trial: trials[at]?.value?.simulation,
+    price: prices?.get(assetKey(entry.asset)),
+  }));
   const columns: Column<(typeof rows)[number]>[] = [
     { name: t("Asset"), text: ({ asset }) => network.assetOf(asset).symbol },
     {
@@ -67,7 +80,7 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
       },
     },
     { name: t("Cap"), number: true, text: ({ cap, decimals }) => formatExact(BigInt(cap), decimals) },
-    { name: t("Accepted"), text: ({ listed }) => (listed ? t("Yes") : t("No")) },
+    { name: t("Accepted"), text: ({ trial }) => (trial ? acceptance(trial) : UNKNOWN) },
   ];
   return (
     <section>

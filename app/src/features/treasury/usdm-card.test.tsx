@@ -71,3 +71,14 @@ test("the reserve's limits are shown if the treasury has any", () => {
   expect(page({ limits: null })).not.toContain("at most");
   expect(page(new Error("unknown variant `reserve_limits`"))).toBe(page({ limits: null }));
 });
+
+test.each([
+  ["Yes", { receipt: {} }],
+  ["Paused", { refusal: { code: "paused" } }],
+  ["No", { refusal: { code: "asset_cap" } }],
+  ["–", undefined],
+])("an asset is accepted only if the treasury would mint with it: %s", (word, simulation) => {
+  expect(shown(fixedPrice(), <Treasury />, { required_for_mint: { simulation } })).toContain(
+    `600,000 ${word} `,
+  );
+});
