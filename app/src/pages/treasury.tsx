@@ -29,7 +29,7 @@ export default function Treasury() {
         <div className="page">
           <section>
             <h1>{headline(backing)}</h1>
-            <Composition of={backing.holdings} />
+            <Composition of={backing} />
             <PriceNotes assets={backing.holdings.map(({ asset }) => asset)} />
             <dl className="facts-list narrow">
               <Surplus of={backing} />

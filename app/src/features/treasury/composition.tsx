@@ -1,9 +1,10 @@
-import { type AssetAmount, assetKey } from "mars-sdk";
+import { assetKey, type Backing } from "mars-sdk";
 import { listOf, t } from "../../i18n";
 import { percent, ratio } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { useAnswer, useApp } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
+import { soleCoin } from "./use-backing";
 
 const LEVELS = {
   stable: t("Stablecoins"),
@@ -13,15 +14,16 @@ const LEVELS = {
 };
 
 /** The assets on one bar: by risk class, or by name if their price is assumed. All must have a price. */
-export function Composition({ of }: { of: AssetAmount[] }) {
+export function Composition({ of: backing }: { of: Backing }) {
+  const { holdings } = backing;
   const { network } = useApp();
   const entries = useAnswer(network.query("treasury", { assets: {} })).value?.assets ?? [];
   const levels = new Map(entries.map(({ asset, level }) => [assetKey(asset), level]));
-  const prices = usePrices(of.map(({ asset }) => asset)).value;
-  const total = prices && dollarValue(of, prices);
-  if (!prices || !total) return null;
+  const prices = usePrices(holdings.map(({ asset }) => asset)).value;
+  const total = prices && dollarValue(holdings, prices);
+  if (!prices || !total || soleCoin(backing)) return null;
   const parts = (Object.keys(LEVELS) as (keyof typeof LEVELS)[]).map((level) => {
-    const held = of.filter(({ asset }) => levels.get(asset.key) === level);
+    const held = holdings.filter(({ asset }) => levels.get(asset.key) === level);
     const isAssumed = held.every(({ asset }) => prices.get(asset.key)?.fixed);
     const name = isAssumed ? listOf(held.map(({ asset }) => asset.symbol)) : LEVELS[level];
     return { level, name, worth: dollarValue(held, prices) ?? 0n };

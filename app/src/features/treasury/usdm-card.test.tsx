@@ -82,3 +82,10 @@ test.each([
     `600,000 ${word} `,
   );
 });
+
+test("a sole coin has no bar of shares", () => {
+  for (const page of [undefined, <Treasury key="page" />]) {
+    expect(shown(fixedPrice(), page)).not.toContain("USDC 100 %");
+    expect(shown(inspection("1"), page)).toContain("Stablecoins 100 %");
+  }
+});

@@ -110,7 +110,7 @@ function Proceeds(payout: Payout) {
 }
 
 function Assets({ backing }: Payout) {
-  const { holdings, owed, coverage, status, age } = backing;
+  const { owed, coverage, status, age } = backing;
   const assets = formatBacking(backing);
   const supply = format(owed, 6, 0);
   return (
@@ -131,7 +131,7 @@ function Assets({ backing }: Payout) {
                 coverage: percent(coverage),
               })}
       </p>
-      <Composition of={holdings} />
+      <Composition of={backing} />
       <div className="more">
         <Link href="/treasury">{t("All assets")}</Link>
         {status === "current" && age > 0 && (
