@@ -34,7 +34,7 @@ export async function story(page: Page, chain: AnyChain): Promise<void> {
   await page.getByLabel("Description").fill("Half as much again may leave.");
   await press(page, "Change parameters");
   await page.getByLabel("Daily redemption budget by supply").fill("15");
-  await sees(page, /Needs 10\s% of all XMS/);
+  await sees(page, /To pass, it needs 10\s% of all XMS/);
   await press(page, "Simulate");
   await sees(page, "This would succeed now.");
   await press(page, "Propose");

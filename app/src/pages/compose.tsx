@@ -221,7 +221,7 @@ function Edit({ draft, earlier, change }: EditProps) {
   );
 }
 
-/** The quorum, and the messages that raise it. */
+/** The proposer's threshold, the quorum, and the messages that raise the quorum. */
 function Weight({ messages }: { messages: ChainMessage[] }) {
   const { network } = useApp();
   const params = useAnswer(network.query("governance", { config: {} })).value?.params;
@@ -231,10 +231,14 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const numbers = listOf(weight.heavy_messages.map(String));
   return (
     <p>
+      {t("To propose, you need the votes of {share} of all XMS.", { share: percent(params.threshold) })}{" "}
       {weight.heavy ? (
-        rich("<b>Needs {needs} of all XMS</b> and a majority of the circulating votes.", { needs })
+        rich(
+          "<b>To pass, it needs {needs} of all XMS in favor</b> and a majority of the circulating votes.",
+          { needs },
+        )
       ) : (
-        <b>{t("Needs {needs} of all XMS.", { needs })}</b>
+        <b>{t("To pass, it needs {needs} of all XMS in favor.", { needs })}</b>
       )}{" "}
       {numbers !== "" &&
         t("{count, plural, one {Message {numbers} raises} other {Messages {numbers} raise}} the quorum.", {

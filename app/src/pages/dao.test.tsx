@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { Route } from "wouter";
-
 import { execute } from "../test/messages";
 import { textOf } from "../test/render";
+import Compose from "./compose";
 import Dao from "./dao";
 import Proposal from "./proposal";
 
@@ -122,4 +122,14 @@ test("fee income includes exits where the treasury counts them", () => {
     "From minting $2.00 From exits $3.00",
   );
   expect(page()).toContain("From minting $2.00 Next payout");
+});
+
+test("a new proposal tells the proposer's threshold from the quorum", () => {
+  const governance = {
+    config: { params: { threshold: 25, quorum: 250 } },
+    weight: { heavy: false, heavy_messages: [] },
+  };
+  expect(textOf(<Compose />, { answers: { governance }, now })).toContain(
+    "To propose, you need the votes of 0.25 % of all XMS. To pass, it needs 2.5 % of all XMS in favor.",
+  );
 });
