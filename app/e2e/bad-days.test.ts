@@ -78,6 +78,17 @@ describe.each([1, 2] as const)("stage %i", (number) => {
       await stage.closePages();
     });
 
+  test("only a measured price gives a mint slippage, and BTC at its cap is not accepted", async () => {
+    const page = await stage.open("/mint?pay=1000USDC&way=mint");
+    await sees(page, /Mint [\d,.]+ USDM/);
+    expect(await page.getByText(/^(Slippage tolerance|Minimum received)$/).count()).toBe(
+      number === 1 ? 0 : 2,
+    );
+    const treasury = await stage.open("/treasury");
+    for (const name of [/^USDC .* Yes$/, /^BTC .* No$/]) await treasury.getByRole("row", { name }).waitFor();
+    await stage.closePages();
+  });
+
   describe.each(DAYS[number])("$name", (day) => testDay(number, day));
 });
 

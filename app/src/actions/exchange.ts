@@ -69,6 +69,8 @@ export type Outcome = Terms & {
   waits?: AssetAmount[];
   /** The quote came with dollar values, and `warning` accounts for them. */
   valued?: boolean;
+  /** It pays at least what it shows or fails, so no slippage tolerance applies. */
+  exact?: boolean;
   /** Text of the button, where it says more than the verb and the amount. */
   label?: string;
   calls(deadline: number): Message[];

@@ -148,3 +148,10 @@ test("an owner on the wrong chain is refused", () => {
   );
   expect(() => calls(600)).toThrow("is not an account on mars-test-1");
 });
+
+test("an order to mint at a fixed price demands the amount that it shows", () => {
+  const quote = { ...mint, action: { mint: { min_out: "985" } }, fixed: [usdc] };
+  expect(outcomeFor(farUsdc, usdm, quote)?.calls(100)).toMatchObject([
+    { memo: expect.stringContaining('"min_out":"990"') },
+  ]);
+});

@@ -24,7 +24,7 @@ import { RELAY_TIME } from "./channels";
 import type { Fact, Outcome, Trading } from "./exchange";
 import { formatRounded } from "./preview";
 import { joinWarnings } from "./price-limits";
-import { outcomeOf, previewsOf, requestOf } from "./trade";
+import { exactIfFixed, outcomeOf, previewsOf, requestOf } from "./trade";
 
 /** The wallet's own word for its addresses: on this chain, and on the chain of the asset to get. */
 export type Addresses = { owner: string; receiver: string };
@@ -98,6 +98,7 @@ const plainTransfer = ({ pay, get, addresses }: Crossing, foreign: Foreign): Quo
       gets: [{ asset: get, amount }],
       facts: deliveryFacts(addresses),
       valued: true,
+      exact: true,
       label: t("Send {amount}", { amount: formatRounded(paid) }),
       calls: (signedBy) =>
         addresses
@@ -141,7 +142,11 @@ function throughGateway(network: Network, { pay, get, addresses, way }: Crossing
   ): Outcome => {
     const { facts, ...rest } = outcomeOf(network, { ...quote, calls: [] }, "pay");
     const paid = { asset: pay, amount: quote.pays.amount };
-    return {
+    const order = (action: GatewayAction): Outcome["calls"] =>
+      addresses
+        ? orderCalls(network, paid, action, addresses.owner, { asset: get, receiver: addresses.receiver })
+        : () => [];
+    const quoted: Outcome = {
       ...rest,
       pays: [paid],
       gets: quote.gets.map(({ amount }) => ({ asset: get, amount })),
@@ -149,13 +154,9 @@ function throughGateway(network: Network, { pay, get, addresses, way }: Crossing
       facts: [...facts.map(({ source, ...fact }) => fact), ...deliveryFacts(addresses)],
       order: quote.way,
       warning: joinWarnings(warning, betterHere(network, quote, direct)),
-      calls: addresses
-        ? orderCalls(network, paid, quote.action, addresses.owner, {
-            asset: get,
-            receiver: addresses.receiver,
-          })
-        : () => [],
+      calls: order(quote.action),
     };
+    return exactIfFixed(quoted, quote, (min_out) => order({ mint: { min_out } }));
   };
 
   return {

@@ -149,3 +149,31 @@ test.each<[string, string, Way | undefined, boolean]>([
   const chain = { query: () => Promise.reject(new Error("no quote")) };
   expect(await capped?.({ ...assets, side: "pay", amount: 1_000_000n, tolerance: 50n }, chain)).toBe(lowered);
 });
+
+test.each([
+  ["mint", true, true],
+  ["mint", false, undefined],
+  ["swap", true, undefined],
+] as const)("a %s (fixed price: %s) shows its minimum, or signs the whole amount", (way, fixed, exact) => {
+  const ways = { quotes: [appraised({ way, fixed: fixed ? [pays.asset] : [] })], unavailable: [] };
+  const typed = {
+    side: "pay",
+    amount: pays.amount,
+    pay: pays.asset,
+    get: network.asset("USDM"),
+    tolerance: 50n,
+  } as const;
+  const shown = trade(network, [], { way, choose() {} }).trade?.read(ways, typed)[0]?.outcome;
+  expect(shown?.exact).toBe(exact);
+  expect(shown?.facts.some(({ name }) => name === "Minimum received")).toBe(!exact);
+  const whole = {
+    contract: "mars1treasury",
+    msg: { mint: { min_out: "300000000", deadline: 9 } },
+    funds: [{ denom: "sats", amount: "1000000" }],
+  };
+  expect(shown?.calls(9)).toEqual(exact ? [whole] : quote.calls);
+});
+
+test("a payment that mints at a fixed price keeps its own calls", () => {
+  expect(outcome({ way: "mint", fixed: [pays.asset] }).calls(9)).toBe(quote.calls);
+});

@@ -12,7 +12,7 @@ import type {
   Way,
   Ways,
 } from "mars-sdk";
-import { assetKey, chooseWay, compareWays, lossLimit, mapQuery } from "mars-sdk";
+import { assetKey, chooseWay, compareWays, lossLimit, mapQuery, pay } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
@@ -35,6 +35,8 @@ export const WAY_VERBS: Record<Way, string> = {
   redeem: t("Redeem"),
   swap: t("Swap"),
 };
+
+const MINIMUM = t("Minimum received");
 
 export const requestOf = ({ side, ...rest }: Input): TradeRequest => ({ ...rest, exact: side });
 
@@ -65,7 +67,11 @@ export function trade(
       quote: compareWays,
       request: (typed) => ({ ...requestOf(typed), ...(miner && { miner }) }),
       read: (ways: Ways<TradeQuote & Appraisal>, { side }) =>
-        previewsOf(ways, way, (quote, warning) => ({ ...outcomeOf(network, quote, side), warning })),
+        previewsOf(ways, way, (quote, warning) =>
+          exactIfFixed({ ...outcomeOf(network, quote, side), warning }, quote, (min_out) => (deadline) => [
+            pay(network.address("treasury"), quote.pays, { mint: { min_out, deadline } }),
+          ]),
+        ),
     },
     // The treasury is also asked directly: the package never queues, Max needs the mint limit, and an exit must not
     // depend on pools or prices.
@@ -139,7 +145,7 @@ export function outcomeOf(
   facts.push(
     side === "get" && way === "swap"
       ? { name: t("Maximum paid"), value: formatAmount(quote.maxPaid) }
-      : { name: t("Minimum received"), value: quote.minReceived.map(formatAmount).join(" + ") },
+      : { name: MINIMUM, value: quote.minReceived.map(formatAmount).join(" + ") },
   );
   return {
     pays: [pays],
@@ -155,6 +161,17 @@ export function outcomeOf(
           }),
     calls: (deadline) => (Array.isArray(calls) ? calls : calls(deadline)),
   };
+}
+
+/** A mint at a fixed price cannot slip. It shows no minimum, and demands the whole amount through `mintCalls`. */
+export function exactIfFixed(
+  outcome: Outcome,
+  { way, pays, gets: [got], fixed }: Omit<TradeQuote, "calls">,
+  mintCalls: (minimum: string) => Outcome["calls"],
+): Outcome {
+  if (way !== "mint" || !got || !fixed?.some(({ key }) => key === pays.asset.key)) return outcome;
+  const facts = outcome.facts.filter(({ name }) => name !== MINIMUM);
+  return { ...outcome, facts, exact: true, calls: mintCalls(`${got.amount}`) };
 }
 
 function price(paid: AssetAmount, got: AssetAmount): string {

@@ -100,11 +100,12 @@ export function ExchangeForm({
   const checked = exchange.atPar ? valued && outcome : outcome;
   const possible = problem === undefined && exchange.missing === undefined ? checked : undefined;
   const rehearsal = useRehearsal(gate || busy(step) ? undefined : possible?.calls);
+  const slips = !exchange.fixedTolerance && !outcome?.exact;
   const closed =
     Boolean(gate) ||
     possible === undefined ||
     stale ||
-    readTolerance(it.tolerance).problem !== undefined ||
+    (slips && readTolerance(it.tolerance).problem !== undefined) ||
     rehearsal.failure !== undefined ||
     !agreed;
   const review = (event: FormEvent) => {
@@ -248,7 +249,7 @@ export function ExchangeForm({
           <>
             <Facts
               of={outcome}
-              tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
+              tolerance={slips ? it.tolerance : undefined}
               set={(text) => {
                 it.setTolerance(text);
                 agree(false);
