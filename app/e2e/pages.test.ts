@@ -105,3 +105,14 @@ test("a page whose script cannot be loaded says so, and the others still work", 
   await sees(page, PAGES["/treasury"]);
   stage().faults.length = 0;
 });
+
+test("the trade form is centered under its tabs, with its notes below", async () => {
+  const page = await stage().open("/mint?pay=100USDC");
+  await sees(page, "Mint 100 USDM");
+  const box = (part: string): Promise<DOMRect> =>
+    page.locator(`main ${part}`).evaluate((element) => element.getBoundingClientRect().toJSON());
+  const [tabs, form, notes] = [await box(".lead .tabs"), await box("form"), await box(".limits")];
+  expect(form.left + form.right).toBe(1280);
+  expect([tabs.left, notes.left]).toEqual([form.left, form.left]);
+  expect(notes.top).toBeGreaterThan(form.bottom);
+});

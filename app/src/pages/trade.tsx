@@ -133,7 +133,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
   );
   if (crosses && pay && get) {
     return (
-      <>
+      <div className="trade">
         {lead}
         <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
           <CrossingForm
@@ -145,11 +145,11 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
             search={search}
           />
         </Suspense>
-      </>
+      </div>
     );
   }
   return (
-    <>
+    <div className="trade">
       {lead}
       {unreachable && (
         <p className="band">{t("The other chain is not available, so this form trades only on this one.")}</p>
@@ -213,7 +213,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
           )}
         </section>
       </div>
-    </>
+    </div>
   );
 }
 
