@@ -54,8 +54,15 @@ test("a buyer sees the price in pesos, mints to pay, and is led back to the shop
   expect(await back.getAttribute("href")).toBe("https://xn--caf-dma.example/orders/4");
   expect(await violations(buyer)).toEqual([]);
   await till.reload();
-  await sees(till, "100.00 USDM paid");
+  await sees(till, "Paid 1,710.00 MXN 100.00 USDM");
   for (const page of [buyer, till]) for (const text of ["1,710.00 MXN", "mesa 4"]) await sees(page, text);
+  await press(till, "Next customer");
+  await till
+    .getByRole("listitem")
+    .filter({ hasText: /1,710.00 MXN 100.00 USDM.*mesa 4/ })
+    .waitFor();
+  const refund = await till.getByRole("button", { name: "Refund" }).boundingBox();
+  expect(refund && refund.x + refund.width).toBeLessThan(360);
 });
 
 test("a till does not charge at an old rate, whether typed or from a source", async () => {
@@ -81,4 +88,73 @@ test("a till does not charge at an old rate, whether typed or from a source", as
     await press(till, remedy);
   }
   await sees(till, "600 JPY = 5.00 USDM");
+});
+
+const marsd = async (line: string) => (await stage().chain.marsd(...line.split(" "))).trim();
+
+async function invoiceLink(): Promise<string> {
+  await marsd("tx payments open Cafe --till voter --from staker --yes");
+  return marsd(`invoice 4.5USDM --merchant 1 --id tea --till voter --page ${stage().url}/ --quiet`);
+}
+
+test("a till shows no code while payments are paused", async () => {
+  const till = await tillIn("MXN");
+  await type(till, "MXN per USDM", "18");
+  await type(till, "Price in MXN", "90");
+  await press(till, "Charge");
+  await till.locator(".qr").waitFor();
+  await marsd("tx payments pause pay --from guardian --yes");
+  await sees(till, "Shop payments are paused");
+  expect(await till.locator(".qr").count()).toBe(0);
+  await press(till, "Hide");
+  await type(till, "Price in MXN", "90");
+  expect(await canCharge(till)).toBe(false);
+});
+
+test("Keplr's app gets an invoice that was pasted, though it unescapes the link first", async () => {
+  const page = await stage().open("/pay", { wallet: null, width: 360 });
+  await type(page, "Payment link", await invoiceLink());
+  await press(page, "Open");
+  await page.getByText("Skip to content").press("Enter");
+  const { search } = new URL((await page.getByText("Open in the Keplr app").getAttribute("href")) ?? "");
+  const inKeplr = await stage().open(new URLSearchParams(decodeURIComponent(search)).get("url") ?? "");
+  await sees(inKeplr, "Cafe (shop 1) asks for");
+  expect(inKeplr.url()).toBe(page.url());
+});
+
+test("a buyer with USDC starts with it, and no tab offers a payment that is in flight", async () => {
+  const link = await invoiceLink();
+  await marsd("dev set-balance minter 10MARS,10USDC");
+  const first = await stage().open("/");
+  await sees(first, "Your history");
+  await first.goto(link);
+  const second = await first.context().newPage();
+  second.setDefaultTimeout(90_000);
+  await second.goto(link);
+  await sees(second, "You pay");
+
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await first.context().route(`${stage().chain.rpc}/`, async (route) => {
+    if (route.request().postData()?.includes("broadcast_tx")) await released;
+    await route.continue();
+  });
+  await sign(first, "Pay 4.50 USDM");
+  for (const tab of [first, second]) {
+    await sees(tab, "Wait for a block");
+    expect(await tab.getByText("You pay").count()).toBe(0);
+  }
+  release();
+  await sees(first, /by you, with 4\.\d+ USDC/);
+  await sees(second, "Paid 4.50 USDM");
+});
+
+test("a request for another network fills in nothing", async () => {
+  const page = await stage().open(
+    `/send?pay=5USDM&to=${await stage().chain.addressOf("trader")}&chain=mars-1`,
+  );
+  await sees(page, "This payment is for another network");
+  expect(await page.locator("form").count()).toBe(0);
 });

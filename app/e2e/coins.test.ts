@@ -18,6 +18,7 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
 
   const phone = await stage().open("/send", visitor);
   await sees(phone, "You need a coin for network fees.");
+  await press(phone, "Add funds");
   const newcomer = await phone.locator("main .note .address").innerText();
   const shop = await stage().open("/mint?pay=100USDC");
   await sign(shop, "Mint 100 USDM");
@@ -38,7 +39,7 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   await press(phone, "Pay 4.50 USDM");
   await phone.getByRole("dialog").getByText("Bakery").waitFor();
   await press(phone, "Confirm");
-  await sees(shop, "4.50 USDM paid");
+  await sees(shop, "Paid 4.50 USDM");
 
   await phone.goto(`${stage().url}/swap?pay=10USDM&get=XMS&way=swap`);
   await sign(phone, "Swap 10 USDM");

@@ -73,16 +73,16 @@ test("a shop asks for USDM and gets it, though the invoice is hidden and the buy
   await pick(buyer, "You pay", "XMS");
   await sees(buyer, "Maximum paid");
   const button = await buyer.getByRole("button", { name: "Pay 4.50 USDM", disabled: false }).boundingBox();
-  const bar = await buyer.getByRole("navigation").boundingBox();
-  expect(button && bar && bar.y - button.y - button.height).toBeGreaterThanOrEqual(0);
+  expect(button && button.y + button.height).toBeLessThanOrEqual(740);
+  expect(await buyer.getByRole("navigation").count()).toBe(0);
   await sign(buyer, "Pay 4.50 USDM");
   await sees(buyer, /Paid on .+ by you, with 18\.\d+ XMS/);
-  await buyer.getByRole("status").getByText("Mars Cafe").waitFor();
+  await sees(buyer, "Mars Cafe (shop 1)Paid 4.50 USDM");
   await sees(till, "The hidden invoice for 4.50 USDM was paid.");
   await press(till, "Show the receipt");
-  await sees(till, "4.50 USDM paid");
+  await sees(till, "Paid 4.50 USDM");
   await press(till, "Next customer");
-  await till.getByRole("cell", { name: "4.50", exact: true }).waitFor();
+  await till.getByRole("listitem").getByText("4.50 USDM").waitFor();
   expect(await till.locator(".till").innerText()).not.toContain("4.50");
 });
 
@@ -90,7 +90,7 @@ test("a stranger's shop with the key and name of a till does not capture it", as
   const { chain } = stage();
   const [owner, stranger] = [await chain.addressOf("minter"), await chain.addressOf("trader")];
   const till = await stage().open("/till");
-  await till.getByText("The shop belongs to another wallet").click();
+  await till.getByText("Join a shop as staff").click();
   const key = await till.getByText(/^0[23][0-9a-f]{64}$/).innerText();
   const payments = (...words: string[]) => chain.marsd("tx", "payments", ...words, "--yes");
   await payments("open", "Mars Cafe", "--till", key, "--from", "trader");

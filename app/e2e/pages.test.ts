@@ -22,7 +22,7 @@ const PAGES = {
   "/treasury": "accounting invariants hold",
   "/notes": "Nobody has provided USDM yet",
   "/membership": "You have none yet.",
-  "/pay": "Pay a shop",
+  "/pay": "Scan to pay",
   "/till": "Name of a new shop",
   "/launch": "If nobody launches",
   "/sale": "for everyone.",

@@ -96,7 +96,7 @@ test("a German till keeps its invoice over a reload, and a phone is led to Keplr
   const buyer = await stage.open(deep.searchParams.get("url")?.slice(stage.url.length) ?? "", { width: 360 });
   await pick(buyer, "You pay", "USDC");
   await sign(buyer, "Pay 4.50 USDM");
-  await sees(till, "4,50 USDM paid");
+  await sees(till, "Paid 4,50 USDM");
 });
 
 test("a pruned node without index and batches works, and the app says what it lacks", async () => {

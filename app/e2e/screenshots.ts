@@ -6,19 +6,13 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 
 import { addressOn } from "../src/actions/addresses";
-import es from "../src/i18n/catalogs/es.json";
-import zh from "../src/i18n/catalogs/zh.json";
 import { press, sees, type } from "./act";
 import { createDrop } from "./drop";
+import { type Say, speaker } from "./languages";
 import { openBridge, pretendOrbit } from "./orbit";
 import { Stage } from "./stage";
 
 const folder = process.env.SCREENSHOTS ?? "";
-
-const CATALOGS: Record<string, Record<string, string>> = { "en-US": {}, "es-ES": es, "zh-CN": zh };
-
-/** A label in the language of the page. */
-type Say = (text: string) => string;
 
 type Shot = {
   name: string;
@@ -221,9 +215,9 @@ async function rewind(): Promise<void> {
   complete = await stage.chain.dev("snapshot");
 }
 
-test.each(Object.keys(CATALOGS))("%s", { timeout: 900_000 }, async (locale) => {
+test.each(["en-US", "es-ES", "zh-CN"])("%s", { timeout: 900_000 }, async (locale) => {
   const english = locale === "en-US";
-  const say: Say = (text) => (CATALOGS[locale]?.[text] ?? text).replace("{to}", "Orbit");
+  const say: Say = (text) => speaker(locale)(text, { to: "Orbit" });
   const connected = await stage.open("/", { locale });
   for (const { name, path, ready, anonymous, open } of SHOTS) {
     const page = anonymous ? await stage.open(path, { locale, wallet: null }) : connected;

@@ -68,10 +68,7 @@ test("a payment that moves the price must be confirmed", async () => {
   expect(await disabled(buyer, pay)).toBe(true);
   await buyer.getByLabel("Pay anyway").check();
   await sign(buyer, pay);
-  await sees(till, "100,000.00 USDM paid");
-
-  const [download] = await Promise.all([till.waitForEvent("download"), press(till, "Save Payments as CSV")]);
-  expect(await readFile(await download.path(), "utf8")).toMatch(/,100000,.* BTC,/);
+  await sees(till, "Paid 100,000.00 USDM");
 
   // A device without a till key saves the same statement as marsd.
   const accountant = await stage().open("/till", { wallet: { account: "trader" } });

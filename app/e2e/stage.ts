@@ -1,5 +1,8 @@
 import type { ChildProcess } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { accessSync, constants } from "node:fs";
+import { rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
@@ -50,7 +53,7 @@ export async function deployedChain(ports?: Ports): Promise<Chain> {
   return chain;
 }
 
-type AnyChain = {
+export type AnyChain = {
   rpc: string;
   /** Nodes of other chains that the app may ask. */
   others?: string[];
@@ -61,15 +64,21 @@ type AnyChain = {
 export class Stage<C extends AnyChain = Chain> {
   readonly chain: C;
   readonly url: string;
+  /** The same app under a host name, which passkeys need. */
+  readonly namedUrl: string;
+  /** The file that the browser's camera plays. */
+  readonly camera: string;
   private readonly app: ChildProcess | undefined;
   private readonly browser: Browser;
   private readonly contexts: BrowserContext[] = [];
   /** Console errors, and requests to any other server than the app and its node. */
   readonly faults: string[] = [];
 
-  private constructor(chain: C, url: string, browser: Browser, app?: ChildProcess) {
+  private constructor(chain: C, url: string, browser: Browser, camera: string, app?: ChildProcess) {
     this.chain = chain;
     this.url = url;
+    this.namedUrl = url.replace("127.0.0.1", "localhost");
+    this.camera = camera;
     this.browser = browser;
     this.app = app;
   }
@@ -82,8 +91,14 @@ export class Stage<C extends AnyChain = Chain> {
 
   /** With a chain and an app that run already. */
   static async of<C extends AnyChain>(chain: C, url: string, app?: ChildProcess): Promise<Stage<C>> {
-    const browser = await chromium.launch({ executablePath: browserPath(), args: BROWSER_ARGUMENTS });
-    return new Stage(chain, url, browser, app);
+    const camera = join(tmpdir(), `mars-camera-${randomUUID()}.y4m`);
+    const args = [
+      ...BROWSER_ARGUMENTS,
+      "--use-fake-device-for-media-stream",
+      `--use-file-for-fake-video-capture=${camera}`,
+    ];
+    const browser = await chromium.launch({ executablePath: browserPath(), args });
+    return new Stage(chain, url, browser, camera, app);
   }
 
   /** Opens a page as a new visitor, whose wallet is already connected. */
@@ -107,7 +122,7 @@ export class Stage<C extends AnyChain = Chain> {
     });
     page.on("pageerror", (error) => this.faults.push(error.message));
     page.on("request", (request) => {
-      const known = [this.url, this.chain.rpc, ...(this.chain.others ?? [])];
+      const known = [this.url, this.namedUrl, this.chain.rpc, ...(this.chain.others ?? [])];
       const own = known.some((address) => request.url().startsWith(address));
       if (!own && !request.url().startsWith("blob:")) this.faults.push(`a request to ${request.url()}`);
     });
@@ -119,7 +134,7 @@ export class Stage<C extends AnyChain = Chain> {
       await page.addInitScript({ path: join(inject("stage"), "wallet.js") });
     }
     await prepare?.(page);
-    await page.goto(this.url + path);
+    await page.goto(new URL(path, this.url).href);
     return page;
   }
 
@@ -129,6 +144,7 @@ export class Stage<C extends AnyChain = Chain> {
 
   async end(): Promise<void> {
     await this.browser.close();
+    await rm(this.camera, { force: true });
     await stop(this.app);
     await this.chain.stop();
   }

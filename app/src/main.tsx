@@ -8,6 +8,7 @@ import { language } from "./i18n/language";
 import { guardFromTranslators } from "./i18n/page-translators";
 import { PAGES } from "./navigation";
 import { openApp } from "./open-app";
+import { unpackLink } from "./packed-link";
 import { ListedAssets } from "./shell/listed-assets";
 import { Shell } from "./shell/shell";
 import { AppContext } from "./state/hooks";
@@ -15,8 +16,16 @@ import { Boundary, Broken } from "./ui/boundary";
 
 const root = document.getElementById("app");
 if (root === null) throw new Error("index.html has no element #app");
-// Payment links lead to the first page, so that they are short and valid for every page that knows them.
-if (location.hash.startsWith("#pay=")) history.replaceState(null, "", `/pay${location.hash}`);
+
+function followLink(): void {
+  const url = unpackLink(new URL(location.href));
+  // Payment links lead to the first page, so that they are short and valid for every page that knows them.
+  if (url.hash.startsWith("#pay=")) url.pathname = "/pay";
+  if (url.href !== location.href) history.replaceState(null, "", url);
+}
+
+followLink();
+addEventListener("hashchange", followLink);
 document.documentElement.lang = language;
 guardFromTranslators(root);
 // Loads the page beside the network file. If that fails, the error boundary reports it.
@@ -31,6 +40,7 @@ async function start(): Promise<ReactNode> {
   if (!response.ok) throw new Error(await response.text());
   const app = openApp((await response.json()) as NetworkFile);
   app.link.restore();
+  document.addEventListener("visibilitychange", () => document.hidden || app.live.wake());
   return (
     <AppContext value={app}>
       <ListedAssets>

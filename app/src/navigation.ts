@@ -86,7 +86,7 @@ export const PAGES: PageEntry[] = [
   entry("/pay", t("Pay a shop"), () => import("./pages/pay"), {
     needs: "payments",
     group: "money",
-    about: t("Open the link of an invoice"),
+    about: t("Scan an invoice, or open its link"),
   }),
   entry("/till", t("Till"), () => import("./pages/till"), {
     needs: "payments",

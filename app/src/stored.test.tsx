@@ -8,8 +8,10 @@ import { ReturnList } from "./features/hyperlane/return-list";
 import { useReturns } from "./features/hyperlane/use-returns";
 import { storedSales } from "./features/payments/sales";
 import { storedTill, TillSetup } from "./features/payments/till-setup";
+import { Tills } from "./features/payments/tills";
 import Compose from "./pages/compose";
 import Till from "./pages/till";
+import BackupNotice from "./shell/backup-notice";
 import { Footer } from "./shell/footer";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
@@ -18,6 +20,7 @@ import first from "./test/stored/0.16.0.json";
 import addedIn18 from "./test/stored/0.18.0.json";
 import addedIn19 from "./test/stored/0.19.0.json";
 import { WalletLink } from "./wallet/link";
+import { passkeyWallet } from "./wallet/passkey/wallet";
 import { chosenAccount } from "./wallet/test-account";
 import { Transactions } from "./wallet/transactions";
 
@@ -133,7 +136,7 @@ describe("0.18.0", () => {
     const text = textOf(<Till />, atTill);
     expect(text).toContain("The hidden invoice for 2.00 USDM can still be paid");
     expect(text).toMatch(
-      /5.00 USDM Price 85.50 MXN .* 17.1 MXN .* 3 tacos .* mesa-4 .* cafe.example Scan it/,
+      /85.50 MXN 5.00 USDM Scan it.* 17.1 MXN .* 3 tacos .* mesa-4 .* cafe.example/,
     );
   });
 
@@ -172,4 +175,23 @@ test("0.19.0: returns from Ethereum", async () => {
   const text = textOf(<Returns route={route} />, scene);
   expect(text).toMatch(/3 USDM .* whether it was sent.* 2 USDM .* 0xb2b2.* 1 USDM arrived/);
   expect(text).not.toContain("2 USDM arrived");
+});
+
+test("0.19.0: a passkey wallet, which urges a backup above 100 USDM until it has one", async () => {
+  const address = "mars16yy67pj7ncthhpmfmyascn2qp2al0g0e60veav";
+  const notice = (balance: string) =>
+    textOf(<BackupNotice address={address} />, { ...scene, answers: { usdm: { balance: { balance } } } });
+  restore();
+  expect(notice("100000000")).toBe("");
+  expect(notice("100000001")).toContain("Back up your wallet");
+  restore(addedIn19);
+  expect(notice("100000001")).toBe("");
+  expect((await passkeyWallet(network).getKey("")).bech32Address).toBe(address);
+});
+
+test("0.19.0: the names of staff phones", () => {
+  restore(addedIn19);
+  const merchant = { details: { name: "Mars Cafe", keys: [`02${"1".repeat(64)}`] } };
+  const text = textOf(<Tills merchant={1} />, { ...scene, answers: { payments: { merchant } } });
+  expect(text).toContain("1111-1111 Night shift");
 });

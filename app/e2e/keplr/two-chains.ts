@@ -1,17 +1,20 @@
-// A newcomer with nothing but USDC on another chain, on the two real chains of `scripts/start --engine marschaind`.
-// The tests are the chapters of one story.
+// Newcomers on the two real chains of `scripts/start --engine marschaind`: one with nothing but USDC on another chain,
+// and others with nothing but a phone. The tests are the chapters of one story.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { ChainInfo } from "@keplr-wallet/types";
 import { TxBody } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
 import { latestBlock, Mars, type NetworkFile, parseLink, parseUnits } from "mars-sdk";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { chainInfo } from "../../src/wallet/chain-info";
 import { pick, press, sees, sign, type } from "../act";
+import { phoneStory } from "../phone";
 import { call, repository, stop } from "../processes";
 import { Stage } from "../stage";
 import { openKeplr } from "./extension";
@@ -125,7 +128,7 @@ test("pays an invoice without any account on the Mars chain", async () => {
     await reload();
     expect(await page.getByRole("button", { name: /^(Pay|Continue)/ }).count()).toBe(0);
   });
-  await sees(page, "You paid 4.50 USDM for invoice coffee");
+  await sees(page, "Paid 4.50 USDM");
   await sees(page, "by you");
   expect([await usdc(), await usdm()]).toEqual([before - 4_500_000n - fee, 0n]);
 });
@@ -165,6 +168,29 @@ test("keeps USDM on the other chain, and exits from there", async () => {
   expect(await usdc()).toBe(before + 199_900_000n - fee);
 });
 
+test.each(["en-US", "es-MX", "zh-CN"])(
+  "a phone pays a till, and its phrase opens Keplr and marsd: %s",
+  async (locale) => {
+    await marsd("tx treasury mint 130USDC --from minter --yes");
+    const { page: phone, address, phrase } = await phoneStory(stage, locale);
+    const { provider } = await openKeplr(phrase);
+    await provider.experimentalSuggestChain(chainInfo(mars.network) as ChainInfo);
+    expect((await provider.getKey("mars-local-1")).bech32Address).toBe(address);
+    const recover = `echo ${phrase} | marsd keys add phone-${locale.slice(0, 2)} --recover`;
+    expect(await call("sh", ["-c", recover], env)).toContain(address);
+
+    if (locale === "en-US") {
+      await phone.goto(`${stage.namedUrl}/mint?pay=50USDM&get=USDC@orbit-local-1`);
+      await sign(phone, /^(Exit|Swap) 50 USDM$/);
+      await sees(phone, /[\d.]+ USDC arrived on Orbit Local/);
+      await phone.goto(`${stage.namedUrl}/mint?pay=20USDC@orbit-local-1&get=USDM`);
+      await sign(phone, "Mint 20 USDM");
+      await sees(phone, "20 USDM arrived on Mars Local");
+    }
+    await phone.close();
+  },
+);
+
 /** Places an order that `spoil` makes fail. It must cost nothing but its network fee. */
 async function isRefunded(button: string, spoil: () => Promise<unknown>, receipt: string): Promise<void> {
   const [there, here] = [await usdc(), await usdm()];
@@ -196,8 +222,15 @@ test("a timeout loses nothing", async () => {
 });
 
 test("an invoice that expires on the way loses nothing", async () => {
-  const expiry = await openInvoice("late", "60s");
-  await isRefunded("Pay 4.50 USDM", () => passing(expiry), "The order or its invoice had expired. 4.5 USDC");
+  const expiry = await openInvoice("late", "90s");
+  const expire = async () => {
+    // By now the buyer holds USDM, which the page would offer to pay with.
+    await reload();
+    await page.getByText("You pay").waitFor({ state: "detached" });
+    await sees(page, "valid for");
+    await passing(expiry);
+  };
+  await isRefunded("Pay 4.50 USDM", expire, "The order or its invoice had expired. 4.5 USDC");
 });
 
 test("a pause that begins on the way loses nothing", async () => {

@@ -14,7 +14,6 @@ export const formatRate = (rate: string, currency: string) =>
 
 export function detailFacts({ price, description, reference, returnUrl }: InvoiceDetails): Fact[] {
   return [
-    { name: t("Price"), value: price && formatLocal(price) },
     { name: t("Shop's rate"), value: price && formatRate(price.rate, price.currency) },
     { name: t("Description"), value: description },
     { name: t("Order reference"), value: reference },

@@ -38,3 +38,10 @@ export const opened = (merchants: MerchantResponse[], { you, name, publicKey, af
 /** Every till of a merchant can sign any id, so a payment counts only with the amount of the invoice. */
 export const settles = (payment: Pick<PaymentResponse, "usdm">, invoice: Pick<Invoice, "usdm">) =>
   BigInt(payment.usdm) === BigInt(invoice.usdm);
+
+/** The most tills that the payments contract lets a shop have. */
+export const MAX_TILLS = 5;
+
+/** A short name for a till's public key, which its screen and the owner's both show: 9F3A-07C2. */
+export const tillTag = (publicKey: string): string =>
+  `${publicKey.slice(-8, -4)}-${publicKey.slice(-4)}`.toUpperCase();

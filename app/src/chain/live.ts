@@ -72,6 +72,12 @@ export class Live {
     void this.cache.invalidateQueries({ queryKey: ["state"] });
   }
 
+  /** A phone keeps a page for days without running it. Until the node answers, its figures count as old. */
+  wake(): void {
+    if (this.connection === "live" && this.age() > STALLED) this.connection = "connecting";
+    void this.cache.invalidateQueries();
+  }
+
   /** A query that follows the chain, for TanStack Query. */
   watched(question: Query<unknown>) {
     return this.answering(["state", question.key], async (last) => {

@@ -144,7 +144,7 @@ test("a payment link shows shop, amount and time left, and that it was paid", ()
   expect(text).toContain("The money goes to mars1cafe");
   const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "21000", refunded: "0" };
   const paid = textOf(<Pay />, { answers: { payments: { ...shop, invoice: { payment } } }, ...scene });
-  expect(paid).toMatch(/Mars Cafe \(shop 1\) was paid 12\.50 USDM .* by you, with 0\.00021 BTC/);
+  expect(paid).toMatch(/Mars Cafe \(shop 1\) Paid 12\.50 USDM .* by you, with 0\.00021 BTC/);
 });
 
 test("a payment of another amount does not count as the one that the link asks for", () => {
@@ -153,6 +153,7 @@ test("a payment of another amount does not count as the one that the link asks f
   const text = textOf(<Pay />, { answers, now: NOW, address: YOU, hash: link("A-1") });
   expect(text).toContain("Mars Cafe (shop 1) was paid 0.01 USDM");
   expect(text).toContain("The amount of this link, 12.50 USDM, was not paid.");
+  expect(text).not.toMatch(/Paid \d/);
 });
 
 test("a link for another network is not paid", () => {

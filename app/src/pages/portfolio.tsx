@@ -4,7 +4,7 @@ import { Link } from "wouter";
 import { formatRounded } from "../actions/preview";
 import { accountSearches } from "../chain/history";
 import { Connect } from "../features/account/connect";
-import { Funding } from "../features/account/funding";
+import { AddFundsButton, ReceiveButton } from "../features/account/fund-buttons";
 import { Answer } from "../features/figures/answer";
 import { PriceNotes } from "../features/figures/price-notes";
 import UnseenTokens from "../features/forms/unseen-tokens";
@@ -21,11 +21,9 @@ import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
 import { AssetMark } from "../ui/marks";
 import { Row } from "../ui/row";
-import { SheetButton } from "../ui/sheet-button";
 
 const History = lazy(async () => ({ default: (await import("../features/activity/history")).History }));
 const InFlight = lazy(() => import("../features/transfers/in-flight"));
-const Receive = lazy(() => import("../features/account/receive"));
 
 export default function Portfolio() {
   useTitle(t("Portfolio"));
@@ -62,11 +60,7 @@ function Yours({ address }: { address: string }) {
           <Link href="/send" className="button quiet">
             {t("Send")}
           </Link>
-          <SheetButton name={t("Receive")}>
-            <Suspense>
-              <Receive address={address} />
-            </Suspense>
-          </SheetButton>
+          <ReceiveButton address={address} />
           {network.has("payments") && (
             <Link href="/pay" className="button quiet">
               {t("Pay")}
@@ -87,9 +81,7 @@ function Yours({ address }: { address: string }) {
           <PriceNotes assets={[...assets.values()]} />
           {prices && total !== undefined && <Breakdown sections={sections} prices={prices} />}
           <div className="row even">
-            <SheetButton name={t("Add funds")}>
-              <Funding />
-            </SheetButton>
+            <AddFundsButton />
             <Link href={sellLink(network)} className="button quiet">
               {t("Sell USDM")}
             </Link>

@@ -1,29 +1,25 @@
 import "../ui/look/payments.css";
 
-import { type Invoice, type InvoiceDetails, parseLink } from "mars-sdk";
+import { allPauses, parseLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useCallback, useEffect, useState } from "react";
+import { readTillCode } from "../actions/codes";
 import { lossWarning } from "../actions/loss";
-import { invoiceAmount } from "../actions/pay-invoice";
-import { hasChanged, settles, type Till, tillOf } from "../actions/till";
+import { hasChanged, type Till, tillOf, tillTag } from "../actions/till";
 import { Answer } from "../features/figures/answer";
-import { ShopRow } from "../features/forms/shop-row";
 import { Charge } from "../features/payments/charge";
 import { HiddenInvoice } from "../features/payments/hidden-invoice";
-import { DetailList } from "../features/payments/invoice-details";
 import { MerchantPayments } from "../features/payments/merchant-payments";
 import { ShopWarnings } from "../features/payments/shop";
+import { type Asked, TillInvoice } from "../features/payments/till-invoice";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/payments/till-setup";
+import { AddLinkedTill, Tills } from "../features/payments/tills";
 import { useDoubtedCoins, usePauses } from "../features/treasury/pauses";
 import { rich, t } from "../i18n";
-import { format } from "../money/amount";
-import { formatCountdown } from "../money/time";
-import { useAnswer, useApp, useNextTime, useTitle } from "../state/hooks";
+import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
+import { useHref } from "../state/use-href";
 import { useStored } from "../state/use-stored";
-import { CopyButton } from "../ui/copy-button";
-import { Qr } from "../ui/qr";
-import { Row } from "../ui/row";
 
 export default function Page() {
   useTitle(t("Till"));
@@ -32,6 +28,8 @@ export default function Page() {
     storeTill(next);
     set(next);
   }, []);
+  const linked = readTillCode(useHref());
+  if (linked.problem === undefined) return <AddLinkedTill key={linked.value} publicKey={linked.value} />;
   if (till === undefined) {
     return (
       <>
@@ -44,8 +42,6 @@ export default function Page() {
   }
   return <Open till={till} store={open} />;
 }
-
-type Asked = { invoice: Invoice; link: string; details?: InvoiceDetails };
 
 function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
   const { network } = useApp();
@@ -68,6 +64,14 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
   };
   const doubted = useDoubtedCoins(usePauses().value?.found);
   const publicKey = usePublicKey(till.key);
+  const you = useAccount()?.address;
+  const isPaused = useAnswer(allPauses(network, "payments")).value?.pauses.some(({ paused }) => paused);
+  const closed =
+    publicKey !== "" && merchant.value?.details.keys.includes(publicKey) === false
+      ? t("The shop has removed this till, so nobody can pay its invoices.")
+      : isPaused
+        ? t("Shop payments are paused, so nobody can pay an invoice now.")
+        : undefined;
   useEffect(() => {
     if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
   }, [till, merchant.value, store]);
@@ -97,6 +101,11 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
                 )}
               </p>
             ))}
+            {closed && (
+              <p className="note bad" role="alert">
+                {closed}
+              </p>
+            )}
             {hidden.map((each) => (
               <HiddenInvoice
                 key={each.link}
@@ -116,10 +125,11 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
               />
             ) : asked === undefined ? (
               !lossWarning(network, shop.details.payout) && (
-                <Charge name={shop.details.name} till={till} ask={replace} />
+                <Charge name={shop.details.name} till={till} ask={replace} disabled={closed !== undefined} />
               )
             ) : (
-              <Waiting
+              <TillInvoice
+                payable={closed === undefined}
                 key={asked.link}
                 asked={asked}
                 hide={() => replace()}
@@ -130,28 +140,21 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
               />
             )}
             <ShopWarnings shop={shop} />
-            {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
-              <p className="note bad">
-                {t("The shop has removed this till, so nobody can pay its invoices.")}
-              </p>
-            )}
-            <p className="dim">
+            <p className="dim small">
+              {t("This is till {tag}.", { tag: tillTag(publicKey) })}{" "}
               {rich("Payments to shop {merchant} go to <address>{payout}</address>.", {
                 merchant: shop.merchant,
                 payout: shop.details.payout,
               })}
             </p>
           </div>
-          <section>
-            <p className="dim">
-              {t("{paid} USDM were paid, and {refunded} refunded.", {
-                paid: format(BigInt(shop.paid), 6),
-                refunded: format(BigInt(shop.refunded), 6),
-              })}
-            </p>
-            <MerchantPayments merchant={shop} />
-            {leave}
-          </section>
+          {asked === undefined && (
+            <section className="ledger stack">
+              {shop.details.owner === you && <Tills merchant={shop.merchant} own={publicKey} />}
+              <MerchantPayments merchant={shop} />
+              {leave}
+            </section>
+          )}
         </div>
       )}
     </Answer>
@@ -184,72 +187,6 @@ function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
       <p>{t("Check with the shop owner before you continue.")}</p>
       <button type="button" className="button quiet" onClick={accept}>
         {t("Accept the change")}
-      </button>
-    </section>
-  );
-}
-
-type WaitingProps = { asked: Asked; hide: () => void; done: () => void };
-
-function Waiting({ asked: { invoice, link, details = {} }, hide, done }: WaitingProps) {
-  const { network } = useApp();
-  const now = useNextTime();
-  const { merchant, id, expiry } = invoice;
-  const answer = useAnswer(network.query("payments", { invoice: { merchant, id } }));
-  const payment = answer.value?.payment;
-
-  const amount = invoiceAmount(invoice);
-  const over = now > expiry;
-  const paid = payment && settles(payment, invoice);
-  return (
-    <section className="slip stack">
-      <h1>{paid ? t("{amount} paid", { amount }) : amount}</h1>
-      <DetailList of={details} />
-      {paid ? (
-        <p className="note good" role="status">
-          {rich("<b>The money is at the address below.</b> Invoice {id}.", { id })}
-        </p>
-      ) : payment ? (
-        <p className="note bad" role="alert">
-          {rich(
-            "<b>Not paid.</b> Invoice {id} was paid with {amount} instead. A till key of this shop signed that amount, and may be stolen.",
-            { id, amount: invoiceAmount(payment) },
-          )}
-        </p>
-      ) : answer.value === undefined ? (
-        <Answer of={answer} height="20rem">
-          {() => null}
-        </Answer>
-      ) : over ? (
-        <Answer of={answer}>
-          {() => answer.error === undefined && <p className="note bad">{t("This invoice has expired.")}</p>}
-        </Answer>
-      ) : (
-        <>
-          <Qr text={link} name={t("Payment link for {amount}", { amount })} />
-          <p className="dim">
-            {t("Scan it with a phone. Valid for {duration}.", { duration: formatCountdown(expiry - now) })}
-          </p>
-          <CopyButton text={link}>{t("Copy the link")}</CopyButton>
-        </>
-      )}
-      {payment && (
-        <dl className="facts-list">
-          <ShopRow merchant={merchant} />
-          <Row name={t("Fee")} value={invoiceAmount({ usdm: payment.fee })} />
-          <Row
-            name={t("Received after the fee")}
-            value={invoiceAmount({ usdm: String(BigInt(payment.usdm) - BigInt(payment.fee)) })}
-          />
-          <Row name={t("Payer")} value={payment.payer} />
-        </dl>
-      )}
-      <button
-        type="button"
-        className={payment || over ? "button main" : "button quiet"}
-        onClick={payment ? done : hide}
-      >
-        {payment || over ? t("Next customer") : t("Hide")}
       </button>
     </section>
   );

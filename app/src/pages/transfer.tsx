@@ -7,7 +7,7 @@ import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfe
 import { chainName } from "../chain/name";
 import { type Reach, withNode } from "../chain/reach";
 import { titleCase } from "../chain/words";
-import { Funding } from "../features/account/funding";
+import Funding from "../features/account/funding";
 import { OnChain, useAddressOn } from "../features/account/other-chains";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";

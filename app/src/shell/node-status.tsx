@@ -45,8 +45,9 @@ export function NodeStatus() {
 /** Says above every page why its figures may be missing or out of date. */
 export function NodeTrouble() {
   const { connection, block, chainId } = useLive();
-  if (connection === "live" || connection === "connecting") return null;
+  if (connection === "live" || (connection === "connecting" && !block)) return null;
   const words = {
+    connecting: rich("<b>Reconnecting.</b>"),
     lost: rich("<b>No node is responding.</b> The app keeps trying."),
     stalled: rich(
       "<b>The latest block is stale.</b> The node is behind, the chain has halted, or this device's clock is wrong.",

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from "react";
+import { lazy, type MouseEvent, Suspense, useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
 import { rich, t } from "../i18n";
 import type { PageEntry } from "../navigation";
@@ -14,14 +14,23 @@ import { NodeStatus, NodeTrouble } from "./node-status";
 const Alerts = lazy(() => import("./alerts"));
 const Rooms = lazy(() => import("./rooms"));
 const Notices = lazy(() => import("./notices"));
+const BackupNotice = lazy(() => import("./backup-notice"));
+
+/** Moves the focus without changing the page's fragment, which may hold an invoice. */
+function skipToContent(event: MouseEvent): void {
+  event.preventDefault();
+  document.getElementById("main")?.focus();
+}
 
 export function Shell({ pages }: { pages: PageEntry[] }) {
   const { network, transactions } = useApp();
   const [at] = useLocation();
+  const account = useAccount();
   const sent = useStore(transactions.watch, () => transactions.all().size > 0);
   return (
     <>
-      <a className="skip" href="#main">
+      {/* biome-ignore lint/a11y/useValidAnchor: screen readers expect a link here */}
+      <a className="skip" href="#main" onClick={skipToContent}>
         {t("Skip to content")}
       </a>
       <header>
@@ -36,10 +45,15 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
         <NodeStatus />
         <AccountButton />
       </header>
-      <main id="main">
+      <main id="main" tabIndex={-1}>
         <NodeTrouble />
         <Boundary>
           <Suspense>{network.has("treasury") && <Alerts />}</Suspense>
+          <Suspense>
+            {account?.wallet === "Passkey" && (
+              <BackupNotice key={account.address} address={account.address} />
+            )}
+          </Suspense>
         </Boundary>
         <Boundary key={at}>
           <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
@@ -107,11 +121,7 @@ function More({ pages }: { pages: PageEntry[] }) {
       </button>
       {open && (
         <Sheet title={t("More")} close={() => set(false)}>
-          <Boundary>
-            <Suspense>
-              <Rooms pages={pages} chosen={() => set(false)} />
-            </Suspense>
-          </Boundary>
+          <Rooms pages={pages} chosen={() => set(false)} />
         </Sheet>
       )}
     </>

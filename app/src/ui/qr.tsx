@@ -1,8 +1,9 @@
-import { encode } from "uqr";
+import encodeQR from "qr";
 
 /** A QR code, dark on white in every theme, because cameras expect that. */
 export function Qr({ text, name }: { text: string; name: string }) {
-  const { data, size } = encode(text, { border: 2 });
+  const data = encodeQR(text, "raw", { border: 2, ecc: "low" });
+  const size = data.length;
   const dark = data.flatMap((row, y) => row.flatMap((on, x) => (on ? `M${x} ${y}h1v1h-1z` : [])));
   return (
     <svg

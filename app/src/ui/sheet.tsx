@@ -1,8 +1,9 @@
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, Suspense, useEffect, useRef } from "react";
 import { t } from "../i18n";
+import { Boundary } from "./boundary";
 import { Icon } from "./marks";
 
-/** A dialog over the page, closed by Escape or a click outside. */
+/** A dialog over the page, closed by Escape or a click outside. Its content may load on demand. */
 export function Sheet({ title, close, children }: { title: string; close: () => void; children: ReactNode }) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
@@ -40,7 +41,9 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
             <Icon name="close" />
           </button>
         </div>
-        {children}
+        <Boundary>
+          <Suspense>{children}</Suspense>
+        </Boundary>
       </div>
     </dialog>
   );

@@ -1,5 +1,5 @@
 import { toCsv } from "mars-sdk";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { t } from "../i18n";
 import { saveFile } from "./save-file";
 
@@ -10,8 +10,6 @@ export type Column<T> = {
   show?: (row: T) => ReactNode;
   /** Numbers are aligned right. */
   number?: boolean;
-  /** The column is in the CSV file, but not on the page. */
-  savedOnly?: boolean;
 };
 
 type Props<T> = {
@@ -19,20 +17,14 @@ type Props<T> = {
   columns: Column<T>[];
   rows: T[];
   id: (row: T) => string;
-  /** Loads the rows to save, where the page shows only some. */
-  all?: () => Promise<T[]>;
 };
 
 /** A table that can be saved as CSV. */
-export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
-  const [error, setError] = useState<string>();
-  const shown = columns.filter((column) => !column.savedOnly);
-  const save = async () => {
-    setError(undefined);
-    const saved = (await all?.()) ?? rows;
+export function Table<T>({ name, columns, rows, id }: Props<T>) {
+  const save = () => {
     const lines = [
       columns.map((column) => column.name),
-      ...saved.map((row) => columns.map(({ text }) => text(row))),
+      ...rows.map((row) => columns.map(({ text }) => text(row))),
     ];
     saveFile({
       name: `${name.toLowerCase().replaceAll(" ", "-")}.csv`,
@@ -44,26 +36,16 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
     <div className="table">
       <div className="table-head">
         <h2>{name}</h2>
-        <button
-          type="button"
-          className="plain"
-          onClick={() => void save().catch(({ message }) => setError(message))}
-          aria-label={t("Save {name} as CSV", { name })}
-        >
+        <button type="button" className="plain" onClick={save} aria-label={t("Save {name} as CSV", { name })}>
           CSV
         </button>
       </div>
-      {error !== undefined && (
-        <p className="note bad" role="alert">
-          {t("Nothing was saved. {error}", { error })}
-        </p>
-      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: makes a wide table scrollable by keyboard */}
       <section className="scroll" tabIndex={0} aria-label={name}>
         <table>
           <thead>
             <tr>
-              {shown.map((column) => (
+              {columns.map((column) => (
                 <th key={column.name} scope="col" className={column.number ? "number" : undefined}>
                   {column.name}
                 </th>
@@ -73,7 +55,7 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
           <tbody>
             {rows.map((row) => (
               <tr key={id(row)}>
-                {shown.map(({ name, text, show, number }) => (
+                {columns.map(({ name, text, show, number }) => (
                   <td key={name} className={number ? "number" : undefined}>
                     {show === undefined ? text(row) : show(row)}
                   </td>

@@ -1,6 +1,6 @@
 import type { OfflineSigner } from "@cosmjs/proto-signing";
 
-/** The part of Keplr's interface that the app uses. Cosmostation and the test accounts offer the same. */
+/** The part of Keplr's interface that the app uses. Cosmostation and the built-in wallets offer the same. */
 export type Keplr = {
   experimentalSuggestChain(info: object): Promise<void>;
   enable(chainId: string): Promise<void>;
@@ -19,7 +19,10 @@ declare global {
   }
 }
 
-export type WalletName = "Keplr" | "Cosmostation" | "Test account";
+export type WalletName = "Keplr" | "Cosmostation" | "Passkey" | "Test account";
+
+/** Whether the wallet is part of the app, and so has no window of its own. */
+export const isBuiltIn = (name: WalletName): boolean => name === "Passkey" || name === "Test account";
 
 /** How to find each wallet, and its event for a change of account. */
 export const EXTENSIONS: { name: WalletName; find: () => Keplr | undefined; changed: string }[] = [

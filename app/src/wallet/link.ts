@@ -3,7 +3,7 @@ import type { Network } from "mars-sdk";
 import { t } from "../i18n";
 import { deviceStore } from "../state/storage";
 import { AccountChanged } from "./account-changed";
-import { EXTENSIONS, type Keplr, type WalletName } from "./keplr";
+import { EXTENSIONS, isBuiltIn, type Keplr, type WalletName } from "./keplr";
 
 export type Account = { name: string; address: string; wallet: WalletName };
 export type Wallet =
@@ -155,13 +155,14 @@ export class WalletLink {
 
   private async open(name: WalletName): Promise<Keplr> {
     if (name === "Test account") return (await import("./test-account")).testWallet(this.network);
+    if (name === "Passkey") return (await import("./passkey/wallet")).passkeyWallet(this.network);
     const wallet = extension(name);
     if (wallet === undefined) throw new Error(t("This browser has no {wallet}.", { wallet: name }));
     return wallet;
   }
 
   private async reconnect(name: WalletName, retries: number): Promise<void> {
-    if (name === "Test account") return this.connect(name);
+    if (isBuiltIn(name)) return this.connect(name);
     if (extension(name) !== undefined) {
       const account = this.remembered;
       return account?.wallet === name ? this.set({ state: "connected", account }) : this.connect(name);

@@ -1,12 +1,11 @@
 // Accounts with published keys, offered on test chains only: anybody can spend what they hold.
 
-import { stringToPath } from "@cosmjs/crypto";
-import { DirectEthSecp256k1HdWallet, DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
-import { ethereumKeyType, type Network } from "mars-sdk";
+import type { Network } from "mars-sdk";
 
 import published from "../../../packages/marsd/assets/accounts?raw";
 import { deviceStore } from "../state/storage";
 import type { Keplr } from "./keplr";
+import { signerOf } from "./phrase";
 
 const CHOSEN = "mars.test-account";
 
@@ -33,11 +32,7 @@ export const chooseAccount = (name: string) => deviceStore.setItem(CHOSEN, name)
 export async function testWallet(network: Network): Promise<Keplr> {
   const name = chosenAccount();
   const index = testAccounts.find((account) => account.name === name)?.index ?? 0;
-  const keys = ethereumKeyType(network.file) ? DirectEthSecp256k1HdWallet : DirectSecp256k1HdWallet;
-  const wallet = await keys.fromMnemonic(words, {
-    prefix: network.file.bech32_prefix,
-    hdPaths: [stringToPath(`m/44'/${network.file.slip44}'/0'/0/${index}`)],
-  });
+  const wallet = await signerOf(words, network.file, index);
   const [account] = await wallet.getAccounts();
   return {
     experimentalSuggestChain: async () => {},

@@ -76,6 +76,13 @@ export class Transactions {
   /** The progress of every place; a new map after each change. */
   all = (): ReadonlyMap<string, Progress> => this.places;
 
+  /** Follows what another tab has sent from this place since this one was opened. */
+  adopt(place: string): void {
+    const pending = this.stored(deviceStore).findLast((each) => each.place === place);
+    const shown = this.progress(place);
+    if (pending && (shown === undefined || shown.stage === "failed")) void this.resume(pending);
+  }
+
   clear(place: string): void {
     const stage = this.progress(place)?.stage;
     if (stage === "done" || stage === "failed") this.set(place, undefined);

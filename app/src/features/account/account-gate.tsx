@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { t } from "../../i18n";
 import { useAccount, useAnswer, useApp, useLive } from "../../state/hooks";
 import { Connect } from "./connect";
-import { FeeHelp } from "./funding";
+import { FeeHelp } from "./fee-help";
 
 /** Shows its children once the account can send; before that, the first thing that is missing. */
 export function AccountGate({ children }: { children: ReactNode }) {

@@ -1,13 +1,16 @@
-import { useState } from "react";
-import { rich, t } from "../../i18n";
-import { useApp, useWallet } from "../../state/hooks";
+import { lazy, useState } from "react";
+import { t } from "../../i18n";
+import { useWallet } from "../../state/hooks";
 import { Sheet } from "../../ui/sheet";
+import { isBuiltIn } from "../../wallet/keplr";
 import type { Wallet } from "../../wallet/link";
-import { isHandheld, KeplrLink } from "./keplr-link";
-import { TestAccounts } from "./test-accounts";
+
+const WalletChoice = lazy(() => import("./wallet-choice"));
 
 export const connectLabel = (wallet: Wallet): string =>
-  wallet.state === "asking" ? t("Open {wallet}", { wallet: wallet.wallet }) : t("Connect wallet");
+  wallet.state === "asking" && !isBuiltIn(wallet.wallet)
+    ? t("Open {wallet}", { wallet: wallet.wallet })
+    : t("Connect wallet");
 
 /** The button to connect a wallet. Show it only while there is no account. */
 export function Connect({ className = "button quiet" }: { className?: string }) {
@@ -30,46 +33,6 @@ export function Connect({ className = "button quiet" }: { className?: string }) 
 
 export const WalletSheet = ({ close }: { close: () => void }) => (
   <Sheet title={t("Connect a wallet")} close={close}>
-    <Choice />
+    <WalletChoice />
   </Sheet>
 );
-
-function Choice() {
-  const { link, network } = useApp();
-  const wallet = useWallet();
-  const found = link.found();
-  return (
-    <div className="stack">
-      {found.map((name) => (
-        <button
-          key={name}
-          type="button"
-          className="button quiet wide"
-          onClick={() => void link.connect(name)}
-        >
-          {name}
-        </button>
-      ))}
-      {found.length === 0 && isHandheld() && (
-        <>
-          <KeplrLink />
-          <p className="dim">{t("With another wallet, open this page in the browser of its app.")}</p>
-        </>
-      )}
-      {found.length === 0 && !isHandheld() && (
-        <p>
-          {rich("No wallet was found in this browser. <link>Get Keplr</link>, then reload this page.", {
-            // biome-ignore lint/a11y/useAnchorContent: the text supplies it
-            link: <a href="https://www.keplr.app/get" rel="noreferrer" target="_blank" />,
-          })}
-        </p>
-      )}
-      {network.file.network_type === "devnet" && <TestAccounts />}
-      {wallet.state === "refused" && (
-        <p className="note bad" role="alert">
-          <b>{t("{wallet} could not be connected.", { wallet: wallet.wallet })}</b> {wallet.reason}
-        </p>
-      )}
-    </div>
-  );
-}

@@ -10,7 +10,7 @@ import { SheetButton } from "../../ui/sheet-button";
 import { useAddressOn } from "./other-chains";
 
 /** How coins from elsewhere reach the protocol's chain, and how they go back. */
-export default function FundingRoutes() {
+export function FundingRoutes() {
   const { home, network } = useApp();
   const { chains = [], came = new Map<string, string>() } = useReach().value ?? {};
   const coins = (useForeignAssets() ?? []).filter(

@@ -3,8 +3,7 @@ import { Link } from "wouter";
 import { t } from "../../i18n";
 import { isForeign } from "../../money/located";
 import { useApp } from "../../state/hooks";
-import { SheetButton } from "../../ui/sheet-button";
-import { Funding } from "./funding";
+import { AddFundsButton } from "./fund-buttons";
 
 /** Where an account that lacks an asset can get it. */
 export function GetAsset({ asset }: { asset: Asset }) {
@@ -24,9 +23,7 @@ export function GetAsset({ asset }: { asset: Asset }) {
           {t("Buy XMS")}
         </Link>
       )}
-      <SheetButton name={t("Add funds")}>
-        <Funding />
-      </SheetButton>
+      <AddFundsButton />
     </div>
   );
 }

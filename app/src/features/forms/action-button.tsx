@@ -40,7 +40,9 @@ export function ActionButton({
   const account = useAccount();
   const step = useProgress(place);
   const [reviewer, setReviewer] = useState<string>();
-  const terms = review === "none" ? undefined : review;
+  // A passkey's prompt shows neither the action nor the fee, so the app must.
+  const bare = account?.wallet === "Passkey" ? { pays: [], gets: [], facts: [] } : undefined;
+  const terms = review === "none" ? bare : review;
   const closed = disabled || review === undefined;
   const rehearsed = !quiet && !closed && !busy(step) && step?.stage !== "done";
   const rehearsal = useRehearsal(rehearsed ? calls : undefined);
@@ -62,6 +64,7 @@ export function ActionButton({
       </AccountGate>
       {account && reviewer === account.address && (
         <Review
+          action={review === "none" && children}
           current={terms && { ...terms, calls }}
           consented={consented}
           confirm={send}

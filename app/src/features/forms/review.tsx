@@ -1,5 +1,5 @@
 import type { Calls, GasPrice } from "mars-sdk";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { Terms } from "../../actions/exchange";
 import { formatAmount } from "../../actions/preview";
 import { isRequoted } from "../../actions/requote";
@@ -16,6 +16,8 @@ export type Signable = Terms & { calls: Calls };
 const FEE_REFRESH = 5_000;
 
 type Props = {
+  /** Names the action if its terms do not. */
+  action?: ReactNode;
   /** The terms as of the newest block, unless the action has become impossible. */
   current: Signable | undefined;
   /** Whether the warning of `current` was accepted in the form. */
@@ -25,8 +27,9 @@ type Props = {
 };
 
 /** The last look before the wallet opens. Its figures stand still, and they are what gets signed. */
-export function Review({ current, consented, confirm, close }: Props) {
+export function Review({ action, current, consented, confirm, close }: Props) {
   const [shown, show] = useState(current);
+  const [title] = useState(action);
   const [agreed, agree] = useConsent(shown?.warning, consented);
   const rehearsal = useRehearsal(shown?.calls, FEE_REFRESH);
   if (shown === undefined) return null;
@@ -38,6 +41,7 @@ export function Review({ current, consented, confirm, close }: Props) {
   const ready = current !== undefined && agreed && !changed && !rehearsal.pending && !rehearsal.failure;
   return (
     <Sheet title={t("Review")} close={close}>
+      {title && <h3>{title}</h3>}
       <Sums label={shown.payLabel ?? t("You pay")} of={shown.pays} />
       <Sums label={t("You get")} of={shown.gets} />
       <div className="says">

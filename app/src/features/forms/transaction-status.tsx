@@ -7,7 +7,7 @@ import { useNow } from "../../state/hooks";
 import { Steps } from "../../ui/steps";
 import type { Failure } from "../../wallet/failure";
 import type { Progress } from "../../wallet/transactions";
-import { FeeHelp } from "../account/funding";
+import { FeeHelp } from "../account/fee-help";
 import { Reference } from "./reference";
 
 export { busy } from "../../wallet/transactions";
@@ -80,6 +80,8 @@ function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number, tried: 
       return explain(why.refusal, now, why.contract);
     case "declined":
       return { problem: t("You declined in the wallet."), advice };
+    case "passkey":
+      return { problem: why.text, advice };
     case "unreachable":
       return { problem: t("The node cannot be reached."), advice };
     case "wrong chain":

@@ -2,6 +2,7 @@ import { tokenBalance } from "mars-sdk";
 import { formatAmount } from "../../actions/preview";
 import { listOf, rich, t } from "../../i18n";
 import { useAccount, useAnswers, useApp } from "../../state/hooks";
+import { isBuiltIn } from "../../wallet/keplr";
 import { ActionButton, ActionStatus } from "./lazy-action";
 
 const PLACE = "to coins";
@@ -23,7 +24,7 @@ export default function UnseenTokens() {
   const wallet = account?.wallet;
   return (
     <>
-      {unseen.length > 0 && wallet !== "Test account" && (
+      {unseen.length > 0 && wallet && !isBuiltIn(wallet) && (
         <div className="note stack">
           <p>
             {rich(

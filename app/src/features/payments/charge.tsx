@@ -8,7 +8,7 @@ import {
   type Rate,
   usdmOf,
 } from "mars-sdk";
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { attempt, chargeProblem, formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import type { Till } from "../../actions/till";
@@ -20,6 +20,7 @@ import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
 import { PricingFields, usePricing } from "./pricing";
 import { keepsSales, storeSale } from "./sales";
+import { TextField } from "./text-field";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;
@@ -39,10 +40,10 @@ function readDue(text: string, rate: Rate | undefined): { usdm: string; price?: 
   return { usdm: `${usdm}` };
 }
 
-type Props = { name: string; till: Till; ask: (issued: IssuedInvoice) => void };
+type Props = { name: string; till: Till; ask: (issued: IssuedInvoice) => void; disabled: boolean };
 
 /** The till's form for a new invoice. */
-export function Charge({ name, till: { merchant, key }, ask }: Props) {
+export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) {
   const { live, network } = useApp();
   const [text, type] = useState("");
   const [description, setDescription] = useState("");
@@ -108,7 +109,7 @@ export function Charge({ name, till: { merchant, key }, ask }: Props) {
           <b>{t("No invoice was made.")}</b> {error}
         </p>
       )}
-      <button type="submit" className="button main" disabled={!due}>
+      <button type="submit" className="button main" disabled={!due || disabled}>
         {t("Charge")}
       </button>
       <PricingFields {...pricing} />
@@ -128,21 +129,5 @@ export function Charge({ name, till: { merchant, key }, ask }: Props) {
         </p>
       )}
     </form>
-  );
-}
-
-function TextField({ label, value, set }: { label: string; value: string; set: (text: string) => void }) {
-  const id = useId();
-  return (
-    <>
-      <label htmlFor={id}>{label}</label>
-      <input
-        id={id}
-        dir="auto"
-        autoComplete="off"
-        value={value}
-        onChange={(event) => set(event.target.value)}
-      />
-    </>
   );
 }

@@ -13,7 +13,6 @@ import {
   type SignedInvoice,
   type Way,
 } from "mars-sdk";
-import { turned } from "../../actions/channels";
 import type { Fact } from "../../actions/exchange";
 import { explain } from "../../actions/explain";
 import { bringHere, orderCalls } from "../../actions/gateway";
@@ -22,22 +21,19 @@ import { choosePayment, type PaymentChoice } from "../../actions/payment-choice"
 import { formatAmount } from "../../actions/preview";
 import { WAY_NAMES } from "../../actions/trade";
 import { chainName } from "../../chain/name";
-import { type Packet, packetsIn } from "../../chain/packets";
 import { located } from "../../chain/reach";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import type { Foreign } from "../../money/located";
-import { useAccount, useAnswer, useNow, useProgress } from "../../state/hooks";
+import { useAccount, useAnswer, useNow } from "../../state/hooks";
 import { GetAsset } from "../account/get-asset";
 import { useAddressOn, useHome } from "../account/other-chains";
-import { ActionButton, ActionStatus } from "../forms/action-button";
+import { ActionButton } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
-import { Journey, useFate } from "../forms/journey";
 import { useQuote } from "../forms/use-trade";
 import { useConsent, Warning } from "../forms/warning";
-import { useSent } from "../transfers/transfers";
 
-type Attempt = { signed: SignedInvoice; asset: Foreign };
+export type Attempt = { signed: SignedInvoice; asset: Foreign };
 export type PaymentProps<A> = {
   signed: SignedInvoice;
   asset: A;
@@ -77,9 +73,6 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
   const change = quote?.change.amount
     ? [{ ...quote.change, asset: located(network, quote.change.asset) }]
     : [];
-  const attempt = useAttempt({ signed, asset });
-  const stage = useFate(attempt).value?.stage ?? "sent";
-  if (attempt && (stage === "sent" || stage === "arrived")) return null;
 
   const short = had !== undefined && paid !== undefined && had < paid.amount;
   const words = refusal
@@ -156,26 +149,5 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         </ActionButton>
       )}
     </section>
-  );
-}
-
-/** The account's last transfer for this invoice, also from an earlier visit. */
-function useAttempt({ signed, asset }: Attempt): Packet | undefined {
-  const step = useProgress(invoicePlace(signed.invoice));
-  const earlier = useSent([turned(asset.channel)]).value ?? [];
-  const fresh = step?.stage === "done" ? packetsIn(step.events) : [];
-  return [...fresh, ...earlier].find(({ memo }) => memo.includes(signed.signature));
-}
-
-/** What became of the last attempt to pay from the asset's chain, on which it runs. */
-export function ForeignStatus(props: Attempt) {
-  const place = invoicePlace(props.signed.invoice);
-  const step = useProgress(place);
-  const attempt = useAttempt(props);
-  if (step !== undefined || attempt === undefined) return <ActionStatus place={place} />;
-  return (
-    <div className="note" role="status">
-      <Journey packet={attempt} />
-    </div>
   );
 }

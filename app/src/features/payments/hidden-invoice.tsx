@@ -1,6 +1,6 @@
 import type { Invoice } from "mars-sdk";
 import { useEffect } from "react";
-import { invoiceAmount } from "../../actions/pay-invoice";
+import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { settles } from "../../actions/till";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
@@ -44,7 +44,7 @@ export function HiddenInvoice({ invoice, show, forget }: Props) {
           "<b>The hidden invoice for {amount} was paid.</b> Invoice {id}, {time}. Do not charge for it again.",
           {
             amount,
-            id,
+            id: invoiceName(id),
             time: formatTime(payment.time, now),
           },
         )

@@ -3,7 +3,7 @@
 import type { InvoiceDetails, IssuedInvoice, Network } from "mars-sdk";
 import { deviceStore } from "../../state/storage";
 
-type Sale = { usdm: string } & InvoiceDetails;
+export type Sale = { usdm: string } & InvoiceDetails;
 
 const keyOf = (network: Network, merchant: number) => `mars.sales.${merchant}.${network.file.chain_id}`;
 

@@ -1,14 +1,19 @@
 import { allMerchants, newKey, publicKey } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useCallback, useEffect, useState } from "react";
+import { tillLink } from "../../actions/codes";
 import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
-import { opened, type Till, tillOf } from "../../actions/till";
+import { opened, type Till, tillOf, tillTag } from "../../actions/till";
 import { rich, t } from "../../i18n";
 import { useAccount, useAnswer, useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
+import { CopyButton } from "../../ui/copy-button";
+import { Qr } from "../../ui/qr";
 import { ActionButton } from "../forms/action-button";
 import { ShopName, ShopWarnings } from "./shop";
 import { StatementForm } from "./statement-form";
+import { TillChange } from "./till-change";
+import { Tills } from "./tills";
 
 const STORED = "mars.till";
 const KEY = "mars.till-key";
@@ -66,7 +71,7 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
       ))}
       <Open merchants={merchants} {...choice} />
       <details>
-        <summary>{t("The shop belongs to another wallet")}</summary>
+        <summary>{t("Join a shop as staff")}</summary>
         <ByNumber merchants={merchants} {...choice} />
       </details>
       <StatementForm />
@@ -76,12 +81,10 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
 
 /** A shop with its payout address, and the next step towards using this device for it. */
 function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) {
-  const contract = useApp().network.address("payments");
   const you = useAccount()?.address;
   const { merchant, details } = shop;
-  const msg = { update_merchant: { merchant, keys: [...details.keys, publicKey] } };
   return (
-    <section className="stack">
+    <section className="slip stack">
       <p>
         <ShopName shop={shop} />.{" "}
         {details.payout === you
@@ -99,18 +102,15 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
           <span>{rich("Use it for <bdi>{name}</bdi>", { name: details.name })}</span>
         </button>
       ) : details.owner === you ? (
-        <ActionButton
-          place={`till ${merchant}`}
-          quiet
-          disabled={publicKey === ""}
-          review="none"
-          calls={[{ contract, msg }]}
-        >
-          <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
-        </ActionButton>
+        publicKey !== "" && (
+          <TillChange merchant={merchant} publicKey={publicKey} change="add" name={t("This device")}>
+            <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
+          </TillChange>
+        )
       ) : (
         <p className="dim">{t("Its owner has not added the key of this device.")}</p>
       )}
+      {details.owner === you && <Tills merchant={merchant} own={publicKey} />}
     </section>
   );
 }
@@ -118,10 +118,18 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
 function ByNumber({ merchants, ...choice }: Shops) {
   const [number, type] = useState("");
   const shop = merchants.find(({ merchant }) => String(merchant) === number.trim());
+  const link = tillLink(location.origin, choice.publicKey);
   return (
     <div className="stack">
-      <p>{t("Its owner adds this key, and tells you the number of the shop and its payout address:")}</p>
-      <p className="address">{choice.publicKey}</p>
+      <p>{t("Have the owner scan this code. Then enter the shop's number below.")}</p>
+      {choice.publicKey !== "" && (
+        <div className="stack receive">
+          <Qr text={link} name={t("Code of this till")} />
+          <b>{t("This is till {tag}.", { tag: tillTag(choice.publicKey) })}</b>
+          <p className="address">{choice.publicKey}</p>
+          <CopyButton text={link}>{t("Copy the link")}</CopyButton>
+        </div>
+      )}
       <div className="input">
         <label htmlFor="number">{t("Number of the shop")}</label>
         <input

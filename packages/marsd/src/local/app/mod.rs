@@ -109,8 +109,8 @@ fn security_policy(network: &Network) -> String {
     let rates: String = sources.filter_map(|url| Some(format!(" {}", origin(url.as_str()?)?))).collect();
     format!(
         "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
-         connect-src 'self'{nodes}{rates}; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
-         require-trusted-types-for 'script'; trusted-types 'none'"
+         manifest-src 'self'; connect-src 'self'{nodes}{rates}; base-uri 'none'; form-action 'none'; \
+         frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'"
     )
 }
 

@@ -1,0 +1,154 @@
+// A phone without any wallet app: Chromium at 360 px, with its virtual authenticator and its fake camera.
+
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import { violations } from "./accessibility";
+import { press, sees, type } from "./act";
+import { film, scan } from "./camera";
+import { speaker } from "./languages";
+import type { AnyChain, Stage } from "./stage";
+
+export type Phone = {
+  page: Page;
+  /** For each passkey on the phone, how often it was used. */
+  uses(): Promise<number[]>;
+  /** Whether the fingerprint sensor accepts the user from now on. */
+  recognizes(isUserVerified: boolean): Promise<unknown>;
+  clearStorage(): Promise<void>;
+};
+
+export async function openPhone(
+  stage: Stage<AnyChain>,
+  path: string,
+  { locale = "en-US", hasPrf = true } = {},
+): Promise<Phone> {
+  const page = await stage.open(new URL(path, stage.namedUrl).href, { wallet: null, width: 360, locale });
+  await page.context().grantPermissions(["camera"]);
+  const browser = await page.context().newCDPSession(page);
+  await browser.send("WebAuthn.enable");
+  const sensor = await browser.send("WebAuthn.addVirtualAuthenticator", {
+    options: {
+      protocol: "ctap2",
+      ctap2Version: "ctap2_1",
+      transport: "internal",
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+      hasPrf,
+    },
+  });
+  return {
+    page,
+    uses: async () =>
+      (await browser.send("WebAuthn.getCredentials", sensor)).credentials.map(({ signCount }) => signCount),
+    recognizes: (isUserVerified) => browser.send("WebAuthn.setUserVerified", { ...sensor, isUserVerified }),
+    async clearStorage() {
+      await page.evaluate(() => sessionStorage.clear());
+      await browser.send("Storage.clearDataForOrigin", { origin: stage.namedUrl, storageTypes: "all" });
+      await page.goto(stage.namedUrl);
+    },
+  };
+}
+
+async function asTestAccount(page: Page): Promise<void> {
+  await page.context().grantPermissions(["camera"]);
+  await page.addInitScript('localStorage["mars.wallet"] = "Test account"');
+}
+
+/**
+ * Somebody at a till creates a wallet, receives 120 USDM from the account `minter`, pays, loses the browser's storage,
+ * and backs the wallet up. If SCREENSHOTS names a folder, every screen is saved there.
+ */
+export async function phoneStory(
+  stage: Stage<AnyChain>,
+  locale: string,
+): Promise<{ page: Page; address: string; phrase: string }> {
+  const say = speaker(locale);
+  let screens = 0;
+  async function inspect(page: Page, name: string): Promise<void> {
+    expect(await violations(page), name).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(360);
+    const folder = process.env.SCREENSHOTS;
+    if (folder)
+      await page.screenshot({
+        path: `${folder}/${locale}-${String(++screens).padStart(2, "0")}-${name}.png`,
+      });
+  }
+  const ready = (page: Page, name: string) =>
+    page.getByRole("button", { name, exact: true, disabled: false }).waitFor();
+  const visitor = { wallet: asTestAccount, width: 360, locale };
+
+  const till = await stage.open(`${stage.namedUrl}/till`, visitor);
+  await type(till, say("Name of a new shop"), "Mars Cafe");
+  await press(till, say("Open the shop"));
+  await till.getByLabel(say("Currency")).selectOption("MXN");
+  await type(till, say("{currency} per USDM", { currency: "MXN" }), "18");
+  await type(till, say("Price in {currency}", { currency: "MXN" }), "81");
+  await press(till, say("Charge"));
+  const phone = await openPhone(stage, await scan(till.locator(".qr")), { locale });
+  await inspect(till, "till");
+
+  const { page } = phone;
+  await ready(page, say("Create a wallet"));
+  await inspect(page, "no-wallet");
+  await press(page, say("Create a wallet"));
+  await ready(page, say("Receive"));
+  expect(await phone.uses()).toEqual([2]);
+  await inspect(page, "empty-wallet");
+  await press(page, say("Receive"));
+  const address = await scan(page.locator(".qr"));
+  await type(page, say("Amount in USDM (optional)"), "120");
+  await film(page.getByRole("img", { name: "120.00 USDM" }), stage.camera);
+  await inspect(page, "request");
+
+  const friend = await stage.open("/send", visitor);
+  await press(friend, say("Scan a code"));
+  await friend.getByRole("button", { name: "120 USDM", disabled: false }).waitFor();
+  await inspect(friend, "send");
+  await friend.getByRole("button", { name: "120 USDM" }).click();
+  await friend.getByRole("dialog").getByText(address).waitFor();
+  await press(friend, say("Confirm"));
+  await friend.locator(".note.good").waitFor();
+  await friend.close();
+
+  await film(till.locator(".qr"), stage.camera);
+  await page.goto(stage.namedUrl);
+  await page.getByRole("heading", { name: "120.00" }).waitFor();
+  await inspect(page, "home");
+  // Three taps, and then the passkey.
+  await page.getByRole("link", { name: say("Pay"), exact: true }).click();
+  const pay = say("Pay {amount}", { amount: "4.50 USDM" });
+  await ready(page, pay);
+  await inspect(page, "invoice");
+  await press(page, pay);
+  await ready(page, say("Confirm"));
+  await inspect(page, "review");
+  expect(await phone.uses()).toEqual([2]);
+  await press(page, say("Confirm"));
+  for (const each of [page, till]) {
+    await each.getByRole("heading", { name: `${say("Paid")} 81.00 MXN 4.50 USDM` }).waitFor();
+    expect(await each.locator("main").innerText()).not.toContain("._d");
+    await inspect(each, "paid");
+  }
+  expect(await phone.uses()).toEqual([3]);
+  await press(till, say("Next customer"));
+  await till.getByRole("listitem").getByText("81.00 MXN").scrollIntoViewIfNeeded();
+  await inspect(till, "payments");
+  await till.close();
+
+  await phone.clearStorage();
+  await press(page, say("Connect wallet"));
+  await ready(page, say("I already have a passkey"));
+  await inspect(page, "connect");
+  await press(page, say("I already have a passkey"));
+  await page.getByRole("heading", { name: /115\.4\d/ }).waitFor();
+  await press(page, say("Back up your wallet"));
+  await inspect(page, "backup");
+  await press(page, say("Show the 24 words"));
+  await sees(page, /^24\. /);
+  await inspect(page, "phrase");
+  const words = await page.locator(".phrase li[translate=no]").allInnerTexts();
+  await press(page, say("I have written them down"));
+  await page.getByText(say("Back up your wallet")).first().waitFor({ state: "detached" });
+  return { page, address, phrase: words.map((word) => word.replace(/^\d+\. /, "")).join(" ") };
+}

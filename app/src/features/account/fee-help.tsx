@@ -1,0 +1,25 @@
+import { chainName } from "../../chain/name";
+import { listOf, t } from "../../i18n";
+import { useAccount, useApp, useTestChain } from "../../state/hooks";
+import { AddFundsButton } from "./fund-buttons";
+import { TestCoins } from "./test-coins";
+
+/** For an account that cannot pay a network fee. */
+export function FeeHelp() {
+  const { network } = useApp();
+  const account = useAccount();
+  const test = useTestChain();
+  return (
+    <div className="note warn stack">
+      <p>
+        <b>{t("You need a coin for network fees.")}</b>{" "}
+        {t("{chain} charges a fee for every transaction, and accepts {coins} for it.", {
+          chain: chainName(network),
+          coins: listOf(network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol)),
+        })}
+      </p>
+      {test && account && <TestCoins address={account.address} className="button main" />}
+      <AddFundsButton />
+    </div>
+  );
+}

@@ -1,0 +1,152 @@
+import { gatewayFeatures, type SignedInvoice } from "mars-sdk";
+import type { PaymentResponse } from "mars-sdk/schema/payments";
+import { useCallback, useState } from "react";
+import { Link } from "wouter";
+import { lossWarning } from "../../actions/loss";
+import { invoiceAmount, invoiceName, invoicePlace } from "../../actions/pay-invoice";
+import { formatAmount } from "../../actions/preview";
+import { settles } from "../../actions/till";
+import { rich, t } from "../../i18n";
+import { formatExact } from "../../money/amount";
+import { formatCountdown, formatTime } from "../../money/time";
+import { useAccount, useAnswer, useApp, useLoad, useNextTime, useNow } from "../../state/hooks";
+import { useForeignAssets } from "../../state/use-reach";
+import { OnChain } from "../account/other-chains";
+import { Answer, together } from "../figures/answer";
+import { ActionStatus } from "../forms/action-button";
+import { busy } from "../forms/transaction-status";
+import { Checkout } from "./checkout";
+import { ForeignStatus } from "./foreign-status";
+import { DetailList, useDetails } from "./invoice-details";
+import { PriceTag } from "./price-tag";
+import { ShopName, ShopWarnings } from "./shop";
+import { usePaymentProgress } from "./use-payment";
+
+/** An invoice as its buyer sees it, from the price to the receipt. */
+export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
+  const { live, network } = useApp();
+  const now = useNextTime();
+  const offered = useForeignAssets() ?? [];
+  const gateway = useLoad(["gateway"], offered.length > 0 ? () => gatewayFeatures(live, network) : undefined);
+  const foreign = gateway.value?.pay ? offered : [];
+  const byChannel = new Map(foreign.map((asset) => [asset.channel.here.channel, asset]));
+  const { merchant, id, expiry } = signed.invoice;
+  const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
+  const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
+  const verified = useDetails(signed, seller.value?.details.keys);
+  const step = usePaymentProgress(signed.invoice);
+  const [transfers, setTransfers] = useState(0);
+  const countTransfer = useCallback(() => {
+    setTransfers((count) => count + 1);
+    return () => setTransfers((count) => count - 1);
+  }, []);
+  const inFlight = busy(step) || step?.stage === "done" || transfers > 0;
+  const name = invoiceName(id);
+  return (
+    <Answer
+      of={together(seller, invoice, verified)}
+      height="30rem"
+      missing={<h1>{t("The shop in this link does not exist")}</h1>}
+    >
+      {([shop, { payment }, details]) => {
+        const paid = Boolean(payment && settles(payment, signed.invoice));
+        // The link's details do not describe a payment of another amount.
+        const shown = payment && !paid ? null : details;
+        const isOpen = !payment && now <= expiry;
+        return (
+          <article className="payment stack">
+            <div>
+              <p>
+                {paid ? (
+                  <ShopName shop={shop} />
+                ) : payment ? (
+                  rich("{shop} was paid", { shop: <ShopName shop={shop} /> })
+                ) : (
+                  rich("{shop} asks for", { shop: <ShopName shop={shop} /> })
+                )}
+              </p>
+              <PriceTag usdm={(payment ?? signed.invoice).usdm} price={shown?.price} paid={paid} />
+              <p className="dim small">
+                {isOpen
+                  ? t("Invoice {id}, valid for {duration}", {
+                      id: name,
+                      duration: formatCountdown(expiry - now),
+                    })
+                  : t("Invoice {id}", { id: name })}
+              </p>
+            </div>
+            {!payment && !isOpen && <p className="note bad">{t("This invoice has expired.")}</p>}
+            {details === null && (
+              <p className="note bad" role="alert">
+                {payment
+                  ? t("The details in this link cannot be verified, so they are hidden.")
+                  : t(
+                      "This link was changed or cut short, or the shop has removed its till. Ask the shop for a new one.",
+                    )}
+              </p>
+            )}
+            <ShopWarnings shop={shop} />
+            {payment && !paid && (
+              <p className="note bad" role="alert">
+                {rich(
+                  "<b>The amount of this link, {amount}, was not paid.</b> Ask the shop for a new invoice.",
+                  { amount: invoiceAmount(signed.invoice) },
+                )}
+              </p>
+            )}
+            {payment && <Payer payment={payment} />}
+            {shown && <DetailList of={shown} />}
+            {isOpen && details && !lossWarning(network, shop.details.payout) && (
+              <Checkout signed={signed} shop={shop} details={details} foreign={foreign} inFlight={inFlight} />
+            )}
+            {step && !(payment && step.stage === "done") && (
+              <ActionStatus place={invoicePlace(signed.invoice)} />
+            )}
+            {[...byChannel].map(([channel, asset]) => (
+              <OnChain key={channel} file={asset.chain.file}>
+                <ForeignStatus signed={signed} asset={asset} paid={paid} whileInFlight={countTransfer} />
+              </OnChain>
+            ))}
+            {!isOpen &&
+              (details?.returnUrl ? (
+                <a className="button main return" href={details.returnUrl} rel="noreferrer">
+                  {t("Return to {host}", { host: new URL(details.returnUrl).host })}
+                </a>
+              ) : (
+                <Link href="/" className="button quiet">
+                  {t("Close")}
+                </Link>
+              ))}
+            {isOpen && (
+              <p className="dim small">
+                {rich(
+                  "The money goes to <address>{payout}</address>. Shop names are not unique, so check the address if you do not know the shop.",
+                  { payout: shop.details.payout },
+                )}
+              </p>
+            )}
+          </article>
+        );
+      }}
+    </Answer>
+  );
+}
+
+function Payer({ payment }: { payment: PaymentResponse }) {
+  const { network } = useApp();
+  const { time, asset, amount, refunded } = payment;
+  const payer = network.contractAt(payment.payer) === "gateway" ? payment.refund_to : payment.payer;
+  const now = useNow();
+  const you = useAccount()?.address;
+  const paid = formatAmount({ asset: network.assetOf(asset), amount: BigInt(amount) });
+  return (
+    <p role="status">
+      {rich("<b>Paid on {time}</b> by {payer}, with {paid}.", {
+        time: formatTime(time, now),
+        payer: payer === you ? t("you") : payer,
+        paid,
+      })}{" "}
+      {refunded !== "0" && t("{amount} USDM were refunded.", { amount: formatExact(BigInt(refunded), 6) })}
+    </p>
+  );
+}

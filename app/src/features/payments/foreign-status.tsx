@@ -1,0 +1,32 @@
+import { type EffectCallback, useEffect } from "react";
+import { turned } from "../../actions/channels";
+import { invoicePlace } from "../../actions/pay-invoice";
+import { packetsIn } from "../../chain/packets";
+import { busy } from "../../wallet/transactions";
+import { ActionStatus } from "../forms/action-button";
+import { Journey, useFate } from "../forms/journey";
+import { useSent } from "../transfers/transfers";
+import type { Attempt } from "./foreign-payment";
+import { usePaymentProgress } from "./use-payment";
+
+type Props = Attempt & { paid: boolean; whileInFlight: EffectCallback };
+
+/** What became of the last attempt to pay from the asset's chain, also in an earlier visit. Runs on that chain. */
+export function ForeignStatus({ signed, asset, paid, whileInFlight }: Props) {
+  const step = usePaymentProgress(signed.invoice);
+  const earlier = useSent([turned(asset.channel)]).value ?? [];
+  const fresh = step?.stage === "done" ? packetsIn(step.events) : [];
+  const attempt = [...fresh, ...earlier].find(({ memo }) => memo.includes(signed.signature));
+  const stage = useFate(attempt).value?.stage ?? "sent";
+  const inFlight = busy(step) || (attempt !== undefined && (stage === "sent" || stage === "arrived"));
+  useEffect(() => (inFlight ? whileInFlight() : undefined), [inFlight, whileInFlight]);
+  // The invoice itself is the receipt.
+  if (paid && stage === "arrived") return null;
+  if (step !== undefined || attempt === undefined)
+    return <ActionStatus place={invoicePlace(signed.invoice)} />;
+  return (
+    <div className="note" role="status">
+      <Journey packet={attempt} />
+    </div>
+  );
+}

@@ -1,0 +1,165 @@
+import { type Asset, balance, type Network, type PaymentQuote, payCall, paymentWays } from "mars-sdk";
+import { useState } from "react";
+import type { Outcome } from "../../actions/exchange";
+import { explain } from "../../actions/explain";
+import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";
+import { choosePayment, type PaymentChoice } from "../../actions/payment-choice";
+import { formatAmount } from "../../actions/preview";
+import { DEFAULT_TOLERANCE, readTolerance } from "../../actions/price-limits";
+import { outcomeOf, WAY_NAMES } from "../../actions/trade";
+import { t } from "../../i18n";
+import { formatExact } from "../../money/amount";
+import { useAccount, useAnswer, useApp, useNow, useProgress } from "../../state/hooks";
+import { AddFundsButton, ReceiveButton } from "../account/fund-buttons";
+import { ActionButton } from "../forms/action-button";
+import { AmountField, BalanceAfter } from "../forms/amount-field";
+import { Facts } from "../forms/facts";
+import { useRehearsal } from "../forms/network-fee";
+import { busy } from "../forms/transaction-status";
+import { useQuote } from "../forms/use-trade";
+import { useConsent, Warning } from "../forms/warning";
+import type { PaymentProps } from "./foreign-payment";
+
+function paymentOutcome(network: Network, quote: PaymentQuote): Outcome {
+  const outcome = outcomeOf(network, quote, "get");
+  if (quote.way !== "mint") return outcome;
+  const change =
+    quote.change.amount > 0n ? [{ name: t("Your change"), value: formatAmount(quote.change) }] : [];
+  const most = { name: t("Maximum paid"), value: formatAmount(quote.maxPaid) };
+  return { ...outcome, facts: [{ name: t("Route"), value: WAY_NAMES.mint }, most, ...change] };
+}
+
+/** Pays an invoice with an asset on this chain. */
+export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
+  const { network } = useApp();
+  const account = useAccount();
+  const now = useNow();
+  const usdm = network.asset("USDM");
+  const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
+  const slippage = readTolerance(tolerance);
+  const amount = BigInt(signed.invoice.usdm);
+  const quoted = useQuote<PaymentChoice<PaymentQuote>>(
+    [signed, asset.key, slippage.points],
+    asset === usdm
+      ? undefined
+      : (chain) =>
+          paymentWays(chain, network, signed, asset, { tolerance: slippage.points }).then(choosePayment),
+  );
+  // The last quote stays while the next one loads, but it must not outlast a change of asset.
+  const quote = quoted.value?.quote?.pays.asset.key === asset.key ? quoted.value.quote : undefined;
+  /** The most that the payment may cost. */
+  const cost = asset === usdm ? { asset, amount } : quote?.maxPaid;
+  const { invoice, signature } = signed;
+  const verdict = useAnswer(
+    network.query("payments", {
+      simulate_pay: { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] },
+    }),
+  );
+  const trade = quote && { ...paymentOutcome(network, quote), warning: quoted.value?.warning };
+  const expected = (quote?.pays ?? cost)?.amount;
+  const stale = (cost !== undefined && verdict.value === undefined) || quoted.stale === true;
+  const failure = verdict.error ?? quoted.error;
+  const unpayable = quoted.value && !quoted.value.quote && !quoted.value.refusal && !quoted.stale;
+  const [agreed, agree] = useConsent(trade?.warning);
+  const had = useAnswer(account && balance(account.address, asset)).value;
+  const calls =
+    quote?.calls ??
+    ((deadline: number) => (cost ? [payCall(network, usdm, signed, { route: [], amount }, deadline)] : []));
+  const refusal = verdict.value?.refusal ?? quoted.value?.refusal;
+  const short = had !== undefined && cost !== undefined && had < cost.amount;
+  const words = short
+    ? {
+        problem: t("You have {amount}.", { amount: formatAmount({ asset, amount: had }) }),
+        advice: t("Receive {amount} and a little for the network fee, or pay with another asset.", {
+          amount: formatAmount({ asset, amount: cost.amount - had }),
+        }),
+      }
+    : refusal
+      ? explain(refusal, now, "payments")
+      : failure !== undefined
+        ? { problem: t("There is no quote for this."), advice: failure }
+        : undefined;
+  const place = invoicePlace(signed.invoice);
+  const step = useProgress(place);
+  const { fee } = useRehearsal(cost && !words && !busy(step) ? calls : undefined);
+
+  return (
+    <section className="slip">
+      <AmountField
+        label={t("You pay")}
+        value={expected === undefined ? "" : formatExact(expected, asset.decimals)}
+        amount={expected}
+        assets={assets}
+        asset={asset}
+        choose={(next) => {
+          choose(next);
+          agree(false);
+        }}
+        stale={stale}
+      >
+        <BalanceAfter asset={asset} now={had} change={expected && -expected} fee={fee} />
+      </AmountField>
+      <div className="says">
+        {words && (
+          <div className={short ? "note warn" : "note bad"}>
+            <b>{words.problem}</b> {words.advice}
+            {short && account && (
+              <div className="row">
+                <ReceiveButton address={account.address} />
+                <AddFundsButton />
+              </div>
+            )}
+          </div>
+        )}
+        {unpayable && (
+          <p className="note bad">
+            {t("The pools cannot swap this much {symbol} now. Pay with another asset.", {
+              symbol: asset.symbol,
+            })}
+          </p>
+        )}
+        {trade && (
+          <>
+            <Facts
+              of={trade}
+              tolerance={tolerance}
+              set={(text) => {
+                setTolerance(text);
+                agree(false);
+              }}
+            />
+            <Warning of={trade} verb={t("Pay")} agreed={agreed} agree={agree} />
+          </>
+        )}
+      </div>
+      {!short && (
+        <ActionButton
+          place={place}
+          statusElsewhere
+          disabled={
+            cost === undefined ||
+            words !== undefined ||
+            !verdict.value?.receipt ||
+            stale ||
+            (trade !== undefined && slippage.problem !== undefined) ||
+            !agreed
+          }
+          consented={agreed}
+          calls={calls}
+          review={
+            expected === undefined || words
+              ? undefined
+              : {
+                  pays: [{ asset, amount: expected }],
+                  gets: [],
+                  facts: [...facts, ...(trade?.facts ?? [])],
+                  warning: trade?.warning,
+                }
+          }
+        >
+          {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
+        </ActionButton>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,25 @@
+import { useId } from "react";
+
+export function TextField({
+  label,
+  value,
+  set,
+}: {
+  label: string;
+  value: string;
+  set: (text: string) => void;
+}) {
+  const id = useId();
+  return (
+    <>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        dir="auto"
+        autoComplete="off"
+        value={value}
+        onChange={(event) => set(event.target.value)}
+      />
+    </>
+  );
+}

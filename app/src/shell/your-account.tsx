@@ -1,0 +1,58 @@
+import { balance } from "mars-sdk";
+import { Link } from "wouter";
+import { Backup } from "../features/account/backup";
+import { ShowToken } from "../features/account/show-token";
+import { TestAccounts } from "../features/account/test-accounts";
+import UnseenTokens from "../features/forms/unseen-tokens";
+import { t } from "../i18n";
+import { formatSignificant, UNKNOWN } from "../money/amount";
+import { useAccount, useAnswers, useApp } from "../state/hooks";
+import { CopyButton } from "../ui/copy-button";
+import { AssetMark } from "../ui/marks";
+
+/** The connected account's balances and address. */
+export default function YourAccount({ close }: { close: () => void }) {
+  const { network, link } = useApp();
+  const account = useAccount();
+
+  const address = account?.address ?? "";
+  const balances = useAnswers(network.assets.map((asset) => balance(address, asset)));
+  const test = account?.wallet === "Test account";
+
+  return (
+    <div className="stack">
+      <ul className="balances">
+        {network.assets.map((asset, at) => (
+          <li key={asset.key}>
+            <AssetMark symbol={asset.symbol} />
+            <span>{asset.symbol}</span>
+            {"cw20" in asset.id && <ShowToken token={asset.id.cw20} />}
+            <b>
+              {balances[at]?.value === undefined
+                ? UNKNOWN
+                : formatSignificant(balances[at].value, asset.decimals)}
+            </b>
+          </li>
+        ))}
+      </ul>
+      {balances.some(({ error }) => error !== undefined) && (
+        <p className="note bad">{t("The balances could not be updated.")}</p>
+      )}
+
+      <UnseenTokens />
+
+      <p className="address">{address}</p>
+      <div className="row">
+        <Link href="/send" className="button quiet" onClick={close}>
+          {t("Send")}
+        </Link>
+        <CopyButton text={address}>{t("Copy address")}</CopyButton>
+        <button type="button" className="button quiet" onClick={() => link.disconnect()}>
+          {t("Disconnect")}
+        </button>
+      </div>
+      {account?.wallet === "Passkey" && <Backup address={address} className="button quiet" />}
+      {test && <TestAccounts />}
+    </div>
+  );
+}
