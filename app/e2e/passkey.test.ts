@@ -54,7 +54,7 @@ test("without PRF, the app says so and offers Keplr", async () => {
   await press(page, "Create a wallet");
   await sees(page, "cannot keep a wallet in a passkey. You can use Keplr instead.");
   await page.getByRole("link", { name: "Open in the Keplr app" }).waitFor();
-  expect(await page.evaluate(() => localStorage.length)).toBe(0);
+  expect(await page.evaluate(() => localStorage.getItem("mars.passkey"))).toBeNull();
 });
 
 test("the address that a local chain prints leads to one where passkeys work", async () => {

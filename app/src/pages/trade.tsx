@@ -126,7 +126,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
   const way = chosen ?? quoted ?? ({ get: "mint", sell: "exit", swap: "swap" } as const)[goal];
   const warning = useTreasuryWarning(way);
   const lead = (
-    <div className="lead tabbed">
+    <div className="lead">
       <h1>{GOALS[goal]}</h1>
       <Tabs name={t("Direction")} of={GOALS} chosen={goal} choose={(next) => navigate(links[next])} />
     </div>
