@@ -2,8 +2,10 @@
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { packLink } from "../src/packed-link";
 import { violations } from "./accessibility";
 import { pick, press, sees, sign, type } from "./act";
+import { holdCalls } from "./hold";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -92,9 +94,9 @@ test("a till does not charge at an old rate, whether typed or from a source", as
 
 const marsd = async (line: string) => (await stage().chain.marsd(...line.split(" "))).trim();
 
-async function invoiceLink(): Promise<string> {
+async function invoiceLink(price = "4.5USDM"): Promise<string> {
   await marsd("tx payments open Cafe --till voter --from staker --yes");
-  return marsd(`invoice 4.5USDM --merchant 1 --id tea --till voter --page ${stage().url}/ --quiet`);
+  return marsd(`invoice ${price} --merchant 1 --id tea --till voter --page ${stage().url}/ --quiet`);
 }
 
 test("a till shows no code while payments are paused", async () => {
@@ -134,14 +136,7 @@ test("a buyer with USDC starts with it, and no tab offers a payment that is in f
   await second.goto(link);
   await sees(second, "You pay");
 
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await first.context().route(`${stage().chain.rpc}/`, async (route) => {
-    if (route.request().postData()?.includes("broadcast_tx")) await released;
-    await route.continue();
-  });
+  const release = await holdCalls(first, stage().chain.rpc, "broadcast_tx");
   await sign(first, "Pay 4.50 USDM");
   for (const tab of [first, second]) {
     await sees(tab, "Wait for a block");
@@ -158,4 +153,18 @@ test("a request for another network fills in nothing", async () => {
   );
   await sees(page, "This payment is for another network");
   expect(await page.locator("form").count()).toBe(0);
+});
+
+test("a price in dollars cannot hide a larger invoice", async () => {
+  const page = await stage().open(await invoiceLink("4.50USD --rate 0.01"), { width: 360 });
+  await sees(page, "costs more than its price in dollars. You would pay 450.00 USDM.");
+});
+
+test("a second request in the same tab replaces the first", async () => {
+  const [first, second] = await Promise.all(["trader", "voter"].map(stage().chain.addressOf));
+  const page = await stage().open(`/send?pay=5USDC&to=${first}`);
+  await sees(page, `Goes to${first}`);
+  const { hash } = new URL(packLink(`${stage().url}/send?pay=6USDC&to=${second}`));
+  await page.evaluate(`location.hash = "${hash}"`);
+  await sees(page, `Goes to${second}`);
 });

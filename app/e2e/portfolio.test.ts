@@ -2,6 +2,7 @@ import jsQR from "jsqr";
 import { expect, test } from "vitest";
 import { violations } from "./accessibility";
 import { press, sees, sign, type } from "./act";
+import { holdCalls } from "./hold";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -81,4 +82,21 @@ test("the code for receiving holds the account's address", async () => {
     await stage().chain.addressOf("trader"),
   );
   expect(await violations(page)).toEqual([]);
+});
+
+test("a page that wakes after a day calls its figures old until it has read them again", async () => {
+  const page = await stage().open("/portfolio");
+  await sees(page, "Your portfolio is worth");
+  const release = await holdCalls(page, stage().chain.rpc, "abci_query");
+  await page.evaluate(() => {
+    const now = Date.now;
+    Date.now = () => now() + 86_400_000;
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
+  const notice = page.getByText("The figures may be out of date.");
+  await notice.waitFor();
+  await page.getByText("just now").waitFor();
+  expect(await notice.isVisible()).toBe(true);
+  release();
+  await notice.waitFor({ state: "detached" });
 });

@@ -17,15 +17,16 @@ import { Boundary, Broken } from "./ui/boundary";
 const root = document.getElementById("app");
 if (root === null) throw new Error("index.html has no element #app");
 
-function followLink(): void {
+function followLink(go: (url: URL) => void): void {
   const url = unpackLink(new URL(location.href));
   // Payment links lead to the first page, so that they are short and valid for every page that knows them.
   if (url.hash.startsWith("#pay=")) url.pathname = "/pay";
-  if (url.href !== location.href) history.replaceState(null, "", url);
+  if (url.href !== location.href) go(url);
 }
 
-followLink();
-addEventListener("hashchange", followLink);
+followLink((url) => history.replaceState(null, "", url));
+// Forms read the URL only once, so a later link loads the page anew.
+addEventListener("hashchange", () => followLink((url) => location.replace(url)));
 document.documentElement.lang = language;
 guardFromTranslators(root);
 // Loads the page beside the network file. If that fails, the error boundary reports it.
@@ -40,7 +41,7 @@ async function start(): Promise<ReactNode> {
   if (!response.ok) throw new Error(await response.text());
   const app = openApp((await response.json()) as NetworkFile);
   app.link.restore();
-  document.addEventListener("visibilitychange", () => document.hidden || app.live.wake());
+  document.addEventListener("visibilitychange", () => document.hidden || void app.live.wake());
   return (
     <AppContext value={app}>
       <ListedAssets>

@@ -135,9 +135,7 @@ describe("0.18.0", () => {
   test("the open invoice with its details, and a hidden one", () => {
     const text = textOf(<Till />, atTill);
     expect(text).toContain("The hidden invoice for 2.00 USDM can still be paid");
-    expect(text).toMatch(
-      /85.50 MXN 5.00 USDM Scan it.* 17.1 MXN .* 3 tacos .* mesa-4 .* cafe.example/,
-    );
+    expect(text).toMatch(/85.50 MXN 5.00 USDM Scan it.* 17.1 MXN .* 3 tacos .* mesa-4 .* cafe.example/);
   });
 
   test("the till's currency, rate and return link", () => {

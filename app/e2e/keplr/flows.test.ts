@@ -61,7 +61,8 @@ test.each(["direct", "amino"])(
     const link = await invoice("4.5USDM", "coffee");
     await page.goto(`${url}/pay${link.slice(link.indexOf("#"))}`);
     await sign(page, "Pay 4.50 USDM");
-    await sees(page, "by you, with 4.5 USDM");
+    await sees(page, "Paid 4.50 USDM");
+    await sees(page, "by you.");
     expect(keplr.signatures).toEqual(Array(6).fill(`mars-local-1 ${mode}`));
   },
 );

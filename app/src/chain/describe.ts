@@ -218,7 +218,10 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       amount: sum(s.asset, s.amount),
     }),
   mars_merchant: (s) =>
-    t('Shop {merchant}, "{name}", was set up', { merchant: s.merchant, name: `\u2068${s.name}\u2069` }),
+    t('Shop {merchant}, "{name}", was opened or changed', {
+      merchant: s.merchant,
+      name: `\u2068${s.name}\u2069`,
+    }),
   mars_payment: (s, { who, isGateway, usdm }) =>
     t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
       who: who(isGateway(s.payer) ? s.refund_to : s.payer),

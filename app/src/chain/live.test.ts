@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { network } from "../test/network";
 import { connectTo, responseAt, statusAt } from "../test/node";
 import type { Live } from "./live";
@@ -34,19 +34,4 @@ test("nothing is shown from a node of another chain", async () => {
     abci_query: () => responseAt(9, 1),
   });
   expect(await ask(live)).toEqual({ error: "Wrong chain" });
-});
-
-test("a page that wakes after an hour does not count as live until the node answers", async () => {
-  const live = connectTo({
-    status: () => statusAt(Math.floor(Date.now() / 1000), { time: Date.now() / 1000 }),
-    abci_query: () => responseAt(9, 1),
-  });
-  await ask(live);
-  vi.setSystemTime(Date.now() + 3_600_000);
-  onTestFinished(() => void vi.useRealTimers());
-  const shown: string[] = [];
-  live.watchConnection(() => shown.push(live.connection));
-  live.wake();
-  await vi.waitUntil(() => shown.includes("live"), 60_000);
-  expect(shown[0]).toBe("connecting");
 });

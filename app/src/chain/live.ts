@@ -35,6 +35,8 @@ export class Live {
   connection: Connection = "connecting";
   /** Whether the node has developer controls. Such a chain has its own clock, and may make no blocks while idle. */
   hasControls = false;
+  /** Above 0 while the figures on screen are from before a sleep. */
+  waking = 0;
   private askControls: boolean;
   private seenAt = 0;
   private readonly status: QueryObserver<null>;
@@ -72,10 +74,13 @@ export class Live {
     void this.cache.invalidateQueries({ queryKey: ["state"] });
   }
 
-  /** A phone keeps a page for days without running it. Until the node answers, its figures count as old. */
-  wake(): void {
-    if (this.connection === "live" && this.age() > STALLED) this.connection = "connecting";
-    void this.cache.invalidateQueries();
+  /** A phone keeps a page for days without running it. Its figures count as old until they are read again. */
+  async wake(): Promise<void> {
+    if (this.age() <= STALLED) return;
+    this.waking++;
+    await this.cache.invalidateQueries();
+    this.waking--;
+    await this.status.refetch();
   }
 
   /** A query that follows the chain, for TanStack Query. */

@@ -22,7 +22,7 @@ function Reminder({ address }: { address: string }) {
   const prices = usePrices(held.map(({ asset }) => asset)).value;
   if (!prices || (totalValue(prices, held).value ?? 0n) <= SPENDING_MONEY) return null;
   return (
-    <div className="band">
+    <div className="band reminder">
       {t("Your wallet is worth over {amount} USDM. If you lose your passkey, you lose that money.", {
         amount: formatExact(SPENDING_MONEY, 6),
       })}{" "}

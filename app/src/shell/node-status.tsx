@@ -44,10 +44,16 @@ export function NodeStatus() {
 
 /** Says above every page why its figures may be missing or out of date. */
 export function NodeTrouble() {
-  const { connection, block, chainId } = useLive();
-  if (connection === "live" || (connection === "connecting" && !block)) return null;
+  const { connection, block, chainId, waking } = useLive();
+  if (connection === "live" || connection === "connecting")
+    return (
+      waking > 0 && (
+        <p className="band" role="status">
+          {rich("<b>Reconnecting.</b> The figures may be out of date.")}
+        </p>
+      )
+    );
   const words = {
-    connecting: rich("<b>Reconnecting.</b>"),
     lost: rich("<b>No node is responding.</b> The app keeps trying."),
     stalled: rich(
       "<b>The latest block is stale.</b> The node is behind, the chain has halted, or this device's clock is wrong.",

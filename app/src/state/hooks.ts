@@ -91,7 +91,7 @@ export function useFarms(): Farm[] | undefined {
 /** The connection to the node. Renders again with every block. */
 export function useLive(): Live {
   const { live } = useApp();
-  useStore(live.watchConnection, () => `${live.connection} ${live.block?.height}`);
+  useStore(live.watchConnection, () => `${live.connection} ${live.waking} ${live.block?.height}`);
   return live;
 }
 

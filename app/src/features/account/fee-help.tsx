@@ -1,7 +1,7 @@
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
 import { useAccount, useApp, useTestChain } from "../../state/hooks";
-import { AddFundsButton } from "./fund-buttons";
+import { AddFundsButton, ReceiveButton } from "./fund-buttons";
 import { TestCoins } from "./test-coins";
 
 /** For an account that cannot pay a network fee. */
@@ -16,10 +16,14 @@ export function FeeHelp() {
         {t("{chain} charges a fee for every transaction, and accepts {coins} for it.", {
           chain: chainName(network),
           coins: listOf(network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol)),
-        })}
+        })}{" "}
+        {t("You need a little on top of what you pay.")}
       </p>
       {test && account && <TestCoins address={account.address} className="button main" />}
-      <AddFundsButton />
+      <div className="row">
+        {account && <ReceiveButton address={account.address} />}
+        <AddFundsButton />
+      </div>
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { rich, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { useHref } from "../../state/use-href";
 import { PasskeyError } from "../../wallet/passkey/error";
-import { choosePasskey } from "../../wallet/passkey/wallet";
+import { choosePasskey, hadPasskey } from "../../wallet/passkey/wallet";
 import { askPasskey, createPasskey, obstacle, type Use } from "../../wallet/passkey/webauthn";
 
 /** Creates a passkey wallet, or opens one. `quiet`: the browser has another wallet, which comes first. */
@@ -14,6 +14,7 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
   const [error, setError] = useState<Error>();
   const blocked = obstacle();
   if (blocked) return <Unavailable why={blocked} />;
+  const look = (likely: boolean): string => (likely && !quiet ? "button main" : "button quiet");
   const open = (first: Promise<Use>): void => {
     setAsking(true);
     setError(undefined);
@@ -25,7 +26,7 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
     <>
       <button
         type="button"
-        className={quiet ? "button quiet" : "button main"}
+        className={look(!hadPasskey())}
         disabled={asking}
         onClick={() => open(createPasskey())}
       >
@@ -33,11 +34,16 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
       </button>
       <p className="dim small">
         {rich(
-          "It uses a passkey: your fingerprint, face or PIN. You will be asked twice. The wallet depends on <b>{host}</b>, so use it for spending money.",
+          "It uses a passkey: your fingerprint, face or PIN. You will be asked twice. It works only on the site <b>{host}</b>, so keep just spending money in it.",
           { host: location.hostname },
         )}
       </p>
-      <button type="button" className="button quiet" disabled={asking} onClick={() => open(askPasskey())}>
+      <button
+        type="button"
+        className={look(hadPasskey())}
+        disabled={asking}
+        onClick={() => open(askPasskey())}
+      >
         {t("I already have a passkey")}
       </button>
       {error && (

@@ -1,4 +1,4 @@
-import { gatewayFeatures, type SignedInvoice } from "mars-sdk";
+import { gatewayFeatures, type LocalPrice, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { useCallback, useState } from "react";
 import { Link } from "wouter";
@@ -65,7 +65,11 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
                   rich("{shop} asks for", { shop: <ShopName shop={shop} /> })
                 )}
               </p>
-              <PriceTag usdm={(payment ?? signed.invoice).usdm} price={shown?.price} paid={paid} />
+              <PriceTag
+                usdm={(payment ?? signed.invoice).usdm}
+                price={shown?.price}
+                payment={payment && paid ? payment : undefined}
+              />
               <p className="dim small">
                 {isOpen
                   ? t("Invoice {id}, valid for {duration}", {
@@ -96,6 +100,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
             )}
             {payment && <Payer payment={payment} />}
             {shown && <DetailList of={shown} />}
+            {isOpen && shown?.price && <RateNote price={shown.price} usdm={signed.invoice.usdm} />}
             {isOpen && details && !lossWarning(network, shop.details.payout) && (
               <Checkout signed={signed} shop={shop} details={details} foreign={foreign} inFlight={inFlight} />
             )}
@@ -132,20 +137,39 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   );
 }
 
+/** The app knows the true rate of only one currency. */
+function RateNote({ price, usdm }: { price: LocalPrice; usdm: string }) {
+  return price.currency === "USD" && Number(price.rate) < 1 ? (
+    <p className="note bad" role="alert">
+      {rich("<b>This invoice costs more than its price in dollars.</b> You would pay {amount}.", {
+        amount: invoiceAmount({ usdm }),
+      })}
+    </p>
+  ) : (
+    <p className="dim small">
+      {t("The shop sets its rate, and nobody checks it. You pay the amount in USDM.")}
+    </p>
+  );
+}
+
 function Payer({ payment }: { payment: PaymentResponse }) {
   const { network } = useApp();
   const { time, asset, amount, refunded } = payment;
   const payer = network.contractAt(payment.payer) === "gateway" ? payment.refund_to : payment.payer;
   const now = useNow();
   const you = useAccount()?.address;
-  const paid = formatAmount({ asset: network.assetOf(asset), amount: BigInt(amount) });
+  const paid = { asset: network.assetOf(asset), amount: BigInt(amount) };
+  const words = {
+    time: formatTime(time, now),
+    payer: payer === you ? t("you") : payer,
+    paid: formatAmount(paid),
+  };
+  // The contract also records USDM if the buyer minted it with another coin.
   return (
     <p role="status">
-      {rich("<b>Paid on {time}</b> by {payer}, with {paid}.", {
-        time: formatTime(time, now),
-        payer: payer === you ? t("you") : payer,
-        paid,
-      })}{" "}
+      {paid.asset.symbol === "USDM"
+        ? rich("<b>Paid on {time}</b> by {payer}.", words)
+        : rich("<b>Paid on {time}</b> by {payer}, with {paid}.", words)}{" "}
       {refunded !== "0" && t("{amount} USDM were refunded.", { amount: formatExact(BigInt(refunded), 6) })}
     </p>
   );

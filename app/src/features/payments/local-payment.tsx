@@ -25,8 +25,9 @@ function paymentOutcome(network: Network, quote: PaymentQuote): Outcome {
   if (quote.way !== "mint") return outcome;
   const change =
     quote.change.amount > 0n ? [{ name: t("Your change"), value: formatAmount(quote.change) }] : [];
-  const most = { name: t("Maximum paid"), value: formatAmount(quote.maxPaid) };
-  return { ...outcome, facts: [{ name: t("Route"), value: WAY_NAMES.mint }, most, ...change] };
+  // A mint takes all that it is sent, and returns any tolerance as change.
+  const exact = change.length === 0 && quote.fixed?.some(({ key }) => key === quote.pays.asset.key) === true;
+  return { ...outcome, exact, facts: [{ name: t("Route"), value: WAY_NAMES.mint }, ...change] };
 }
 
 /** Pays an invoice with an asset on this chain. */
@@ -122,7 +123,7 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
           <>
             <Facts
               of={trade}
-              tolerance={tolerance}
+              tolerance={trade.exact && !slippage.problem ? undefined : tolerance}
               set={(text) => {
                 setTolerance(text);
                 agree(false);

@@ -1,17 +1,27 @@
 import type { LocalPrice } from "mars-sdk";
+import type { PaymentResponse } from "mars-sdk/schema/payments";
+import { useEffect, useRef } from "react";
 import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { t } from "../../i18n";
 
-type Props = { usdm: string; price: LocalPrice | undefined; paid: boolean };
+type Props = {
+  usdm: string;
+  price: LocalPrice | undefined;
+  /** Only one that settles the invoice. */
+  payment: PaymentResponse | undefined;
+};
 
-/** What buyer and cashier read at arm's length. The shop sets the rate, so the USDM always stand beside its price. */
-export function PriceTag({ usdm, price, paid }: Props) {
-  const amount = invoiceAmount({ usdm });
+/** What buyer and cashier read at arm's length. The shop sets the rate, so the USDM are as large as its price. */
+export function PriceTag({ usdm, price, payment }: Props) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const paid = payment !== undefined && payment.refunded !== payment.usdm;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it comes into view again when it is paid
+  useEffect(() => void heading.current?.scrollIntoView({ block: "nearest" }), [paid]);
   return (
-    <h1 className={paid ? "price-tag paid" : "price-tag"} aria-live="polite">
-      {paid && <strong>{t("Paid")}</strong>} <span>{price ? formatLocal(price) : amount}</span>{" "}
-      {price && <small>{amount}</small>}
+    <h1 ref={heading} className={paid ? "price-tag paid" : "price-tag"} aria-live="polite">
+      {payment && <strong>{paid ? t("Paid") : t("Refunded")}</strong>}{" "}
+      {price && <span>{formatLocal(price)}</span>} <span>{invoiceAmount({ usdm })}</span>
     </h1>
   );
 }

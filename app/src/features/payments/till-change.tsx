@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { MAX_TILLS, tillTag } from "../../actions/till";
 import { t } from "../../i18n";
-import { useAnswer, useApp, useProgress } from "../../state/hooks";
+import { useAnswer, useApp, useLive, useProgress } from "../../state/hooks";
 import { ActionButton } from "../forms/action-button";
 
 /** All changes to a shop's tills share one place, so that each waits for the one before it. */
@@ -23,8 +23,10 @@ export function TillChange({ merchant, publicKey, change, name, children }: Prop
   const { network } = useApp();
   const { value, error, height = 0 } = useAnswer(network.query("payments", { merchant: { merchant } }));
   const step = useProgress(tillsPlace(merchant));
+  const { connection } = useLive();
   if (value === undefined) return null;
-  const isCurrent = error === undefined && (step?.stage !== "done" || height >= step.height);
+  const isCurrent =
+    connection === "live" && error === undefined && (step?.stage !== "done" || height >= step.height);
   const others = value.details.keys.filter((key) => key !== publicKey);
   const adds = change === "add";
   const keys = adds ? [...others, publicKey] : others;

@@ -26,7 +26,7 @@ export function TillInvoice({ asked: { invoice, link, details = {} }, payable, h
   const paid = Boolean(payment && settles(payment, invoice));
   return (
     <section className="slip stack">
-      <PriceTag usdm={invoice.usdm} price={details.price} paid={paid} />
+      <PriceTag usdm={invoice.usdm} price={details.price} payment={payment && paid ? payment : undefined} />
       {paid ? (
         <p className="dim small">{t("Invoice {id}", { id: invoiceName(id) })}</p>
       ) : payment ? (

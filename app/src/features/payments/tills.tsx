@@ -6,7 +6,7 @@ import { Link } from "wouter";
 import { readTillCode } from "../../actions/codes";
 import { tillTag } from "../../actions/till";
 import { t } from "../../i18n";
-import { useAccount, useAnswer, useApp, useProgress } from "../../state/hooks";
+import { useAccount, useAnswer, useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
 import { Connect } from "../account/connect";
@@ -28,7 +28,6 @@ type Props = {
 export function Tills({ merchant, own, linked = "" }: Props) {
   const { network } = useApp();
   const keys = useAnswer(network.query("payments", { merchant: { merchant } })).value?.details.keys;
-  const step = useProgress(tillsPlace(merchant));
   // The chain has only keys. Staff names stay on the owner's device.
   const [names = {}, setNames] = useStored<Record<string, string>>(
     deviceStore,
@@ -92,7 +91,7 @@ export function Tills({ merchant, own, linked = "" }: Props) {
           )}
         </div>
       </details>
-      {step?.stage !== "done" && <ActionStatus place={tillsPlace(merchant)} />}
+      <ActionStatus place={tillsPlace(merchant)} />
     </section>
   );
 }

@@ -21,6 +21,8 @@ function current(): Passkey {
   return chosen;
 }
 
+export const hadPasskey = (): boolean => deviceStore.getItem(STORED) !== null;
+
 /** Makes a passkey this browser's wallet, once a second use has given the same secret as the `first`. */
 export async function choosePasskey(network: Network, first: Promise<Use>): Promise<void> {
   const [use, { confirm }] = await Promise.all([first, import("./keys")]);
