@@ -40,3 +40,12 @@ export async function sees(page: Page, words: string | RegExp): Promise<void> {
     expect(await page.locator("main").innerText()).toMatch(words);
   }
 }
+
+/** Returns to a page that the phone has kept frozen for a day. */
+export async function wakeNextDay(page: Page): Promise<void> {
+  await page.evaluate(() => {
+    const now = Date.now;
+    Date.now = () => now() + 86_400_000;
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
+}

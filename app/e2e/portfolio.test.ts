@@ -1,7 +1,7 @@
 import jsQR from "jsqr";
 import { expect, test } from "vitest";
 import { violations } from "./accessibility";
-import { press, sees, sign, type } from "./act";
+import { press, sees, sign, type, wakeNextDay } from "./act";
 import { holdCalls } from "./hold";
 import { staged } from "./stage";
 
@@ -88,11 +88,7 @@ test("a page that wakes after a day calls its figures old until it has read them
   const page = await stage().open("/portfolio");
   await sees(page, "Your portfolio is worth");
   const release = await holdCalls(page, stage().chain.rpc, "abci_query");
-  await page.evaluate(() => {
-    const now = Date.now;
-    Date.now = () => now() + 86_400_000;
-    document.dispatchEvent(new Event("visibilitychange"));
-  });
+  await wakeNextDay(page);
   const notice = page.getByText("The figures may be out of date.");
   await notice.waitFor();
   await page.getByText("just now").waitFor();

@@ -3,8 +3,9 @@
 import { Mars } from "mars-sdk";
 import { expect, test } from "vitest";
 import { violations } from "./accessibility";
-import { press, sees, sign, type } from "./act";
+import { press, sees, sign, type, wakeNextDay } from "./act";
 import { film, scan } from "./camera";
+import { holdCalls } from "./hold";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -62,4 +63,19 @@ test("a review never brings back a till that was removed meanwhile", async () =>
   await sign(owner, "Add till 6666-6666");
   await sees(owner, "belongs to your shop");
   expect(await keys()).toEqual([keyOf(1), keyOf(6)]);
+});
+
+test("a change to a list that may be old needs the owner's consent", async () => {
+  await payments(`open Cafe ${tills(1)} --from minter`);
+  const owner = await stage().open("/till");
+  await sees(owner, "1111-1111");
+  const release = await holdCalls(owner, stage().chain.rpc, "abci_query");
+  await wakeNextDay(owner);
+  await press(owner, "Remove");
+  await sees(owner, "The list of tills may be out of date.");
+  release();
+  await owner.getByLabel("Continue anyway").check();
+  await press(owner, "Confirm");
+  await sees(owner, "was opened or changed");
+  expect(await keys()).toEqual([]);
 });

@@ -180,8 +180,11 @@ test("nobody pays a shop whose payout address would lose the money", () => {
   expect(page("mars1governance")).toContain("You pay");
 });
 
-test("a payment that was refunded in full no longer leads with Paid", () => {
-  const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "1", refunded: "12500000" };
+test.each([
+  ["12500000", "Refunded"],
+  ["12490000", "Partly refunded"],
+])("after a refund of %s uusdm, the page leads with %s", (refunded, lead) => {
+  const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "1", refunded };
   const answers = { payments: { ...shop, invoice: { payment } } };
-  expect(textOf(<Pay />, { answers, now: NOW, hash: link("A-1") })).toContain("(shop 1) Refunded 12.50 USDM");
+  expect(textOf(<Pay />, { answers, now: NOW, hash: link("A-1") })).toContain(`(shop 1) ${lead} 12.50 USDM`);
 });

@@ -80,7 +80,7 @@ export class Transactions {
   adopt(place: string): void {
     const pending = this.stored(deviceStore).findLast((each) => each.place === place);
     const shown = this.progress(place);
-    if (pending && (shown === undefined || shown.stage === "failed")) void this.resume(pending);
+    if (pending && !busy(shown) && shown?.stage !== "waiting") void this.resume(pending);
   }
 
   clear(place: string): void {

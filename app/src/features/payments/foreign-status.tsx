@@ -2,6 +2,7 @@ import { type EffectCallback, useEffect } from "react";
 import { turned } from "../../actions/channels";
 import { invoicePlace } from "../../actions/pay-invoice";
 import { packetsIn } from "../../chain/packets";
+import { t } from "../../i18n";
 import { busy } from "../../wallet/transactions";
 import { ActionStatus } from "../forms/action-button";
 import { Journey, useFate } from "../forms/journey";
@@ -14,7 +15,7 @@ type Props = Attempt & { paid: boolean; whileInFlight: EffectCallback };
 /** What became of the last attempt to pay from the asset's chain, also in an earlier visit. Runs on that chain. */
 export function ForeignStatus({ signed, asset, paid, whileInFlight }: Props) {
   const step = usePaymentProgress(signed.invoice);
-  const earlier = useSent([turned(asset.channel)]).value ?? [];
+  const { value: earlier = [], error } = useSent([turned(asset.channel)]);
   const fresh = step?.stage === "done" ? packetsIn(step.events) : [];
   const attempt = [...fresh, ...earlier].find(({ memo }) => memo.includes(signed.signature));
   const stage = useFate(attempt).value?.stage ?? "sent";
@@ -22,6 +23,12 @@ export function ForeignStatus({ signed, asset, paid, whileInFlight }: Props) {
   useEffect(() => (inFlight ? whileInFlight() : undefined), [inFlight, whileInFlight]);
   // The invoice itself is the receipt.
   if (paid && stage === "arrived") return null;
+  if (!paid && !step && !attempt && error !== undefined)
+    return (
+      <p className="note warn">
+        {t("The app cannot check whether you have already paid from {chain}.", { chain: asset.chain.name })}
+      </p>
+    );
   if (step !== undefined || attempt === undefined)
     return <ActionStatus place={invoicePlace(signed.invoice)} />;
   return (

@@ -15,13 +15,14 @@ type Props = {
 /** What buyer and cashier read at arm's length. The shop sets the rate, so the USDM are as large as its price. */
 export function PriceTag({ usdm, price, payment }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const paid = payment !== undefined && payment.refunded !== payment.usdm;
+  const paid = payment?.refunded === "0";
+  const refund = payment?.refunded === usdm ? t("Refunded") : t("Partly refunded");
   // biome-ignore lint/correctness/useExhaustiveDependencies: it comes into view again when it is paid
   useEffect(() => void heading.current?.scrollIntoView({ block: "nearest" }), [paid]);
   return (
     <h1 ref={heading} className={paid ? "price-tag paid" : "price-tag"} aria-live="polite">
-      {payment && <strong>{paid ? t("Paid") : t("Refunded")}</strong>}{" "}
-      {price && <span>{formatLocal(price)}</span>} <span>{invoiceAmount({ usdm })}</span>
+      {payment && <strong>{paid ? t("Paid") : refund}</strong>} {price && <span>{formatLocal(price)}</span>}{" "}
+      <span>{invoiceAmount({ usdm })}</span>
     </h1>
   );
 }

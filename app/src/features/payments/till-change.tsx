@@ -23,10 +23,13 @@ export function TillChange({ merchant, publicKey, change, name, children }: Prop
   const { network } = useApp();
   const { value, error, height = 0 } = useAnswer(network.query("payments", { merchant: { merchant } }));
   const step = useProgress(tillsPlace(merchant));
-  const { connection } = useLive();
+  const { connection, waking } = useLive();
   if (value === undefined) return null;
   const isCurrent =
-    connection === "live" && error === undefined && (step?.stage !== "done" || height >= step.height);
+    connection === "live" &&
+    waking === 0 &&
+    error === undefined &&
+    (step?.stage !== "done" || height >= step.height);
   const others = value.details.keys.filter((key) => key !== publicKey);
   const adds = change === "add";
   const keys = adds ? [...others, publicKey] : others;
@@ -43,6 +46,11 @@ export function TillChange({ merchant, publicKey, change, name, children }: Prop
   const text = adds
     ? t("It can charge any price in your shop's name, so add only your own staff. It cannot move your money.")
     : t("Nobody will be able to pay its open invoices.");
+  // Never a refusal: a wrong clock also looks like a stalled node, and a stolen phone cannot wait.
+  const doubt = t(
+    "The list of tills may be out of date. Check that “Tills afterwards” has none that you removed.",
+  );
+  const warning = { text: isCurrent ? text : `${doubt} ${text}`, severe: !isCurrent };
   return (
     <ActionButton
       // Closes a review of an earlier list.
@@ -50,7 +58,7 @@ export function TillChange({ merchant, publicKey, change, name, children }: Prop
       place={tillsPlace(merchant)}
       quiet
       statusElsewhere
-      review={isCurrent ? { pays: [], gets: [], facts, warning: { text, severe: false } } : undefined}
+      review={{ pays: [], gets: [], facts, warning }}
       calls={[{ contract: network.address("payments"), msg: { update_merchant: { merchant, keys } } }]}
     >
       {children}
