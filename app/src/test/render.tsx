@@ -6,6 +6,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { Router } from "wouter";
 
 import { type App, AppContext } from "../state/hooks";
+import type { Progress } from "../wallet/transactions";
 import { network } from "./network";
 
 /** Answers by contract and query. A function gets the fields of the query; an error makes it fail. `bank` has coins by denom. */
@@ -14,6 +15,8 @@ type Scene = {
   answers: Answers;
   /** What `useLoad` gives, by the first part of its key. */
   loads?: Record<string, unknown>;
+  /** Of every transaction. */
+  progress?: Progress;
   now: number;
   address?: string;
   hash?: string;
@@ -26,7 +29,17 @@ type Scene = {
 /** The HTML of a page, where the contracts answer like this at the time `now`. */
 export function markupOf(
   page: ReactNode,
-  { answers, loads = {}, now, address, hash = "", path = "/", listsTokens, version = "0.17.0" }: Scene,
+  {
+    answers,
+    loads = {},
+    progress,
+    now,
+    address,
+    hash = "",
+    path = "/",
+    listsTokens,
+    version = "0.17.0",
+  }: Scene,
 ): string {
   const answer = (key: string) => {
     if (key.startsWith("coins "))
@@ -69,7 +82,7 @@ export function markupOf(
       wallet: address === undefined ? { state: "idle" } : { state: "connected", account },
       listsTokens,
     },
-    transactions: { progress: () => undefined },
+    transactions: { progress: () => progress, all: () => new Map() },
   } as unknown as App;
   Object.assign(globalThis, {
     matchMedia: () => ({ matches: false }),

@@ -17,7 +17,9 @@ export function ForeignStatus({ signed, asset, paid, whileInFlight }: Props) {
   const step = usePaymentProgress(signed.invoice);
   const { value: earlier = [], error } = useSent([turned(asset.channel)]);
   const fresh = step?.stage === "done" ? packetsIn(step.events) : [];
-  const attempt = [...fresh, ...earlier].find(({ memo }) => memo.includes(signed.signature));
+  const [attempt] = [...fresh, ...earlier]
+    .filter(({ memo }) => memo.includes(signed.signature))
+    .sort((a, b) => Number(b.sequence) - Number(a.sequence));
   const stage = useFate(attempt).value?.stage ?? "sent";
   const inFlight = busy(step) || (attempt !== undefined && (stage === "sent" || stage === "arrived"));
   useEffect(() => (inFlight ? whileInFlight() : undefined), [inFlight, whileInFlight]);
@@ -29,7 +31,9 @@ export function ForeignStatus({ signed, asset, paid, whileInFlight }: Props) {
         {t("The app cannot check whether you have already paid from {chain}.", { chain: asset.chain.name })}
       </p>
     );
-  if (step !== undefined || attempt === undefined)
+  // Another tab may have tried again since this one did.
+  const isOvertaken = inFlight && !busy(step) && attempt !== fresh[0];
+  if ((step !== undefined && !isOvertaken) || attempt === undefined)
     return <ActionStatus place={invoicePlace(signed.invoice)} />;
   return (
     <div className="note" role="status">

@@ -1,5 +1,5 @@
 import type { Channel } from "mars-sdk";
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { type Packet, sentPackets } from "../../chain/packets";
 import { t } from "../../i18n";
 import { type Answered, useAccount, useApp, useLoad, useStore } from "../../state/hooks";
@@ -63,5 +63,12 @@ export function useHistory<T>(key: unknown[], load: (() => Promise<T>) | undefin
     newest.current,
     ...steps.map((step) => (step.stage === "done" ? step.height : 0)),
   );
+  const [list] = key;
+  useEffect(() => {
+    // Another tab stores its transactions until they are in a block.
+    const reload = () => void app.live.cache.invalidateQueries({ queryKey: ["loaded", list] });
+    addEventListener("storage", reload);
+    return () => removeEventListener("storage", reload);
+  }, [app.live, list]);
   return useLoad([...key, newest.current], load, { every: 60_000 });
 }
