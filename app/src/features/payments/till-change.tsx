@@ -10,7 +10,8 @@ export const tillsPlace = (merchant: number): string => `till ${merchant}`;
 type Props = {
   merchant: number;
   publicKey: string;
-  change: "add" | "remove";
+  /** "join" adds this device, whose tag the owner need not compare with another screen. */
+  change: "add" | "join" | "remove";
   name?: string | undefined;
   children: ReactNode;
 };
@@ -31,7 +32,7 @@ export function TillChange({ merchant, publicKey, change, name, children }: Prop
     error === undefined &&
     (step?.stage !== "done" || height >= step.height);
   const others = value.details.keys.filter((key) => key !== publicKey);
-  const adds = change === "add";
+  const adds = change !== "remove";
   const keys = adds ? [...others, publicKey] : others;
   if (keys.length > MAX_TILLS)
     return (
@@ -58,7 +59,7 @@ export function TillChange({ merchant, publicKey, change, name, children }: Prop
       place={tillsPlace(merchant)}
       quiet
       statusElsewhere
-      review={{ pays: [], gets: [], facts, warning }}
+      review={change === "join" && isCurrent ? "none" : { pays: [], gets: [], facts, warning }}
       calls={[{ contract: network.address("payments"), msg: { update_merchant: { merchant, keys } } }]}
     >
       {children}

@@ -103,7 +103,7 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
         </button>
       ) : details.owner === you ? (
         publicKey !== "" && (
-          <TillChange merchant={merchant} publicKey={publicKey} change="add" name={t("This device")}>
+          <TillChange merchant={merchant} publicKey={publicKey} change="join" name={t("This device")}>
             <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
           </TillChange>
         )
