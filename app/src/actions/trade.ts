@@ -163,13 +163,17 @@ export function outcomeOf(
   };
 }
 
+export const isFixedMint = ({ way, pays, fixed = [] }: Omit<TradeQuote, "calls">): boolean =>
+  way === "mint" && fixed.some(({ key }) => key === pays.asset.key);
+
 /** A mint at a fixed price cannot slip. It shows no minimum, and demands the whole amount through `mintCalls`. */
 export function exactIfFixed(
   outcome: Outcome,
-  { way, pays, gets: [got], fixed }: Omit<TradeQuote, "calls">,
+  quote: Omit<TradeQuote, "calls">,
   mintCalls: (minimum: string) => Outcome["calls"],
 ): Outcome {
-  if (way !== "mint" || !got || !fixed?.some(({ key }) => key === pays.asset.key)) return outcome;
+  const [got] = quote.gets;
+  if (!got || !isFixedMint(quote)) return outcome;
   const facts = outcome.facts.filter(({ name }) => name !== MINIMUM);
   return { ...outcome, facts, exact: true, calls: mintCalls(`${got.amount}`) };
 }

@@ -6,16 +6,15 @@ import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";
 import { choosePayment, type PaymentChoice } from "../../actions/payment-choice";
 import { formatAmount } from "../../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../../actions/price-limits";
-import { outcomeOf, WAY_NAMES } from "../../actions/trade";
+import { isFixedMint, outcomeOf, WAY_NAMES } from "../../actions/trade";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
-import { useAccount, useAnswer, useApp, useNow, useProgress } from "../../state/hooks";
+import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
 import { AddFundsButton, ReceiveButton } from "../account/fund-buttons";
 import { ActionButton } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
 import { Facts } from "../forms/facts";
 import { useRehearsal } from "../forms/network-fee";
-import { busy } from "../forms/transaction-status";
 import { useQuote } from "../forms/use-trade";
 import { useConsent, Warning } from "../forms/warning";
 import type { PaymentProps } from "./foreign-payment";
@@ -26,7 +25,7 @@ function paymentOutcome(network: Network, quote: PaymentQuote): Outcome {
   const change =
     quote.change.amount > 0n ? [{ name: t("Your change"), value: formatAmount(quote.change) }] : [];
   // A mint takes all that it is sent, and returns any tolerance as change.
-  const exact = change.length === 0 && quote.fixed?.some(({ key }) => key === quote.pays.asset.key) === true;
+  const exact = change.length === 0 && isFixedMint(quote);
   return { ...outcome, exact, facts: [{ name: t("Route"), value: WAY_NAMES.mint }, ...change] };
 }
 
@@ -81,8 +80,7 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
         ? { problem: t("There is no quote for this."), advice: failure }
         : undefined;
   const place = invoicePlace(signed.invoice);
-  const step = useProgress(place);
-  const { fee } = useRehearsal(cost && !words && !busy(step) ? calls : undefined);
+  const { fee } = useRehearsal(cost && !words ? calls : undefined);
 
   return (
     <section className="slip">

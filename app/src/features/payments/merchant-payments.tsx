@@ -1,5 +1,5 @@
 import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount, invoiceName, refund } from "../../actions/pay-invoice";
 import { t } from "../../i18n";
@@ -35,7 +35,8 @@ export function MerchantPayments({
   );
   const rows = answers.flatMap(({ value }) => [...(value?.payments ?? [])].reverse());
   const refunder = you === details.owner || you === details.payout ? you : undefined;
-  const sales = storedSales(network, merchant);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a sale is stored before its payment, so read again after each
+  const sales = useMemo(() => storedSales(network, merchant), [network, merchant, payments]);
   if (payments === 0) return <p className="dim">{t("Payments appear here.")}</p>;
   return (
     <>
