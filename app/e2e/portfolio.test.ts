@@ -1,7 +1,7 @@
-import jsQR from "jsqr";
 import { expect, test } from "vitest";
 import { violations } from "./accessibility";
 import { press, sees, sign, type, wakeNextDay } from "./act";
+import { scan } from "./camera";
 import { holdCalls } from "./hold";
 import { staged } from "./stage";
 
@@ -65,20 +65,7 @@ test("a loan is topped up and extended from the portfolio", async () => {
 test("the code for receiving holds the account's address", async () => {
   const page = await stage().open("/portfolio", BORROWER);
   await press(page, "Receive");
-  const SIZE = 200;
-  const pixels = await page
-    .getByRole("img", { name: /^Your address/ })
-    .evaluate((code: SVGSVGElement, size) => {
-      const canvas = new OffscreenCanvas(size, size).getContext("2d");
-      if (canvas === null) return [];
-      canvas.scale(size / code.viewBox.baseVal.width, size / code.viewBox.baseVal.width);
-      for (const path of code.querySelectorAll("path")) {
-        canvas.fillStyle = getComputedStyle(path).fill;
-        canvas.fill(new Path2D(path.getAttribute("d") ?? ""));
-      }
-      return [...canvas.getImageData(0, 0, size, size).data];
-    }, SIZE);
-  expect(jsQR(Uint8ClampedArray.from(pixels), SIZE, SIZE)?.data).toBe(
+  expect(await scan(page.getByRole("img", { name: /^Your address/ }))).toBe(
     await stage().chain.addressOf("trader"),
   );
   expect(await violations(page)).toEqual([]);

@@ -79,3 +79,24 @@ test("a change to a list that may be old needs the owner's consent", async () =>
   await sees(owner, "was opened or changed");
   expect(await keys()).toEqual([]);
 });
+
+test("an owner adds their own device with one press, beside the tills that stay", async () => {
+  await payments(`open Cafe ${tills(1)} --from minter`);
+  const owner = await stage().open("/till");
+  await sees(owner, "1111-1111");
+  await press(owner, "Add this device to Cafe");
+  await sees(owner, "Use it for Cafe");
+  expect(await keys()).toEqual([keyOf(1), expect.stringMatching(/^0[23][0-9a-f]{64}$/)]);
+});
+
+test("an owner's own device needs consent too if the list may be old", async () => {
+  await payments(`open Cafe ${tills(1)} --from minter`);
+  const owner = await stage().open("/till");
+  await sees(owner, "1111-1111");
+  const release = await holdCalls(owner, stage().chain.rpc, "abci_query");
+  await wakeNextDay(owner);
+  await press(owner, "Add this device to Cafe");
+  await sees(owner, "The list of tills may be out of date.");
+  expect(await owner.getByRole("button", { name: "Confirm" }).isDisabled()).toBe(true);
+  release();
+});
