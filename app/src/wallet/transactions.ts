@@ -71,6 +71,15 @@ export class Transactions {
     };
   };
 
+  /** Reports when another tab sends a transaction or learns its outcome. Returns the function that stops it. */
+  watchOtherTabs(changed: () => void): () => void {
+    const listener = (event: StorageEvent): void => {
+      if (event.key === this.key) changed();
+    };
+    addEventListener("storage", listener);
+    return () => removeEventListener("storage", listener);
+  }
+
   progress = (place: string): Progress | undefined => this.places.get(place);
 
   /** The progress of every place; a new map after each change. */

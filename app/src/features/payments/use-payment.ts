@@ -11,8 +11,7 @@ export function usePaymentProgress(invoice: Invoice): Progress | undefined {
   useEffect(() => {
     const adopt = () => transactions.adopt(place);
     adopt();
-    addEventListener("storage", adopt);
-    return () => removeEventListener("storage", adopt);
+    return transactions.watchOtherTabs(adopt);
   }, [transactions, place]);
   return useProgress(place);
 }

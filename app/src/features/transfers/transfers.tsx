@@ -65,10 +65,8 @@ export function useHistory<T>(key: unknown[], load: (() => Promise<T>) | undefin
   );
   const [list] = key;
   useEffect(() => {
-    // Another tab stores its transactions until they are in a block.
     const reload = () => void app.live.cache.invalidateQueries({ queryKey: ["loaded", list] });
-    addEventListener("storage", reload);
-    return () => removeEventListener("storage", reload);
-  }, [app.live, list]);
+    return app.transactions.watchOtherTabs(reload);
+  }, [app.live, app.transactions, list]);
   return useLoad([...key, newest.current], load, { every: 60_000 });
 }
