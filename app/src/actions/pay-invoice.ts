@@ -55,3 +55,7 @@ export function refund(
     ],
   };
 }
+
+/** Who paid an invoice. The gateway pays for buyers on other chains, and names them as the recipient of refunds. */
+export const buyerOf = (network: Network, payment: { payer: string; refund_to: string }): string =>
+  network.contractAt(payment.payer) === "gateway" ? payment.refund_to : payment.payer;

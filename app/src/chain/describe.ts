@@ -1,7 +1,7 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
 import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
-import { invoiceName } from "../actions/pay-invoice";
+import { buyerOf, invoiceName } from "../actions/pay-invoice";
 import { listOf, t, translate } from "../i18n";
 import { formatSignificant, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
@@ -16,7 +16,7 @@ type Formatters = {
   whom: (address?: string) => string;
   /** Whether it is the reader, for the form of a verb. */
   person: (address?: string) => "you" | "other";
-  isGateway: (address?: string) => boolean;
+  buyer: (payment: Attributes) => string;
   sum: (asset: string | undefined, amount?: string) => string;
   usdm: (amount?: string) => string;
   xms: (amount?: string) => string;
@@ -222,9 +222,9 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       merchant: s.merchant,
       name: `\u2068${s.name}\u2069`,
     }),
-  mars_payment: (s, { who, isGateway, usdm }) =>
+  mars_payment: (s, { who, buyer, usdm }) =>
     t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
-      who: who(isGateway(s.payer) ? s.refund_to : s.payer),
+      who: who(buyer(s)),
       amount: usdm(s.usdm),
       invoice: invoiceName(s.invoice ?? ""),
       merchant: s.merchant,
@@ -310,7 +310,7 @@ export function describe(network: Network, events: Event[], you?: string): strin
     who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
     whom: (address = "") => (address === you ? t("you") : nameOf(network, address)),
     person: (address) => (address === you ? "you" : "other"),
-    isGateway: (address = "") => network.contractAt(address) === "gateway",
+    buyer: ({ payer = "", refund_to = "" }) => buyerOf(network, { payer, refund_to }),
     sum: (asset = "", units) =>
       amount(
         asset.startsWith("native:")

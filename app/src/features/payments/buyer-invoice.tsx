@@ -3,7 +3,7 @@ import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { useCallback, useState } from "react";
 import { Link } from "wouter";
 import { lossWarning } from "../../actions/loss";
-import { invoiceAmount, invoiceName, invoicePlace } from "../../actions/pay-invoice";
+import { buyerOf, invoiceAmount, invoiceName, invoicePlace } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import { settles } from "../../actions/till";
 import { rich, t } from "../../i18n";
@@ -155,7 +155,7 @@ function RateNote({ price, usdm }: { price: LocalPrice; usdm: string }) {
 function Payer({ payment }: { payment: PaymentResponse }) {
   const { network } = useApp();
   const { time, asset, amount, refunded } = payment;
-  const payer = network.contractAt(payment.payer) === "gateway" ? payment.refund_to : payment.payer;
+  const payer = buyerOf(network, payment);
   const now = useNow();
   const you = useAccount()?.address;
   const paid = { asset: network.assetOf(asset), amount: BigInt(amount) };
