@@ -1,7 +1,6 @@
 // What a person does on a page, by the texts on it.
 
 import type { Page } from "playwright-core";
-import { expect } from "vitest";
 
 /** Chooses the asset of a field from the list. */
 export async function pick(page: Page, label: string, asset: string): Promise<void> {
@@ -32,12 +31,14 @@ export async function openMore(page: Page, name: string): Promise<void> {
   await page.getByRole("dialog").getByText(name, { exact: true }).click();
 }
 
-/** Waits for a text anywhere on the page. */
+/** Waits for a visible text anywhere on the page. */
 export async function sees(page: Page, words: string | RegExp): Promise<void> {
   try {
-    await page.getByText(words).first().waitFor();
-  } catch {
-    expect(await page.locator("main").innerText()).toMatch(words);
+    await page.getByText(words).filter({ visible: true }).first().waitFor();
+  } catch (cause) {
+    throw new Error(`The page does not show "${words}":\n${await page.locator("main").innerText()}`, {
+      cause,
+    });
   }
 }
 
