@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { press, sees, sign, type } from "./act";
+import { BROWSER_ARGUMENTS, browserPath } from "./browser";
 import { openPhone, phoneStory } from "./phone";
-import { BROWSER_ARGUMENTS, browserPath, staged } from "./stage";
+import { staged } from "./stage";
 
 const stage = staged();
 const marsd = (line: string) => stage().chain.marsd(...line.split(" "));

@@ -23,7 +23,6 @@ export async function openPhone(
   { locale = "en-US", hasPrf = true } = {},
 ): Promise<Phone> {
   const page = await stage.open(new URL(path, stage.namedUrl).href, { wallet: null, width: 360, locale });
-  await page.context().grantPermissions(["camera"]);
   const browser = await page.context().newCDPSession(page);
   await browser.send("WebAuthn.enable");
   const sensor = await browser.send("WebAuthn.addVirtualAuthenticator", {
@@ -51,7 +50,6 @@ export async function openPhone(
 }
 
 async function asTestAccount(page: Page): Promise<void> {
-  await page.context().grantPermissions(["camera"]);
   await page.addInitScript('localStorage["mars.wallet"] = "Test account"');
 }
 

@@ -2,9 +2,9 @@
 // of its own, `app-speed`, and the median of several tries counts.
 
 import { afterAll, beforeAll, expect, test } from "vitest";
-
+import { BROWSER_ARGUMENTS, browserPath } from "./browser";
 import { call } from "./processes";
-import { BROWSER_ARGUMENTS, browserPath, Stage } from "./stage";
+import { Stage } from "./stage";
 
 const MINIMUM = { performance: 90, accessibility: 100, "best-practices": 100 };
 type Category = keyof typeof MINIMUM;

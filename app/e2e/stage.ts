@@ -1,6 +1,5 @@
 import type { ChildProcess } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { accessSync, constants } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,6 +7,7 @@ import { join } from "node:path";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, inject } from "vitest";
 
+import { BROWSER_ARGUMENTS, headlessPath } from "./browser";
 import { Chain, type Ports } from "./chain";
 import { start, stop } from "./processes";
 import type { Script } from "./wallet";
@@ -22,29 +22,6 @@ export type Visitor = {
   /** Runs before the page loads, for example to intercept its requests. */
   prepare?: (page: Page) => Promise<void>;
 };
-
-export const BROWSER_ARGUMENTS = [
-  "--disable-gpu",
-  "--disable-quic",
-  "--disable-background-networking",
-  "--disable-component-update",
-];
-
-export function browserPath(): string {
-  const names = ["chromium", "chromium-browser", "google-chrome"];
-  const folders = (process.env.PATH ?? "").split(":");
-  const all = [process.env.CHROMIUM, ...names.flatMap((name) => folders.map((folder) => join(folder, name)))];
-  const found = all.find((path) => {
-    try {
-      accessSync(path ?? "", constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
-  if (found === undefined) throw new Error("Chromium is not on the PATH; install it, or name it in CHROMIUM");
-  return found;
-}
 
 /** A copy of the chain on which the setup has deployed the protocol and reported prices. */
 export async function deployedChain(ports?: Ports): Promise<Chain> {
@@ -94,10 +71,12 @@ export class Stage<C extends AnyChain = Chain> {
     const camera = join(tmpdir(), `mars-camera-${randomUUID()}.y4m`);
     const args = [
       ...BROWSER_ARGUMENTS,
+      // The headless shell cannot ask for the camera, and would refuse it.
+      "--use-fake-ui-for-media-stream",
       "--use-fake-device-for-media-stream",
       `--use-file-for-fake-video-capture=${camera}`,
     ];
-    const browser = await chromium.launch({ executablePath: browserPath(), args });
+    const browser = await chromium.launch({ executablePath: headlessPath(), args });
     return new Stage(chain, url, browser, camera, app);
   }
 

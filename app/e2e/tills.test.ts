@@ -26,7 +26,6 @@ test("an owner scans a staff phone, and removes it when it is lost", async () =>
   const [tag] = /\w{4}-\w{4}/.exec(await staff.getByText("This is till").innerText()) ?? [];
 
   const owner = await stage().open("/till", { width: 360 });
-  await owner.context().grantPermissions(["camera"]);
   await owner.getByText("Add a staff phone").click();
   await press(owner, "Scan a code");
   await type(owner, "Whose phone is it? (optional)", "Night shift");
