@@ -5,7 +5,7 @@ on:
   workflow_call:
     inputs:
       required:
-        description: Run only scripts/test and the jobs in ci/required
+        description: Run only the jobs that a pull request must pass
         type: boolean
         default: false
 
@@ -27,7 +27,12 @@ jobs:
           persist-credentials: false
       - id: list
         run: |
-          if [ "$REQUIRED" = true ]; then jobs=$(echo standard; cat ci/required); else jobs=$(scripts/test --jobs); fi
+          if [ "$REQUIRED" = true ]; then
+            # Each job has its own machine here, so there is time for the long builds that .ci/run leaves out.
+            jobs=$(printf '%s\n' standard engine rebuild; cat ci/required)
+          else
+            jobs=$(scripts/test --jobs)
+          fi
           echo "jobs=$(jq --null-input --compact-output --arg jobs "$jobs" '$jobs | split("\n")')" >>"$GITHUB_OUTPUT"
         env:
           REQUIRED: ${{ inputs.required }}

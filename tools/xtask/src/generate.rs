@@ -37,7 +37,7 @@ enum Part {
     Gas,
     /// docs/reference/checksums.txt and prebuilt/
     Checksums,
-    /// The output of the commands in the manual, except on its long pages
+    /// The output of the commands in the manual, except on pages that are long or have their own job
     Story,
 }
 
