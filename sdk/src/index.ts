@@ -1,35 +1,229 @@
 // Everything that needs no key. It loads no dependencies; signing is in `mars-sdk/signing`.
+// Once a name has been released, it stays: docs/reference/compatibility.md.
 
-export * from "./amount.js";
-export * from "./balance.js";
-export * from "./calls.js";
-export * from "./checkout/details.js";
-export * from "./checkout/error.js";
-export * from "./checkout/payment.js";
-export * from "./checkout/price.js";
-export * from "./checkout/rate.js";
+export { type AssetAmount, formatUnits, maxIn, minOut, parseUnits, showAmount } from "./amount.js";
+export { balance, tokenBalance } from "./balance.js";
+export {
+  ANY_BASKET,
+  basketTerms,
+  exitCall,
+  exitMinimums,
+  mintCall,
+  payCall,
+  readAmount,
+  redeemCall,
+  stakeCall,
+  swapCall,
+  type Terms,
+  type Trade,
+  unstakeCall,
+  voteCall,
+} from "./calls.js";
+export {
+  DETAILS_MARK,
+  hasDetails,
+  type InvoiceDetails,
+  type IssuedInvoice,
+  invoiceDetails,
+  issueInvoice,
+  tidyDetails,
+  verifyDetails,
+} from "./checkout/details.js";
+export { CheckoutError, type CheckoutReason } from "./checkout/error.js";
+export {
+  type GatewayPayment,
+  type GatewayPurchase,
+  gatewayPaymentWays,
+  type PaymentQuote,
+  paymentRefusal,
+  paymentWays,
+  quoteGatewayPayment,
+  quotePayment,
+} from "./checkout/payment.js";
+export { currencyCodes, type LocalPrice, localPrice, plainPrice, usdmOf } from "./checkout/price.js";
+export {
+  fetchRate,
+  fetchRates,
+  isCurrentRate,
+  parseRate,
+  type Rate,
+  readRate,
+  sourceHost,
+} from "./checkout/rate.js";
 export { toCsv } from "./csv.js";
-export * from "./explain.js";
-export * from "./fees.js";
-export * from "./gateway.js";
-export * from "./ibc.js";
-export * from "./invoice.js";
+export { type Explained, type ExplainOptions, explainRefusal } from "./explain.js";
+export {
+  feeFor,
+  feeReserve,
+  type GasPrice,
+  gasPrices,
+  listedGasPrices,
+  maxBid,
+  maxListedPrice,
+} from "./fees.js";
+export { type GatewayAction, type GatewayOrder, gatewayCall, gatewayOrder } from "./gateway.js";
+export {
+  type Channel,
+  type ConnectedChain,
+  connectedChains,
+  type End,
+  hasChannels,
+  type Origin,
+  openChannels,
+  originOf,
+  TRANSFER_PORT,
+} from "./ibc.js";
+export {
+  type Invoice,
+  invoiceText,
+  isPaymentLink,
+  newKey,
+  parseLink,
+  paymentLink,
+  publicKey,
+  type SignedInvoice,
+  signedLink,
+} from "./invoice.js";
 export { ethereumKeyType } from "./keys.js";
-export * from "./lists.js";
-export * from "./mars.js";
-export * from "./message.js";
-export * from "./network.js";
-export * from "./node.js";
-export * from "./query.js";
-export * from "./recipient.js";
-export * from "./refusal.js";
-export * from "./routes.js";
-export * from "./rpc.js";
-export * from "./statement/index.js";
-export * from "./trade/gateway.js";
-export * from "./trade/index.js";
-export * from "./transaction.js";
-export * from "./value/backing.js";
-export * from "./value/loan.js";
-export * from "./value/prices.js";
+export {
+  allCampaigns,
+  allDates,
+  allLoans,
+  allMerchants,
+  allOwed,
+  allPauses,
+  allPools,
+  allProposals,
+  allSources,
+  claimsOf,
+  paymentsTo,
+  tokensOf,
+} from "./lists.js";
+export {
+  type Amount,
+  type AppraisedQuote,
+  Mars,
+  type Quote,
+  type QuoteOptions,
+  type TradeOptions,
+  type ValuedQuote,
+} from "./mars.js";
+export {
+  type BankSend,
+  type Call,
+  type Calls,
+  type Coin,
+  type CoinTransfer,
+  coinsSpent,
+  type Message,
+  pay,
+  send,
+} from "./message.js";
+export {
+  type Asset,
+  type AssetId,
+  assetKey,
+  type ContractName,
+  type FeeCoin,
+  type Listed,
+  Network,
+  type NetworkFile,
+} from "./network.js";
+export { latestBlock, nextTime, type Querier, runQuery, unlessRefused, unlessUnknown } from "./node.js";
+export { bankBalances, contractQuery, contractVersion, isAtLeast, mapQuery, type Query } from "./query.js";
+export { lossAt } from "./recipient.js";
+export {
+  explainCode,
+  findRefusal,
+  type Refusal,
+  type RefusalCode,
+  Refused,
+  receiptOf,
+  type Simulation,
+} from "./refusal.js";
+export { blockingPause, estimateRoute, type Route, routes } from "./routes.js";
+export { BATCH, lacksIndex, NodeError, Rpc, type RpcCall, type RpcOptions, Unreachable } from "./rpc.js";
+export {
+  InvalidPeriod,
+  readStatement,
+  type Statement,
+  type StatementAmounts,
+  type StatementFormat,
+  type StatementRequest,
+  type StatementRow,
+  type StatementSale,
+  statementFile,
+} from "./statement/index.js";
+export {
+  assertCoin,
+  type GatewayComparison,
+  type GatewayQuote,
+  type GatewayWays,
+  gatewayFeatures,
+  quoteGateway,
+} from "./trade/gateway.js";
+export {
+  type Appraisal,
+  type Appraised,
+  type AppraisedComparison,
+  appraiseAlone,
+  type Comparison,
+  chooseWay,
+  compareWays,
+  type Deal,
+  isUncovered,
+  lossLimit,
+  lossOf,
+  MAX_LOSS,
+  NoRoute,
+  needsConsent,
+  type Policy,
+  PoorPrice,
+  quoteSwap,
+  quoteTrade,
+  redemptionDeal,
+  smallerHelps,
+  type TradeQuote,
+  type TradeRequest,
+  treasuryRefusal,
+  type Unavailable,
+  valueExit,
+  WARN_LOSS,
+  type Warning,
+  type Way,
+  type Ways,
+  warningsOf,
+} from "./trade/index.js";
+export {
+  attributesOf,
+  type Event,
+  findEvents,
+  protocolEvents,
+  type Transaction,
+  type TxResult,
+  usedItsSequence,
+} from "./transaction.js";
+export {
+  type Backing,
+  backingOf,
+  type Coverage,
+  coverageOf,
+  queryBacking,
+  type Reserves,
+  reservesOf,
+} from "./value/backing.js";
+export { collateralTerms, type LoanHealth, loanHealth } from "./value/loan.js";
+export {
+  dollarValue,
+  isStale,
+  type LastPrice,
+  type LastPrices,
+  lastPrice,
+  oraclePrices,
+  type PriceStatus,
+  type Prices,
+  reliability,
+  totalValue,
+  USDM_PRICE,
+} from "./value/prices.js";
 export type { ReserveLimits } from "./value/reserve.js";

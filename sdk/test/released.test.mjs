@@ -31,10 +31,14 @@ function released(archive) {
 test.each(readdirSync(archives).filter((name) => name.endsWith(".tar.xz")))(
   "the package keeps %s",
   (archive) => {
-    execFileSync(join(sdk, "build"));
     expect(breaks(released(archive), filesOf(sdk))).toEqual([]);
   },
 );
+
+test("the entry points name their exports, so that none is released by accident", () => {
+  const files = filesOf(sdk);
+  expect(Object.keys(files).filter((path) => /^export (type )?\*/m.test(files[path]))).toEqual([]);
+});
 
 const first = released("0.16.0.tar.xz");
 
@@ -95,4 +99,13 @@ test("a break is found behind typeof", () => {
   const [files, path] = [released("0.18.0.tar.xz"), "dist/explain.d.ts"];
   const edited = { ...files, [path]: files[path].replace(/(const FORMATS: {)/, "$1 later: string;") };
   expect(breaks(files, edited)).toEqual(["mars-sdk explainRefusal.parameter 2.formats.later: now required"]);
+});
+
+test.each([
+  ["mars-sdk lossLimit.parameter 1.later: now required", "quotes: Q[];", "quotes: Q[]; later: Q;"],
+  ["mars-sdk treasuryRefusal.result: can now be string", "=> Unavailable |", "=> string |"],
+])("a break is found in a type that is written differently: %s", (expected, from, to) => {
+  const [files, path] = [released("0.19.0.tar.xz"), "dist/trade/choose.d.ts"];
+  const edited = { ...files, [path]: files[path].replace(from, to) };
+  expect(breaks(released("0.18.0.tar.xz"), edited)).toContain(expected);
 });

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/values.json" with { type: "json" };
-import { backingOf, formatUnits, lastPrice, loanHealth, Mars, reservesOf } from "../src/index.js";
+import { backingOf, formatUnits, isStale, lastPrice, loanHealth, Mars, reservesOf } from "../src/index.js";
+import type { InspectResponse } from "../src/schema/oracle.js";
 import type { AssetEntry, PositionEntry } from "../src/schema/treasury.js";
 import { encodeFields, fromHex } from "../src/wire.js";
 import { file, network } from "./network.js";
@@ -28,6 +29,7 @@ test.each(vectors.prices)("$name", async ({ refused, last_median, expected, fixe
   const { price: it } = await new Mars(file).query(query);
   expect(it ? [text(it.usd, 18), text(it.low, 18), it.age, it.status] : null).toEqual(expected);
   expect(it?.fixed).toBe(fixed);
+  expect(isStale({ verdicts } as InspectResponse)).toBe("mint" in refused);
 });
 
 test.each(vectors.backing)("$name", (vector) => {

@@ -1,9 +1,15 @@
 // USDM on chains outside Cosmos. Bytes are returned as lowercase hex without `0x`, as the contract writes them.
 
-export * from "./address.js";
-export * from "./error.js";
-export * from "./evm.js";
-export * from "./message.js";
-export * from "./return.js";
-export * from "./routes.js";
-export * from "./send.js";
+export { localAddress, localWord, parseRemoteAddress, showRemoteAddress } from "./address.js";
+export { HyperlaneError, type HyperlaneErrorCode } from "./error.js";
+export { type EvmLog, type EvmProvider, EvmToken, type EvmTransaction, type ReturnRequest } from "./evm.js";
+export { decodeMessage, sentMessages, type TransferMessage } from "./message.js";
+export {
+  checkReturnRecipient,
+  type ReturnOutlook,
+  type ReturnState,
+  returnOutlook,
+  returnState,
+} from "./return.js";
+export { type RemoteRoute, type RouteLimit, remoteRoute, remoteRoutes } from "./routes.js";
+export { quoteSend, type SendQuote, type SendRequest, simulateSend } from "./send.js";

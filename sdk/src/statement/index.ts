@@ -6,7 +6,7 @@ import type { PaymentResponse } from "../schema/payments.js";
 import { type Ledger, readLedger } from "./ledger.js";
 import { clockIn, parsePeriod } from "./period.js";
 
-export * from "./files.js";
+export { type StatementFormat, statementFile } from "./files.js";
 export { InvalidPeriod } from "./period.js";
 
 /** What a till knows about an invoice, and the chain does not. `usdm` is the amount that it charged, in uusdm. */

@@ -73,7 +73,7 @@ const exitOf = (comparison?: AnyComparison) =>
 export function withAlternatives(error: Error, comparison: AnyComparison): Error {
   const [fits, exit] = [treasuryRefusal(comparison)?.fits, exitOf(comparison)];
   if (fits) error.message += ` The treasury still takes ${showAmount(fits)}.`;
-  if (exit) error.message += ` Mars.exit accepts any loss, and pays ${proceeds(exit)}.`;
+  if (exit) error.message += ` Without maxLoss, Mars.exit accepts any loss, and pays ${proceeds(exit)}.`;
   return error;
 }
 
@@ -84,7 +84,7 @@ export class PoorPrice extends Error {
   readonly quote: TradeQuote;
   /** What the treasury still takes, if it refuses the whole amount. */
   readonly fits: AssetAmount | undefined;
-  /** What an exit pays for the same USDM. `Mars.exit` accepts any loss. */
+  /** What an exit pays for the same USDM. Without `maxLoss`, `Mars.exit` accepts any loss. */
   readonly exit: TradeQuote | undefined;
 
   constructor(quote: AnyQuote, maxLoss: bigint, comparison?: AnyComparison) {

@@ -55,6 +55,9 @@ export const USDM_PRICE: LastPrice = {
 const mintRefusal = ({ verdicts }: InspectResponse) =>
   verdicts.find(({ action }) => action === "mint")?.refusal;
 
+/** Whether the oracle rejects this price for minting, as `LastPrice.stale` says. */
+export const isStale = (inspection: InspectResponse): boolean => Boolean(mintRefusal(inspection));
+
 /** Whether the oracle shows a frozen or speed-limited price in place of the reports. */
 const hidesReports = ({ verdicts }: InspectResponse): boolean =>
   verdicts.some(({ action, refusal }) => action !== "redeem" && refusal);

@@ -58,6 +58,8 @@ function comparison() {
   }
 
   function singles(old, now, written) {
+    if (old.kind !== now.kind && (old.instance || now.instance))
+      return compare(old.instance ?? old, now.instance ?? now, written);
     if (old.kind !== now.kind) return [`: was ${old.kind}, is ${now.kind}`];
     if (old.parts.length !== now.parts.length) return [`: its ${old.kind} has other parts`];
     // The operand of `keyof` or of a lookup is a table, which may grow.
@@ -87,7 +89,9 @@ function comparison() {
         return [`.${name}: now required`];
       if (before === undefined) return [];
       if (!written && after.optional && !before.optional) return [`.${name}: now optional`];
-      return within(`.${name}`, compare(before.type, after.type, written));
+      const found = compare(before.type, after.type, written);
+      const isNew = (each) => !before.optional || each !== ": can now be undefined";
+      return within(`.${name}`, found.filter(isNew));
     });
   }
 

@@ -2,6 +2,7 @@
 //
 // A type is `{ kind, parts }`. A "struct" has `fields`, a "function" has `parameters` and a `result`, and an
 // "alias" has a `target()`. Any other kind, such as "string", "array" or "Promise", is defined by its parts.
+// A "generic" also has an `instance`, in which its arguments replace the type parameters.
 
 import { posix } from "node:path";
 import { parseAst } from "vitest/node";
@@ -34,6 +35,28 @@ function select(name, parts) {
   if (from.kind !== "struct" || !names.every((each) => each.startsWith('"'))) return type(name, parts);
   const kept = [...from.fields].filter(([field]) => names.includes(`"${field}"`) === (name === "Pick"));
   return { ...type("struct"), fields: new Map(kept) };
+}
+
+/** Evaluates `Partial` of a struct. */
+function partial(of) {
+  const { kind, fields } = resolve(of);
+  if (kind !== "struct") return type("Partial", [of]);
+  const optional = [...fields].map(([name, field]) => [name, { ...field, optional: true }]);
+  return { ...type("struct"), fields: new Map(optional) };
+}
+
+/** Evaluates `Struct["field"]` and `List[number]`. */
+function lookUp(parts) {
+  const [from, key] = parts.map(resolve);
+  if (from.kind === "array" && key.kind === "number") return from.parts[0];
+  const field = key.kind.startsWith('"') && from.fields?.get(JSON.parse(key.kind));
+  return field && !field.optional ? field.type : type("lookup", parts);
+}
+
+/** Reads a generic declaration with these type arguments. */
+function instantiate(node, parts, named) {
+  const given = new Map(parts.map((part, at) => [node.typeParameters.params[at].name.name, { type: part }]));
+  return alias(() => read(node, (name) => given.get(name) ?? named(name)));
 }
 
 /** The exports by import path and name, like `mars-sdk/signing Sender`. `files` has the text of each file. */
@@ -81,7 +104,8 @@ function readModule(path, text, load) {
     const node = statement.declaration ?? statement;
     for (const each of node.declarations ?? (node.id ? [node] : [])) {
       const isValue = !/^TS(TypeAlias|Interface)/.test(each.type);
-      declared.set(each.id.name, { type: alias(() => read(each, named)), isValue });
+      const apply = (parts) => instantiate(each, parts, named);
+      declared.set(each.id.name, { type: { ...alias(() => read(each, named)), apply }, isValue });
       if (node !== statement) exported.push(each.id.name);
     }
   }
@@ -152,8 +176,9 @@ function read(node, named) {
       const parts = node.typeArguments?.params.map(of);
       if (name === "Record" && parts[1].kind === "never") return { ...type("struct"), fields: new Map() };
       if (name === "Pick" || name === "Omit") return alias(() => select(name, parts));
+      if (name === "Partial") return alias(() => partial(parts[0]));
       const found = named(name ?? `${left.name}.${right.name}`).type;
-      return parts ? type("generic", [found, ...parts]) : found;
+      return parts ? { ...type("generic", [found, ...parts]), instance: found.apply?.(parts) } : found;
     }
     case "TSTypeQuery":
       return named(node.exprName.name).type;
@@ -166,11 +191,13 @@ function read(node, named) {
     case "TSTupleType":
       return type("tuple", node.elementTypes.map(of));
     case "TSIndexedAccessType":
-      return type("lookup", [of(node.objectType), of(node.indexType)]);
+      return alias(() => lookUp([of(node.objectType), of(node.indexType)]));
     case "TSTypeOperator":
       return type(node.operator, [of(node.typeAnnotation)]);
     case "TSLiteralType":
       return type(JSON.stringify(node.literal.value));
+    case "TSTemplateLiteralType":
+      return type(`template ${node.quasis.map(({ value }) => value.raw).join("…")}`, node.types.map(of));
     default: {
       const keyword = /^TS(\w+)Keyword$/.exec(node.type)?.[1];
       if (keyword === undefined) throw new Error(`declarations.mjs cannot read a ${node.type} yet`);
