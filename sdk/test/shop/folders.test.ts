@@ -1,17 +1,21 @@
 // The folder that each release's shop server wrote still opens. Never change a file in stored/; add a folder for a new
-// format. The keys in them were made for this test.
+// format. The keys in them were made for this test. For a folder with a journal, stored/VERSION.json has what that
+// release served and delivered from it.
 
 import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Webhook } from "standardwebhooks";
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { build, KEY, newShop, pathOf, SOON, type TestShop } from "./server.js";
+import { KEY, newShop, pathOf, type TestShop } from "./server.js";
+import servedBy19 from "./stored/0.19.0.json" with { type: "json" };
 
 type Order = { usdm: string; reference?: string; payer?: string; received?: string; refunded?: string };
 type Books = { orders: Record<string, Order>; outbox?: { id: string; body: string }[] };
+type Release = { release: string; key: string; books: Books; waiting: string[] };
 
-const booksIn = (folder: string): Books => JSON.parse(readFileSync(join(folder, "books.json"), "utf8"));
+const booksOf = (release: string): Books =>
+  JSON.parse(readFileSync(pathOf(`stored/${release}/books.json`), "utf8"));
 
 /** An order's reference names its state. `waiting` has what the webhook had refused. */
 const WAITING = [
@@ -20,25 +24,34 @@ const WAITING = [
   "refunded: order.paid",
   "refunded: order.refunded",
 ];
-const RELEASES = [
+const WITH_JOURNAL: Release = {
+  release: "0.19.0",
+  key: "03d0d41ed827c765e5502cb153765fa7d9aa4fd76c8183f52f1d072dff568cb2f7",
+  books: servedBy19,
+  waiting: [...WAITING, "expired: order.expired"],
+};
+const RELEASES: Release[] = [
   {
     release: "0.17.0",
     key: "0321d0eb71484afc8327011691e986c35e33252b41ebfa26bbd151b02d2beac96a",
+    books: booksOf("0.17.0"),
     waiting: WAITING,
   },
   {
     release: "0.18.0",
     key: KEY,
+    books: booksOf("0.18.0"),
     waiting: [...WAITING, "expired: order.expired"],
   },
+  WITH_JOURNAL,
 ];
 
 /** A copy of a folder, with a node that has the payments in its books. */
-async function copyOf(stored: string, key: string): Promise<TestShop> {
+async function copyOf({ release, key, books }: Release): Promise<TestShop> {
   const shop = await newShop();
   rmSync(shop.folder, { recursive: true });
-  cpSync(stored, shop.folder, { recursive: true });
-  const payments = Object.entries(booksIn(stored).orders).flatMap(
+  cpSync(pathOf(`stored/${release}`), shop.folder, { recursive: true });
+  const payments = Object.entries(books.orders).flatMap(
     ([invoice, { payer = "", received, refunded = "" }]) =>
       received ? { invoice, payer, usdm: received, refunded } : [],
   );
@@ -46,14 +59,13 @@ async function copyOf(stored: string, key: string): Promise<TestShop> {
   return shop;
 }
 
-beforeAll(build, 120_000);
-
-describe.each(RELEASES)("the shop's folder of $release", ({ release, key, waiting }) => {
+describe.each(RELEASES)("the shop's folder of $release", (frozen) => {
+  const { release, books, waiting } = frozen;
   const stored = pathOf(`stored/${release}`);
-  const { orders, outbox = [] } = booksIn(stored);
+  const { orders, outbox = [] } = books;
 
   test("keeps its orders and its waiting notifications, and books a payment of an open order", async () => {
-    const shop = await copyOf(stored, key);
+    const shop = await copyOf(frozen);
     const {
       folder,
       merchant,
@@ -66,7 +78,7 @@ describe.each(RELEASES)("the shop's folder of $release", ({ release, key, waitin
       Object.entries(orders).find(([, { reference }]) => reference === "open") ?? expect.unreachable();
     merchant.payments.push({ invoice, payer: "mars1late", usdm: order.usdm, refunded: "0" });
     const paid = { ...order, paid: true, payer: "mars1late", received: order.usdm, refunded: "0" };
-    await expect.poll(() => calls.length, SOON).toBe(waiting.length + 1);
+    await expect.poll(() => calls.length).toBe(waiting.length + 1);
     await shop.polled();
     await shop.start();
     await shop.polled();
@@ -85,7 +97,7 @@ describe.each(RELEASES)("the shop's folder of $release", ({ release, key, waitin
   });
 
   test("keeps its till's key, and the payout address that it accepted", async () => {
-    const shop = await copyOf(stored, key);
+    const shop = await copyOf(frozen);
     shop.merchant.payout = "mars1stranger";
     await shop.start();
     expect((await shop.order()).error).toContain("would go to mars1stranger, not to mars1cafe");
@@ -98,16 +110,35 @@ describe.each(RELEASES)("the shop's folder of $release", ({ release, key, waitin
     { hasSold: false, flags: [] },
     { hasSold: true, flags: ["--notify-expired"] },
   ])("announces expiries only if it did before, or is asked to: %j", async ({ hasSold, flags }) => {
-    const shop = await copyOf(stored, key);
-    if (!hasSold) rmSync(join(shop.folder, "books.json"));
+    const shop = await copyOf(frozen);
+    if (!hasSold)
+      for (const name of ["books.json", "journal.jsonl"]) rmSync(join(shop.folder, name), { force: true });
     await shop.start();
     const { id, expiry } = await shop.order();
     await shop.kill();
     shop.merchant.time = expiry + 1;
     await shop.start(...flags);
     if (release !== "0.17.0" || flags.length > 0) return shop.hears(id, "order.expired");
-    await expect.poll(() => shop.get(id), SOON).toMatchObject({ expired: true });
+    await expect.poll(() => shop.get(id)).toMatchObject({ expired: true });
     await shop.polled();
     await shop.hears(id);
   });
+});
+
+test("an order that is repeated after the upgrade gets the link that 0.19.0 issued", async () => {
+  const shop = await copyOf(WITH_JOURNAL);
+  await shop.start();
+  const repeated = await shop.order("amount=120&currency=MXN&id=A-2&reference=open");
+  expect(repeated).toMatchObject({ status: 200, link: servedBy19.link });
+});
+
+test("the rates that 0.19.0 kept are used while their source is down", async () => {
+  const { url, time } = servedBy19.rateSource;
+  const { folder } = await copyOf(WITH_JOURNAL);
+  const { Rates } = await import(pathOf("../../../examples/shop/rates.mjs"));
+  vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response(null, { status: 503 }));
+  vi.spyOn(console, "error").mockReturnValue();
+  vi.setSystemTime((time + 2 * 86_400) * 1000);
+  onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
+  expect(await new Rates(url, join(folder, "rates.json")).of("MXN")).toMatchObject({ value: "20", time });
 });

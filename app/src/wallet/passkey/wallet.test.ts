@@ -3,6 +3,7 @@ import { SignDoc } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { network } from "../../test/network";
 import released from "../../test/stored/0.19.0.json";
+import { confirm } from "./keys";
 import { choosePasskey, passkeyWallet, recoveryPhrase } from "./wallet";
 import { askPasskey, createPasskey, obstacle } from "./webauthn";
 
@@ -52,6 +53,25 @@ test("the browser stores nothing but the passkey's id and public keys", async ()
   answering(SECRET, SECRET);
   await choosePasskey(network, askPasskey());
   expect([...stored]).toEqual([["mars.passkey", released.localStorage["mars.passkey"]]]);
+});
+
+test("the entry that 0.19.0 stored signs as it did, and shows its phrase", async () => {
+  stored.set("mars.passkey", released.localStorage["mars.passkey"]);
+  answering(SECRET, SECRET);
+  vi.resetModules();
+  const reloaded = await import("./wallet");
+  const signer = (await reloaded.passkeyWallet(network).getOfflineSignerAuto("")) as OfflineDirectSigner;
+  const { signature } = await signer.signDirect(ADDRESS, SignDoc.fromPartial({ chainId: "mars-test-1" }));
+  expect(signature.signature).toBe(
+    "6/S/Edy6SWZlpSYPZHxTvO5aCVQ0yn73lf7cajs+eI4y/EseqR2CPoOyTCEwoQ2f8HpLvcJLp0eHBlnFovR0RA==",
+  );
+  expect(await reloaded.recoveryPhrase(network, ADDRESS)).toBe(PHRASE);
+});
+
+test("a chain with another coin type has the account that 0.19.0 derived", async () => {
+  answering(SECRET, SECRET);
+  const { accounts } = await confirm(await askPasskey(), { ...network.file, slip44: 330 });
+  expect(accounts[0]?.address).toBe("mars1mthlxa20dprncnpyrwhqfmeh3ee6whecnwg9ze");
 });
 
 test.each([
