@@ -42,6 +42,21 @@ lock() {
 # fingerprint: prints a checksum of the files on standard input, whose names each end with a zero byte.
 fingerprint() { xargs -0 cksum | LC_ALL=C sort | cksum; }
 
+# npm_install FOLDER [--no-dev]: installs the packages of a lockfile, unless they are installed already. FOLDER is
+# relative to the repository. Simultaneous runs wait for each other.
+npm_install() (
+    local option=--include=dev stamp=.installed.json installed
+    [ "${2-}" != --no-dev ] || option=--omit=dev stamp=.installed-no-dev.json
+    cd "$root/$1" || exit
+    exec 8>.install.lock
+    lock 8
+    for installed in .installed.json "$stamp"; do
+        ! cmp -s package-lock.json "node_modules/$installed" || exit 0
+    done
+    say "installing the packages of $1"
+    npm ci "$option" --no-audit --no-fund --loglevel=error && cp package-lock.json "node_modules/$stamp"
+)
+
 # require_free_port PORT: exits if a process listens on this port.
 require_free_port() {
     ! (: <"/dev/tcp/127.0.0.1/$1") 2>/dev/null || die "port $1 is in use; stop the process that uses it, or pass --port-offset"
