@@ -1,14 +1,20 @@
 import { defineConfig } from "vitest/config";
 
+import { TEST_LIMIT, WAIT_LIMIT } from "./e2e/limits.ts";
 import vite from "./vite.config.ts";
+
+const limits = {
+  testTimeout: TEST_LIMIT,
+  hookTimeout: TEST_LIMIT,
+  expect: { poll: { timeout: WAIT_LIMIT } },
+};
 
 const inBrowser = (name: string, files: string, globalSetup = "e2e/setup.ts") => ({
   test: {
     name,
     include: [files],
     globalSetup,
-    testTimeout: 400_000,
-    hookTimeout: 120_000,
+    ...limits,
     maxWorkers: 2,
   },
 });
@@ -19,12 +25,15 @@ export default defineConfig({
     projects: [
       {
         extends: true,
+        // React as it is shipped. Its development build spends a third of the time on a stack trace for each element.
+        oxc: { jsx: { development: false } },
         test: {
           name: "unit",
           include: ["src/**/*.test.{ts,tsx}"],
+          env: { NODE_ENV: "production" },
           pool: "threads",
           isolate: false,
-          testTimeout: 120_000,
+          ...limits,
         },
       },
       inBrowser("browser", "e2e/*.test.ts"),
@@ -38,8 +47,7 @@ export default defineConfig({
         test: {
           name: "two-chains",
           include: ["e2e/keplr/two-chains.ts"],
-          testTimeout: 400_000,
-          hookTimeout: 1_800_000,
+          ...limits,
         },
       },
       inBrowser("release", "e2e/release.ts"),

@@ -56,7 +56,7 @@ beforeAll(async () => {
     prefix: "mars",
   });
   holder = await chain.addressOf("minter");
-}, 400_000);
+});
 afterAll(() => (stage ? stage.end() : chain.stop()));
 
 describe.each([1, 2] as const)("stage %i", (number) => {
@@ -314,7 +314,7 @@ async function received(act: () => Promise<unknown>): Promise<Tokens> {
 
 /** Waits for a text, and returns the number in its first group. */
 async function figure(within: Locator, pattern: RegExp): Promise<number> {
-  await expect.poll(() => within.innerText(), { timeout: 15_000 }).toMatch(pattern);
+  await expect.poll(() => within.innerText()).toMatch(pattern);
   return Number(pattern.exec(await within.innerText())?.[1]?.replaceAll(",", ""));
 }
 

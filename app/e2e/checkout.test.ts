@@ -132,7 +132,6 @@ test("a buyer with USDC starts with it, and no tab offers a payment that is in f
   await first.goto(link);
   await first.getByLabel("You pay: asset").filter({ hasText: "USDC" }).waitFor();
   const second = await first.context().newPage();
-  second.setDefaultTimeout(90_000);
   await second.goto(link);
   await sees(second, "You pay");
 

@@ -38,7 +38,7 @@ async function visit(
   const page = await stage.open(path, { prepare: (blank) => pretendIssuer(blank, stage.chain, signed) });
   const confirm = async () => {
     await press(page, "Confirm");
-    await expect.poll(() => signed.length, { timeout: 60_000 }).toBe(1);
+    await expect.poll(() => signed.length).toBe(1);
     const { token, receiver, memo } = signed[0] ?? expect.unreachable();
     const [order, paid] = [JSON.parse(memo).mars, BigInt(token.amount)];
     await marsd(

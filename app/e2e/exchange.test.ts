@@ -100,7 +100,7 @@ test("rewards are reviewed with their value, and can be confirmed while they gro
   const units = async () => Number((await owed.innerText()).replace(/[^\d.]/g, ""));
   const before = await units();
   await chain.advance(600);
-  await expect.poll(units, { timeout: 90_000 }).toBeGreaterThan(2 * before);
+  await expect.poll(units).toBeGreaterThan(2 * before);
   await press(page, "Confirm");
   await sees(page, /You claimed [\d,.]+ XMS/);
 });

@@ -22,7 +22,7 @@ async function arrival(page: Page, amount: string, to: string): Promise<void> {
     .getByRole("listitem")
     .filter({ hasText: `${amount} to` })
     .first();
-  await sent.getByText(`${amount} arrived on ${to}`).waitFor({ timeout: 90_000 });
+  await sent.getByText(`${amount} arrived on ${to}`).waitFor();
 }
 
 const file = process.env.MARS_NETWORK ?? expect.unreachable("MARS_NETWORK is not set");
@@ -45,7 +45,6 @@ const onStage = (path: string, account: string, story: (page: Page) => Promise<v
 
 test(
   "tokens and coins are sent to another chain and brought back",
-  { timeout: 600_000 },
   onStage("/transfer", "trader", async (page) => {
     await sees(page, "Send to Orbit Local");
     for (const asset of ["USDM", "XMS", "USDC"]) await send(page, "7", asset, "Orbit Local");
@@ -57,7 +56,6 @@ test(
 
 test(
   "the gateway mints and sells for an account on another chain",
-  { timeout: 600_000 },
   onStage("/gateway", "staker", async (page) => {
     await pick(page, "You get", "USDM on Orbit Local");
     await type(page, "You pay", "37");

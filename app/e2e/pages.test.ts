@@ -83,7 +83,7 @@ test("links lead to the top of a page, and the way back to where one was", async
   await page.getByRole("heading", { name: "Activity" }).waitFor();
   expect(await position()).toBe(0);
   await page.goBack();
-  await expect.poll(position, { timeout: 90_000 }).toBe(before);
+  await expect.poll(position).toBe(before);
 });
 
 test("the browser's language is used, and can be changed", async () => {

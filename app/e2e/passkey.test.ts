@@ -7,6 +7,7 @@ import { chromium, type Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { press, sees, sign, type } from "./act";
 import { BROWSER_ARGUMENTS, browserPath } from "./browser";
+import { WAIT_LIMIT } from "./limits";
 import { openPhone, phoneStory } from "./phone";
 import { staged } from "./stage";
 
@@ -70,14 +71,16 @@ test("the app can be installed, and runs only its own scripts", async () => {
   // Chromium installs nothing in the private windows that the other tests use.
   const profile = await mkdtemp(join(tmpdir(), "mars-profile-"));
   const context = await chromium.launchPersistentContext(profile, {
+    timeout: WAIT_LIMIT,
     executablePath: browserPath(),
     args: BROWSER_ARGUMENTS,
   });
   onTestFinished(() =>
     context.close().then(() => rm(profile, { recursive: true, force: true, maxRetries: 5 })),
   );
+  context.setDefaultTimeout(WAIT_LIMIT);
   const page = await context.newPage();
-  const response = await page.goto(stage().namedUrl, { timeout: 90_000 });
+  const response = await page.goto(stage().namedUrl);
   expect(response?.headers()["content-security-policy"]).toMatch(/^default-src 'none'; script-src 'self';/);
   const browser = await context.newCDPSession(page);
   expect((await browser.send("Page.getAppManifest")).data).toContain("standalone");

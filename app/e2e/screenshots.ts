@@ -215,7 +215,7 @@ async function rewind(): Promise<void> {
   complete = await stage.chain.dev("snapshot");
 }
 
-test.each(["en-US", "es-ES", "zh-CN"])("%s", { timeout: 900_000 }, async (locale) => {
+test.each(["en-US", "es-ES", "zh-CN"])("%s", async (locale) => {
   const english = locale === "en-US";
   const say: Say = (text) => speaker(locale)(text, { to: "Orbit" });
   const connected = await stage.open("/", { locale });

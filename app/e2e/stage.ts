@@ -9,6 +9,7 @@ import { afterAll, afterEach, beforeAll, expect, inject } from "vitest";
 
 import { BROWSER_ARGUMENTS, headlessPath } from "./browser";
 import { Chain, type Ports } from "./chain";
+import { WAIT_LIMIT } from "./limits";
 import { start, stop } from "./processes";
 import type { Script } from "./wallet";
 
@@ -76,7 +77,7 @@ export class Stage<C extends AnyChain = Chain> {
       "--use-fake-device-for-media-stream",
       `--use-file-for-fake-video-capture=${camera}`,
     ];
-    const browser = await chromium.launch({ executablePath: headlessPath(), args });
+    const browser = await chromium.launch({ executablePath: headlessPath(), args, timeout: WAIT_LIMIT });
     return new Stage(chain, url, browser, camera, app);
   }
 
@@ -93,9 +94,8 @@ export class Stage<C extends AnyChain = Chain> {
       reducedMotion: "reduce",
     });
     this.contexts.push(context);
+    context.setDefaultTimeout(WAIT_LIMIT);
     const page = await context.newPage();
-    // A busy machine takes its time.
-    page.setDefaultTimeout(90_000);
     page.on("console", (message) => {
       if (message.type() === "error") this.faults.push(message.text());
     });

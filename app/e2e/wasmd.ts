@@ -47,7 +47,7 @@ class Wasmd {
 
   async advance(seconds: number): Promise<void> {
     const end = (await this.time()) + seconds;
-    await expect.poll(() => this.time(), { timeout: 60_000, interval: 500 }).toBeGreaterThan(end);
+    await expect.poll(() => this.time(), { interval: 500 }).toBeGreaterThan(end);
   }
 
   async stop(): Promise<void> {
@@ -56,7 +56,7 @@ class Wasmd {
   }
 }
 
-test("the story on wasmd", { timeout: 600_000 }, async () => {
+test("the story on wasmd", async () => {
   const [chain, url] = await Wasmd.start();
   const stage = await Stage.of(chain, url);
   try {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Mars, Rpc } from "mars-sdk";
 import { vi } from "vitest";
-
+import { TEST_LIMIT } from "../limits";
 import { call, marsd, repository, stop } from "../processes";
 
 const PORT_OFFSET = 3_600;
@@ -86,5 +86,5 @@ const whenReady = (child: ChildProcess, file: string): Promise<Ready> =>
       if (child.exitCode !== null) throw new Error(`mars-hyperlane dev ended with code ${child.exitCode}`);
       return readJson(file).catch(() => undefined);
     },
-    { timeout: 600_000, interval: 500 },
+    { timeout: TEST_LIMIT, interval: 500 },
   );

@@ -14,7 +14,6 @@ import { Stage } from "../stage";
 import { APP, Dev } from "./dev";
 import { MetaMask } from "./metamask";
 
-const PATIENCE = { timeout: 90_000, interval: 500 };
 const USDM = 1_000_000n;
 
 let dev: Dev;
@@ -40,7 +39,7 @@ beforeAll(async () => {
     await hyperlane.remoteRoute(mars, mars.network, "ethereum"),
   );
   accounts = await dev.anvil("eth_accounts");
-}, 700_000);
+});
 
 afterEach(async () => {
   await stage.closePages();
@@ -59,7 +58,7 @@ async function fund(recipient: string, amount: string): Promise<string> {
     await hyperlane.quoteSend(mars, mars.network, { chain: "ethereum", recipient, amount }),
   );
   for (const { id } of hyperlane.sentMessages(mars.network, events))
-    await expect.poll(() => token.delivered(id), PATIENCE).toBe(true);
+    await expect.poll(() => token.delivered(id)).toBe(true);
   return recipient;
 }
 
@@ -159,7 +158,7 @@ test("a return that is confirmed only after a reload is found", async () => {
   await sees(page, "Balance 10");
   wallet.user = "hesitates";
   await sign(page, "Send 7 USDM");
-  await expect.poll(() => wallet.asked, PATIENCE).toHaveLength(1);
+  await expect.poll(() => wallet.asked).toHaveLength(1);
   await page.reload();
   await sees(page, "Your wallet has reported no transaction.");
   await dev.anvil("eth_sendTransaction", wallet.asked[0]);
@@ -176,7 +175,7 @@ test("a transaction is followed when it is cancelled, reverts or is sped up", as
     await sign(page, "Send 3 USDM");
     await sees(page, "Waiting for a block on Ethereum");
     await expect
-      .poll(() => page.evaluate(() => Object.values(localStorage).join()), PATIENCE)
+      .poll(() => page.evaluate(() => Object.values(localStorage).join()))
       .toContain(`"nonce":${nonce}`);
   };
   const replace = async (nonce: number, transaction: object | undefined) => {
@@ -225,10 +224,10 @@ test("the code in the integrator's guide sends and returns", async () => {
   );
   const given = { mars: dev.mars, me, provider, account: newAccount() };
   await send?.(hyperlane, given);
-  await expect.poll(() => token.balance(given.account), PATIENCE).toBe(25n * USDM);
+  await expect.poll(() => token.balance(given.account)).toBe(25n * USDM);
   const before = await atHome();
   await back?.(hyperlane, given);
-  await expect.poll(atHome, PATIENCE).toBe(before + 10n * USDM);
+  await expect.poll(atHome).toBe(before + 10n * USDM);
 });
 
 test("a large return arrives in installments, and a pause needs consent", async () => {

@@ -21,6 +21,7 @@ import { channel, clientOf, message } from "../../../sdk/test/protobuf";
 import { addressOn } from "../../src/actions/addresses";
 import { voucher } from "../../src/actions/channels";
 import { sees, sign } from "../act";
+import { WAIT_LIMIT } from "../limits";
 import { answer } from "../orbit";
 import { staged } from "../stage";
 import { type Extension, openKeplr } from "./extension";
@@ -118,7 +119,7 @@ test("a transfer has the bytes that Injective's package signs, and goes to an ad
   const page = await openDeposit(await openKeplr(mnemonic), sent);
   await sees(page, "Balance 250");
   await sign(page, "Send 100 USDX");
-  const ours = await vi.waitUntil(() => sent[0], { timeout: 60_000 });
+  const ours = await vi.waitUntil(() => sent[0], { timeout: WAIT_LIMIT });
 
   // The app chooses the fee and the timeouts. Everything else is stated here.
   const { body, authInfo } = Tx.decode(fromBase64(ours));

@@ -9,6 +9,7 @@ import { ChainStore, CosmosQueries, QueriesStore } from "@keplr-wallet/stores";
 import type { ChainInfo, KeplrSignOptions } from "@keplr-wallet/types";
 import { CoinPretty } from "@keplr-wallet/unit";
 import { when } from "mobx";
+import { WAIT_LIMIT } from "../limits";
 
 function storesOf(info: ChainInfo) {
   const chains = new ChainStore([info]);
@@ -61,7 +62,7 @@ export async function approve(
   if (!options.preferNoSetFee) throw new Error("Keplr would replace the fee that the app showed");
   fee.setFee(asked.fees.map((coin) => new CoinPretty(chain.forceFindCurrency(coin.denom), coin.amount)));
   for (const each of [amount, fee]) each.setDisableBalanceCheck(options.disableBalanceCheck === true);
-  await when(() => !fee.uiProperties.loadingState, { timeout: 60_000 });
+  await when(() => !fee.uiProperties.loadingState, { timeout: WAIT_LIMIT });
   const { error } = fee.uiProperties;
   if (error || !helper.signDocWrapper) throw new Error(`Approve is disabled: ${error?.message}`);
   return helper.signDocWrapper;

@@ -14,13 +14,14 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { chainInfo } from "../../src/wallet/chain-info";
 import { pick, press, sees, sign, type } from "../act";
+import { TEST_LIMIT, WAIT_LIMIT } from "../limits";
 import { phoneStory } from "../phone";
 import { call, repository, stop } from "../processes";
 import { Stage } from "../stage";
 import { openKeplr } from "./extension";
 
 const PORT_OFFSET = "3300";
-const PATIENTLY = { timeout: 120_000, interval: 500 };
+const PATIENTLY = { timeout: WAIT_LIMIT, interval: 500 };
 const home = await mkdtemp(join(tmpdir(), "mars-two-chains-"));
 const keplr = await openKeplr((await readFile(`${repository}scripts/tools/newcomer`, "utf8")).trim());
 
@@ -55,7 +56,7 @@ beforeAll(async () => {
   chains = spawn(`${repository}scripts/start`, args, { stdio: ["ignore", "ignore", "inherit"] });
   await vi.waitUntil(() => existsSync(ready) || chains?.exitCode !== null, {
     ...PATIENTLY,
-    timeout: 1_700_000,
+    timeout: TEST_LIMIT,
   });
   const file: NetworkFile = JSON.parse(await readFile(ready, "utf8"));
   mars = new Mars(file);

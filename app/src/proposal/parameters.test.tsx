@@ -13,15 +13,11 @@ const scene = { answers: {}, now: 0 };
 const shown = (message: unknown) =>
   textOf(<Message reading={readMessage({ network, pools: new Map() }, message)} earlier={[]} open />, scene);
 
-test.each(["parameters", "meanings"])(
-  "the %s match schema/, and their reference page is current",
-  (name) => {
-    const tool = fileURLToPath(new URL(`../../tools/${name}.mjs`, import.meta.url));
-    const { status, stderr } = spawnSync(process.execPath, [tool, "--check"], { encoding: "utf8" });
-    expect(status, stderr).toBe(0);
-  },
-  60_000,
-);
+test.each(["parameters", "meanings"])("the %s match schema/, and their reference page is current", (name) => {
+  const tool = fileURLToPath(new URL(`../../tools/${name}.mjs`, import.meta.url));
+  const { status, stderr } = spawnSync(process.execPath, [tool, "--check"], { encoding: "utf8" });
+  expect(status, stderr).toBe(0);
+});
 
 test("a proposal shows a parameter's label, field name, effect and value", () => {
   const patch_params = { contract: "mars1fixed-income", params: { least: 200 } };

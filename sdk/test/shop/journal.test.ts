@@ -1,11 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { build, newShop, pathOf, runningShop, SOON } from "./server.js";
-
-beforeAll(build, 120_000);
+import { newShop, pathOf, runningShop } from "./server.js";
 
 test("a kill among simultaneous orders, and a torn write, lose no order that was acknowledged", async () => {
   const shop = await runningShop();
@@ -31,7 +29,7 @@ test("a full disk refuses orders, and only delays notifications", async () => {
   shop.fileLimit = "2";
   await shop.start();
   const [paid, unpaid] = [await shop.order(), await shop.order()];
-  await expect.poll(async () => (await shop.order()).error, SOON).toContain("cannot be written");
+  await expect.poll(async () => (await shop.order()).error).toContain("cannot be written");
   expect((await shop.order("id=late&usdm=1")).status).toBe(502);
   expect(await shop.get("late")).toEqual({ error: "there is no such order" });
   shop.pay(paid);
@@ -66,9 +64,7 @@ async function costAfter(count: number): Promise<{ written: number; read: number
   await shop.start();
   shop.pay(await shop.order("id=new&usdm=1"));
   shop.refund("new", 1n);
-  await expect
-    .poll(() => readFileSync(shop.journal, "utf8"), SOON)
-    .toMatch(/^(?=.*"refunds")(.*"delivered"){2}/s);
+  await expect.poll(() => readFileSync(shop.journal, "utf8")).toMatch(/^(?=.*"refunds")(.*"delivered"){2}/s);
   return { written: statSync(shop.journal).size - before, read: shop.merchant.served.payments };
 }
 

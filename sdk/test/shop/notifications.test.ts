@@ -1,9 +1,7 @@
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { build, newShop, runningShop, SOON } from "./server.js";
+import { newShop, runningShop } from "./server.js";
 import { nodeOf } from "./surroundings.js";
-
-beforeAll(build, 120_000);
 
 test("orders expire by the blocks of their own chain, and never behind a lagging node", async () => {
   const shop = await runningShop();
@@ -54,7 +52,7 @@ test("an expiry that still waits is withdrawn when another till is paid for the 
   shop.merchant.time = order.expiry + 1;
   await shop.logs("410; next attempt after a restart");
   shop.pay(order);
-  await expect.poll(() => shop.get(order.id), SOON).toMatchObject({ paid: true });
+  await expect.poll(() => shop.get(order.id)).toMatchObject({ paid: true });
   shop.hook.respond = () => new Response();
   await shop.start();
   await shop.hears(order.id, "order.paid");
@@ -73,7 +71,7 @@ test("refunds follow their payment, before and after the contract lists them", a
   shop.refund(order.id, 2n);
   shop.refund(order.id, 3n);
   await expect
-    .poll(() => shop.hook.calls.map(({ body }) => JSON.parse(body).refunded), SOON)
+    .poll(() => shop.hook.calls.map(({ body }) => JSON.parse(body).refunded))
     .toEqual(["0", "1", "3", "6"]);
 });
 
@@ -83,7 +81,10 @@ test("Retry-After sets the next attempt, and a backlog that hangs holds up no ne
   for (const order of await Promise.all(Array.from({ length: 40 }, () => shop.order()))) shop.pay(order);
   await shop.logs("429; next attempt in 120 s");
   shop.hook.respond = (order) => (order === "new" ? new Response() : new Promise(() => {}));
+  // Otherwise the backlog would make room by timing out.
+  shop.nodeFlags = ["--import", "data:text/javascript,AbortSignal.timeout = () => undefined"];
   await shop.start();
   shop.pay(await shop.order("id=new&usdm=1"));
   await shop.hears("new", "order.paid");
+  expect(shop.errors).not.toContain("next attempt");
 });

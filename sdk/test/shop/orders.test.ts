@@ -1,8 +1,6 @@
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { build, runningShop } from "./server.js";
-
-beforeAll(build, 120_000);
+import { runningShop } from "./server.js";
 
 const TACOS = "id=1001&amount=85.5&currency=MXN&rate=17.1&description=3%0Atacos";
 

@@ -1,10 +1,8 @@
 import { join } from "node:path";
-import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
-import { build, newShop, pathOf, runningShop } from "./server.js";
+import { newShop, pathOf, runningShop } from "./server.js";
 import { listen } from "./surroundings.js";
-
-beforeAll(build, 120_000);
 
 async function newSource() {
   const source = { status: 200, base: "USD", rates: { MXN: 20, JPY: 100 }, requests: 0 };
@@ -44,7 +42,7 @@ test("the server retries a source without waiting for an order", async () => {
   const { source, url } = await newSource();
   source.status = 503;
   await runningShop("--rate-source", url);
-  await expect.poll(() => source.requests, { timeout: 20_000 }).toBeGreaterThan(1);
+  await expect.poll(() => source.requests).toBeGreaterThan(1);
 });
 
 test("a rate is renewed every hour, and kept for seven days of an outage", async () => {

@@ -1,6 +1,6 @@
 // Runs examples/shop as a separate process, with a mock node and webhook.
 
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,8 +12,6 @@ import { file } from "../network.js";
 import { type Hook, type Merchant, nodeOf, webhook } from "./surroundings.js";
 
 export const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
-export const build = (): void => void execFileSync(pathOf("../../build"));
-export const SOON = { timeout: 20_000 };
 /** That of stored/0.18.0/till.pem. */
 export const KEY = "0373dc76d3040adb2159a0150466981e325d97aee8ee8cdaf7622cda03dcb78d72";
 
@@ -34,6 +32,7 @@ export class TestShop {
   readonly hook: Hook;
   /** The size at which files stop growing, as `ulimit -f` takes it. */
   fileLimit = "unlimited";
+  nodeFlags: string[] = [];
   url = "";
   errors = "";
   private child: ChildProcess | undefined;
@@ -50,7 +49,7 @@ export class TestShop {
   /** Kills the server if it runs. Rejects with the exit code and the errors of one that does not start. */
   async start(...flags: string[]): Promise<void> {
     await this.kill();
-    const command = [process.execPath, pathOf("../../../examples/shop/server.mjs")];
+    const command = [process.execPath, ...this.nodeFlags, pathOf("../../../examples/shop/server.mjs")];
     const usual = `--network network.json --merchant 1 --port 0 --webhook ${this.hook.url}`.split(" ");
     const limited = ["-c", 'ulimit -f "$0" && exec "$@"', this.fileLimit];
     const child = spawn("sh", [...limited, ...command, ...usual, ...flags], { cwd: this.home });
@@ -99,7 +98,7 @@ export class TestShop {
   async polled(): Promise<void> {
     const { served } = this.merchant;
     const next = served.blocks + 2;
-    await expect.poll(() => served.blocks, SOON).toBeGreaterThanOrEqual(next);
+    await expect.poll(() => served.blocks).toBeGreaterThanOrEqual(next);
   }
 
   /** Waits until the webhook has accepted exactly these events of an order, not counting repeats. */
@@ -107,12 +106,12 @@ export class TestShop {
     const events = () =>
       new Map(this.hook.calls.map(({ headers, body }) => [headers["webhook-id"], JSON.parse(body)]));
     await expect
-      .poll(() => [...events().values()].flatMap(({ id, type }) => (id === order ? type : [])), SOON)
+      .poll(() => [...events().values()].flatMap(({ id, type }) => (id === order ? type : [])))
       .toEqual(types);
   }
 
   async logs(text: string): Promise<void> {
-    await expect.poll(() => this.errors, SOON).toContain(text);
+    await expect.poll(() => this.errors).toContain(text);
   }
 }
 

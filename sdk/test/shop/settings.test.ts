@@ -1,9 +1,7 @@
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { build, newShop, runningShop } from "./server.js";
+import { newShop, runningShop } from "./server.js";
 import { listen } from "./surroundings.js";
-
-beforeAll(build, 120_000);
 
 test.each([
   ["--webhook localhost:3000", "--webhook is not a valid URL"],
