@@ -71,10 +71,11 @@ function* problems() {
   for (const { code, contract, unit, hint } of CODES) {
     if (!refusals[code]) yield `there is no error code ${code}`;
     if (contract && !FILES.map(role).includes(contract)) yield `there is no contract ${contract}`;
-    if (!UNITS[unit] || !hint) yield `${code} needs a hint and one of the units ${Object.keys(UNITS)}`;
+    if (!unit || !UNITS[unit] || !hint)
+      yield `${code} needs a hint and one of the units ${Object.keys(UNITS)}`;
   }
   for (const { contract, path } of OPTIONAL) {
-    if (!(OMITTED[contract]?.[path] ?? OMITTED["*"][path]))
+    if (!(OMITTED[contract]?.[path] ?? OMITTED["*"]?.[path]))
       yield `${contract} ${path} has no entry in omitted.json`;
   }
   for (const { contract, path } of OMISSIONS) {

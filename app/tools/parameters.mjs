@@ -11,6 +11,7 @@
 //
 // Units come from units.json.
 
+import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { role } from "../../sdk/tools/types.mjs";
 import { publish, ROOT, read } from "./reference.mjs";
@@ -80,9 +81,9 @@ layer-1 coins. Their liquidation thresholds can be at most 90%, 85% and 80%.`,
   "*": "Each contract that has a guardian stores its own.",
 };
 
-/** @type {(contract: string, shape: Shape, path: string[]) => Field[]} */
+/** @type {(contract: string, shape: Shape | undefined, path: string[]) => Field[]} */
 function leaves(contract, shape, path) {
-  if (shape.kind === "unknown") return [];
+  if (!shape || shape.kind === "unknown") return [];
   if (shape.item) return leaves(contract, shape.item, path);
   const children = shape.type === "AssetBase" ? [] : Object.entries(shape.fields ?? {});
   if (children.length === 0) return [{ contract, path: path.join("."), shape }];
@@ -96,7 +97,7 @@ const FIELDS = readdirSync(new URL("schema/", ROOT))
     const config = shapes({ execute: responses?.config }).execute;
     return [
       ...leaves(role(file), shapes({ execute }).execute, []),
-      ...(config ? leaves(role(file), config, ["config"]) : []),
+      ...leaves(role(file), config, ["config"]),
     ];
   });
 const SETTINGS = FIELDS.filter(
@@ -151,8 +152,8 @@ function formatLimit(limit, unit) {
   if (["usd", "usdm", "xms"].includes(unit))
     return `${(value / 1e6).toLocaleString("en")} ${unit.toUpperCase()}`;
   if (unit !== "duration") return value.toLocaleString("en");
-  const periods = Object.entries({ day: 86_400, hour: 3_600, minute: 60, second: 1 });
-  const [name, seconds] = periods.find(([, length]) => value % length === 0);
+  const periods = Object.entries({ day: 86_400, hour: 3_600, minute: 60 });
+  const [name, seconds] = periods.find(([, length]) => value % length === 0) ?? ["second", 1];
   return `${value / seconds} ${name}${value === seconds ? "" : "s"}`;
 }
 
@@ -163,21 +164,21 @@ function row(contract, { fields, label, effect, range }) {
     (each) => matches(each, contract, fields) && !each.path.includes("guarded.sources"),
   );
   const names = new Set(found.map(({ path }) => `\`${path.replace("update_params.", "")}\``));
-  const [first] = found;
+  const first = found[0] ?? assert.fail(`no message sets ${contract} ${fields}`);
   const limits = range ?? BOUNDS[`mars-${contract}`]?.[first.path.replace("update_params.params.", "")];
   const ends = limits ? [limits.min, limits.max].map((limit) => formatLimit(limit, unitOf(first))) : [];
   return `| **${label}** (${[...names].join(", ")}) | ${effect} | ${unitName(first)} | ${ends.join(" to ")} |`;
 }
 
-/** @type {(contract: string) => string} */
-function section(contract) {
+/** @type {(entry: [string, Parameter[]]) => string} */
+function section([contract, parameters]) {
   const title =
-    contract === "*" ? "Guardian" : contract[0].toUpperCase() + contract.slice(1).replace("-", " ");
-  const rows = TABLE[contract].map((parameter) => row(contract, parameter));
+    contract === "*" ? "Guardian" : contract.charAt(0).toUpperCase() + contract.slice(1).replace("-", " ");
+  const rows = parameters.map((parameter) => row(contract, parameter));
   const table = ["| Parameter | Effect | Unit | Range |", "|---|---|---|---|", ...rows].join("\n");
   return `${[`## ${title}`, NOTES[contract], table].filter(Boolean).join("\n\n")}\n`;
 }
 
 publish("docs/reference/parameters.md", [...problems()], () =>
-  [INTRODUCTION, ...Object.keys(TABLE).map(section)].join("\n"),
+  [INTRODUCTION, ...Object.entries(TABLE).map(section)].join("\n"),
 );

@@ -4,9 +4,13 @@ import { readFileSync, statSync } from "node:fs";
 
 const dist = new URL("../dist/", import.meta.url);
 const manifest = JSON.parse(readFileSync(new URL(".vite/manifest.json", dist), "utf8"));
+/** @param {string} file */
 const packed = (file) => statSync(new URL(`${file}.gz`, dist)).size;
 
-/** Files of an entry and of everything that it imports at once. */
+/**
+ * Files of an entry and of everything that it imports at once.
+ * @type {(key: string, found?: Set<string>) => Set<string>}
+ */
 function files(key, found = new Set()) {
   const { file, imports = [], css = [] } = manifest[key];
   if (found.has(file)) return found;

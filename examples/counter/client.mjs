@@ -9,18 +9,21 @@ import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
 import { GasPrice } from "@cosmjs/stargate";
 
 const [contract] = process.argv.slice(2);
+const { MNEMONIC } = process.env;
+if (!contract || !MNEMONIC) throw new Error('usage: MNEMONIC="…" node client.mjs CONTRACT');
 const home = process.env.MARSD_HOME ?? `${homedir()}/.marsd`;
 const network = JSON.parse(readFileSync(`${home}/network.json`, "utf8"));
 const [rpc] = network.apis.rpc;
 const [fee] = network.fees.fee_tokens;
 
-const wallet = await DirectSecp256k1HdWallet.fromMnemonic(process.env.MNEMONIC, { prefix: network.bech32_prefix });
-const [{ address }] = await wallet.getAccounts();
+const wallet = await DirectSecp256k1HdWallet.fromMnemonic(MNEMONIC, { prefix: network.bech32_prefix });
+const [account] = await wallet.getAccounts();
+if (!account) throw new Error("the wallet has no account");
 const client = await SigningCosmWasmClient.connectWithSigner(rpc.address, wallet, {
   gasPrice: GasPrice.fromString(`${fee.average_gas_price}${fee.denom}`),
   // CosmJS looks for a transaction only after this time. Its default is 3000.
   broadcastPollIntervalMs: 100,
 });
-await client.execute(address, contract, { increment: {} }, "auto");
+await client.execute(account.address, contract, { increment: {} }, "auto");
 console.log(await client.queryContractSmart(contract, { count: {} }));
 client.disconnect();

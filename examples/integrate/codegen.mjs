@@ -3,9 +3,11 @@
 import { cpSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 
+// @ts-expect-error: installed only in your copy of this folder
 import { TSBuilder } from "@cosmwasm/ts-codegen";
 
 const [, , schemas, outPath] = process.argv;
+if (!schemas || !outPath) throw new Error("usage: node codegen.mjs SCHEMAS CLIENTS");
 const contracts = readdirSync(schemas)
   .filter((file) => file !== "protocol.json")
   .map((file) => {

@@ -91,11 +91,12 @@ test("a transaction that fails after its transfers is no deposit", () =>
 
 test("the same events from a counterfeit USDM or from XMS are ignored", () =>
   finds([], async () => {
-    const code = String(Reflect.get(network.file.mars.contracts.usdm, "code_id"));
+    const code = String(Reflect.get(network.file.mars.contracts.usdm ?? {}, "code_id"));
     const flags = ["--label", "USDM", "--no-admin", "--from", "minter", "--yes"];
     const setup = JSON.stringify({ minter: customer.address });
     const { events }: { events: Event[] } = marsd("tx", "wasm", "instantiate", code, setup, ...flags);
     const [created] = events.filter(({ type }) => type === "instantiate").map(attributesOf);
+    assert(created?._contract_address);
     await customer.send([
       { contract: created._contract_address, msg: { mint: { recipient: to, amount: "5" } } },
       { ...transfer(5), contract: network.address("xms") },
@@ -117,7 +118,7 @@ async function rescan({ height }: Included, edit: (txs: string[], results: TxRes
 test("a transaction that is listed twice counts once", async () => {
   const sent = await customer.send([transfer(2)], { memo: "1001" });
   const changes = await rescan(sent, (txs, results) => {
-    txs.push(txs[0]);
+    txs.push(txs[0] ?? assert.fail("the block is empty"));
     results.push({ code: 32, log: "account sequence mismatch", events: [] });
   });
   assert.deepEqual(changes, [{ id: sent.hash, amount: 2n, memo: "1001" }]);
@@ -125,8 +126,8 @@ test("a transaction that is listed twice counts once", async () => {
 
 test("a relayer's memo names no customer", async () => {
   const sent = await customer.send([{ to, coins: coins(2) }], { memo: "1001" });
-  const changes = await rescan(sent, (_, [{ events }]) =>
-    events.push({ type: "recv_packet", attributes: [] }),
+  const changes = await rescan(sent, (_, [result]) =>
+    result?.events.push({ type: "recv_packet", attributes: [] }),
   );
   assert.deepEqual(changes, [{ id: sent.hash, amount: 2n, memo: "" }]);
 });

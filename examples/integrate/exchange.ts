@@ -27,7 +27,7 @@ async function scan(after: number): Promise<void> {
   console.log(`the books match the balance of ${show(books)}`);
 }
 
-async function pay([id, to, usdm, memo = ""]: string[]): Promise<void> {
+async function pay([id = "", to = "", usdm = "", memo = ""]: string[]): Promise<void> {
   const folder = fileURLToPath(new URL("signed", import.meta.url));
   mkdirSync(folder, { recursive: true });
   await withdraw({ mars, sender: me, folder }, { id, to, usdm, memo });

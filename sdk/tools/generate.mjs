@@ -8,7 +8,9 @@ const from = new URL("../../schema/", import.meta.url);
 const to = new URL("../src/schema/", import.meta.url);
 
 const files = readdirSync(from).filter((name) => name !== "protocol.json");
+/** @param {string} name */
 const read = (name) => JSON.parse(readFileSync(new URL(name, from), "utf8"));
+/** @type {(name: string, text: string) => void} */
 const write = (name, text) => writeFileSync(new URL(`${name}.ts`, to), text);
 
 rmSync(to, { recursive: true, force: true });

@@ -49,7 +49,7 @@ export async function startMars(processes: Processes, home: string, offset: numb
     ready,
   ];
   processes.serve("marsd up", MARSD, ["up", ...args], { env });
-  await processes.retry("marsd up", () => access(ready), 600);
+  await processes.retry("marsd up", () => access(ready));
   return addHyperlane(processes, env.MARSD_HOME, DOMAIN);
 }
 

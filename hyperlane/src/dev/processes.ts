@@ -2,6 +2,9 @@ import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process"
 import { setTimeout as sleep } from "node:timers/promises";
 import { Failure, reasonOf } from "../errors.ts";
 
+/** Only catches hangs: on a busy machine, any step can take minutes. */
+const WAIT_SECONDS = 600;
+
 /** How much of a program's output is kept, and how much an error quotes, in characters. */
 const KEPT = 1_000_000;
 const QUOTED = 3_000;
@@ -47,14 +50,14 @@ export class Processes {
   }
 
   /** Repeats an attempt until it succeeds, a server fails, or the time is up. */
-  async retry<T>(what: string, attempt: () => Promise<T>, seconds = 120): Promise<T> {
-    for (const deadline = Date.now() + seconds * 1000; ; await sleep(500)) {
+  async retry<T>(what: string, attempt: () => Promise<T>): Promise<T> {
+    for (const deadline = Date.now() + WAIT_SECONDS * 1000; ; await sleep(500)) {
       this.signal.throwIfAborted();
       try {
         return await attempt();
       } catch (error) {
         if (Date.now() > deadline)
-          throw new Failure("local_chain", `Waited ${seconds} s for ${what}: ${reasonOf(error)}`);
+          throw new Failure("local_chain", `Waited ${WAIT_SECONDS} s for ${what}: ${reasonOf(error)}`);
       }
     }
   }

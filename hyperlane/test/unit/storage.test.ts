@@ -46,7 +46,7 @@ it("follows no redirect, and limits a download's size and time", async (test) =>
     // Neither of these ever ends.
     else response.write(url === "/large" ? "x".repeat(16_385) : "x");
   });
-  const read = (path: string, timeout = 60_000) =>
+  const read = (path: string, timeout = 600_000) =>
     readCheckpoint("s3://bucket/us-east-1", 0, { timeout, fetch: (_, init) => fetch(url + path, init) });
   assert.equal(await read("/good"), "text");
   await assert.rejects(read("/moved"), /HTTP status 302/);

@@ -11,13 +11,15 @@ const [BLOCK, UNDO, CODE] = [4, 5, 6];
 const [VERSION_BYTES, HASH_BYTES] = [4, 32];
 
 const [from, to] = process.argv.slice(2);
+if (!from || !to) throw new Error("usage: node prune.mjs FROM TO");
 const dump = readFileSync(from);
 const head = dump.subarray(0, dump.indexOf("\n") + 1 + VERSION_BYTES);
 const message = gunzipSync(dump.subarray(head.length + HASH_BYTES));
 
 let at = 0;
+/** @returns {number} */
 function varint() {
-  const byte = message[at++];
+  const byte = message.readUInt8(at++);
   return byte < 128 ? byte : byte - 128 + 128 * varint();
 }
 

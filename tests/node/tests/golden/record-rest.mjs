@@ -12,24 +12,37 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 
 const [rpc, rest] = process.argv.slice(2);
-if (!rest) {
+if (!rpc || !rest) {
   console.error("usage: record-rest RPC REST");
   process.exit(2);
 }
-const read = (name) => JSON.parse(readFileSync(new URL(name, import.meta.url)));
+/** @param {string} name */
+const read = (name) => JSON.parse(readFileSync(new URL(name, import.meta.url), "utf8"));
+/** @type {(method: string, params: object) => ReturnType<Response["json"]>} */
 const call = async (method, params) =>
-  (await fetch(rpc, { method: "POST", body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }) })).json();
+  (
+    await fetch(rpc, { method: "POST", body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }) })
+  ).json();
 
-while (!(await call("status", {}).then((answer) => answer.result?.sync_info.latest_block_height > 1, () => false))) {
+while (
+  !(await call("status", {}).then(
+    (answer) => answer.result?.sync_info.latest_block_height > 1,
+    () => false,
+  ))
+) {
   await sleep(200);
 }
 // Recorded bytes: base64, or what lies before and after a file, which may be packed.
+/** @param {string} name */
 const file = (name) => {
   const url = new URL(name, import.meta.url);
   return existsSync(url) ? readFileSync(url) : gunzipSync(readFileSync(`${fileURLToPath(url)}.gz`));
 };
+/** @param {string} text */
 const decode = (text) => Buffer.from(text, "base64");
-const bytes = (tx) => (Array.isArray(tx) ? Buffer.concat([decode(tx[0]), file(tx[1]), decode(tx[2])]) : decode(tx));
+/** @param {string | [string, string, string]} tx */
+const bytes = (tx) =>
+  Array.isArray(tx) ? Buffer.concat([decode(tx[0]), file(tx[1]), decode(tx[2])]) : decode(tx);
 
 for (const { name, tx: recorded, height } of read("rest-stream.json").steps) {
   if (height === undefined) continue;
@@ -50,7 +63,11 @@ const answers = new URL("rest.json", import.meta.url);
 const cases = [];
 for (const { request } of read("rest.json")) {
   const { path, headers, body } = request;
-  const answer = await fetch(`${rest}${path}`, { method: body === undefined ? "GET" : "POST", headers, body });
+  const answer = await fetch(`${rest}${path}`, {
+    method: body === undefined ? "GET" : "POST",
+    headers,
+    body,
+  });
   cases.push({ request, status: answer.status, answer: await answer.json() });
 }
 writeFileSync(answers, `[\n${cases.map((one) => JSON.stringify(one)).join(",\n")}\n]\n`);
