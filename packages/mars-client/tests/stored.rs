@@ -146,3 +146,14 @@ fn network_file_with_another_chain_and_a_rate_source() {
     assert_eq!(injective.other["key_algos"], json!(["ethsecp256k1"]));
     assert_eq!(injective.other["extra_codecs"], json!(["injective"]));
 }
+
+/// Saving it again must keep them.
+#[test]
+fn network_file_with_peers() {
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+        .join("../marsd/tests/stored/0.19.0/mars-chain/network.json");
+    let folder = tempfile::tempdir().unwrap();
+    let copy = folder.path().join("network.json");
+    Network::load(&path).unwrap().save(&copy).unwrap();
+    assert_eq!(fs::read_to_string(copy).unwrap(), fs::read_to_string(path).unwrap());
+}

@@ -60,3 +60,22 @@ fn launch_files_of_0_18() {
     assert_eq!(guardian.as_ref(), "mars1ef9njfjrrs37sr0lsqqlpxs4kuq5dfkcujmsd4");
     assert_eq!(load("keeper.toml").config.liquidate.unwrap().max_usdm, "250000USDM");
 }
+
+/// The example of 0.19.0, with every setting of a route turned on.
+#[test]
+fn keeper_file_with_a_hyperlane_route() {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.19.0/keeper.toml");
+    // Routes are not a public field.
+    let settings = format!("{:?}", Settings::load(&file).unwrap());
+    for setting in [
+        "domain: 1,",
+        r#"node: "https://ethereum.example.org/${ETHEREUM_KEY}""#,
+        "interval: 10s",
+        "confirmation: 60s",
+        "lookback: 2592000s",
+        r#"max_surplus: "100USDM""#,
+        r#"accepted_deficit: Some("40USDM")"#,
+    ] {
+        assert!(settings.contains(setting), "{setting} is not in {settings}");
+    }
+}

@@ -1,20 +1,23 @@
 //! This marsd works with the contracts and the files of every release, which are in `tests/stored`.
 
 mod cases;
-mod long_proposals;
+mod earlier;
 mod mars_chain;
 mod upgrade;
 
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{fs, thread};
 
 use mars_client::wasm::checksum;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use self::cases::{Case, cases};
 use crate::bench::{Home, text};
 use crate::start::Running;
+
+/// The chains of all other releases are tested in [`earlier`].
+const LAST: &str = "0.19.0";
 
 fn stored(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(path)
@@ -80,16 +83,27 @@ fn failures(release: &str) -> Vec<String> {
 }
 
 #[test]
-fn commands_work_on_the_chain_of_every_release() {
-    let folders =
-        fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
-    let releases: Vec<String> = folders.filter(|name| stored(name).join("chain.dump").exists()).collect();
-    assert!(releases.len() >= 3, "{releases:?}");
-    let failures: Vec<String> = thread::scope(|scope| {
-        let runs: Vec<_> = releases.iter().map(|release| scope.spawn(move || failures(release))).collect();
-        runs.into_iter().flat_map(|run| run.join().unwrap()).collect()
-    });
+fn commands_work_on_the_chain_of_the_last_release() {
+    let failures = failures(LAST);
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn the_files_that_opened_a_hyperlane_route_still_describe_it() {
+    let (home, chain) = open(LAST);
+    let (files, deploy) = (stored(LAST).join("hyperlane"), home.folder.path().join("deploy"));
+    // The file expects the release's contracts beside its folder.
+    fs::create_dir(&deploy).unwrap();
+    let (deployment, route) = (deploy.join("hyperlane.toml"), files.join("route.toml"));
+    fs::copy(files.join("deployment.toml"), &deployment).unwrap();
+    let plan = home.result(&["deploy", deployment.to_str().unwrap(), "--dry-run"]);
+    assert_eq!([&plan["steps"], &plan["left"]], [&json!([]); 2]);
+    // The proposal also registers the contract, which cannot be repeated.
+    let route = route.to_str().unwrap();
+    let propose = ["tx", "gov", "propose", route, "--from", "voter", "--dry-run", "--allow-failing"];
+    let effect = home.result(&propose)["expected"]["would_do"].to_string();
+    assert!(effect.contains("set_route to ethereum: unchanged:"), "{effect}");
+    chain.stop();
 }
 
 /// Another test keeps `tree.txt` up to date.

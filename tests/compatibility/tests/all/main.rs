@@ -13,3 +13,4 @@ mod release_0_15;
 mod release_0_16;
 mod release_0_17;
 mod release_0_18;
+mod release_0_19;

@@ -5,11 +5,14 @@ use cw_ownable::Action;
 use cw20::Cw20ExecuteMsg;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Busd, Usdc, Xms};
+use mars_testing::hyperlane::{ETHEREUM, VALIDATORS};
 use mars_testing::{Contract, Mars, USDM_USDC, XMS_USDC, hop, message};
 use mars_types::governance::{Choice, Status};
-use mars_types::{incentives, membership, payments, sale, staking, swap, treasury, vesting};
+use mars_types::{
+    RefusalCode, hyperlane, incentives, membership, payments, sale, staking, swap, treasury, vesting,
+};
 
-use super::deployment::{STABLES, airdrop_list};
+use super::deployment::{STABLES, airdrop_list, burn};
 use crate::{ONE, THOUSAND};
 
 const DAY: u64 = 86_400;
@@ -66,6 +69,9 @@ pub fn continue_using(mars: &mut Mars) {
     if mars.has(Contract::FixedIncome) {
         continue_income(mars);
     }
+    if mars.has(Contract::Hyperlane) {
+        continue_route(mars);
+    }
     mars.assert_invariants();
 
     mars.tell_treasury(Owner, &treasury::ExecuteMsg::DeclareRecovery {}).unwrap();
@@ -120,4 +126,16 @@ fn continue_income(mars: &mut Mars) {
     assert_eq!((last.usdm.u128(), last.refunded.u128(), last.time), (ONE, 2 * ONE, mars.now()));
     mars.advance_fresh(date.date - mars.now());
     assert!(mars.claim_notes(Trader, date.date).unwrap() > 0);
+}
+
+/// The partly paid return gets its last 4 USDM, and no more.
+fn continue_route(mars: &mut Mars) {
+    mars.pay_coins(Minter, Minter, &mars.usdm.clone(), 11 * ONE).unwrap();
+    mars.pay_hyperlane(Minter, 4 * ONE, &hyperlane::ExecuteMsg::Refill { domain: ETHEREUM }).unwrap();
+    mars.send_abroad(Minter, ETHEREUM, 6 * ONE).unwrap();
+    let deliver = burn(mars).signed_by(&VALIDATORS);
+    mars.tell_hyperlane(Keeper, &deliver).unwrap();
+    assert_eq!(mars.tell_hyperlane(Keeper, &deliver).unwrap_err().code, RefusalCode::Delivered);
+    let route = mars.hyperlane_route(ETHEREUM);
+    assert_eq!((route.returned.u128(), route.escrow.u128()), (7 * ONE, 6 * ONE));
 }

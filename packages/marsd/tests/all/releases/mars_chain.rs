@@ -1,4 +1,4 @@
-//! The Mars chain's files of 0.16.0 and 0.18.0: a chain file with every setting, and what `marsd chain collect` made
+//! The Mars chain's files of several releases: a chain file with every setting, and what `marsd chain collect` made
 //! of it. The stored genesis lacks the bytes of its codes, which are in `contracts.tar.xz`.
 
 use std::fs;
@@ -46,6 +46,7 @@ fn differences(place: &str, old: &Value, now: &Value) -> Vec<String> {
 fn the_chain_file_gives_the_same_chain() {
     assert_collects("0.16.0", &CHANGED_SINCE_0_16);
     assert_collects("0.18.0", &[]);
+    assert_collects("0.19.0", &[]);
 }
 
 fn assert_collects(release: &str, changed: &[&str]) {
@@ -54,7 +55,7 @@ fn assert_collects(release: &str, changed: &[&str]) {
     unpack_contracts(release, &home);
     fs::copy(folder.join("chain.toml"), path("chain.toml")).unwrap();
     let mut collect = home.run(&["chain", "collect", "chain.toml", "--out", "."]);
-    // Both chains have the same validators.
+    // All chains have the same validators.
     collect.args(["minter.json", "trader.json"].map(|gentx| stored("0.16.0/mars-chain").join(gentx)));
     collect.current_dir(home.folder.path()).assert().success();
 

@@ -4,8 +4,8 @@ use cosmwasm_std::{CosmosMsg, wasm_execute};
 use mars_types::governance::{MAX_DESCRIPTION, MAX_DRY_RUN};
 use serde_json::json;
 
-use super::open;
 use crate::bench::{TRADER, text};
+use crate::releases::open;
 
 #[test]
 fn the_largest_proposals_stop_neither_listing_nor_voting() {

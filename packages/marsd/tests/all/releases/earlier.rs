@@ -1,0 +1,22 @@
+//! The chains of the releases before the last.
+
+mod long_proposals;
+mod upgrade;
+
+use std::{fs, thread};
+
+use super::{LAST, failures, stored};
+
+#[test]
+fn commands_work_on_the_chain_of_every_earlier_release() {
+    let folders =
+        fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let releases: Vec<String> =
+        folders.filter(|name| name != LAST && stored(name).join("chain.dump").exists()).collect();
+    assert!(releases.len() >= 4, "{releases:?}");
+    let failures: Vec<String> = thread::scope(|scope| {
+        let runs: Vec<_> = releases.iter().map(|release| scope.spawn(move || failures(release))).collect();
+        runs.into_iter().flat_map(|run| run.join().unwrap()).collect()
+    });
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
