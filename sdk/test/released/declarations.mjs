@@ -41,8 +41,8 @@ function select(name, parts) {
 function partial(of) {
   const { kind, fields } = resolve(of);
   if (kind !== "struct") return type("Partial", [of]);
-  const optional = [...fields].map(([name, field]) => [name, { ...field, optional: true }]);
-  return { ...type("struct"), fields: new Map(optional) };
+  const optional = new Map([...fields].map(([name, field]) => [name, { ...field, optional: true }]));
+  return { ...type("struct"), fields: optional };
 }
 
 /** Evaluates `Struct["field"]` and `List[number]`. */
