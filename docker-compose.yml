@@ -1,9 +1,10 @@
-# The chain of scripts/localnet in a container: `engine/build`, then `docker compose up --wait`.
-# `docker compose down` keeps the chain, `docker compose down --volumes` forgets it.
+# Local chains that need nothing but Docker; see docs/operate/wasmd.md. They use the same ports, so run one at a time:
 #
-# The test network of scripts/network, with a container per process: `scripts/network image`, then
-# `docker compose --profile network up --wait`, or `--profile app` for the web app too.
-# `--profile mars-chain` in place of `network` creates it with the Mars chain.
+#   docker compose up --wait                        an empty wasmd chain
+#   docker compose --profile protocol up --wait     wasmd with the protocol, prices and the web app
+#   docker compose --profile network up --wait      the test network; `app` adds the web app, `mars-chain` runs the Mars chain
+#
+# `down` with the same profile keeps the chain, and `down --volumes` deletes it.
 name: mars
 x-network: &network
   profiles: [network, mars-chain, app]
@@ -19,16 +20,29 @@ x-node: &node
 services:
   validator:
     profiles: [local]
-    build:
+    build: &build
       context: .
       dockerfile: engine/Dockerfile
-      network: none # nothing is fetched while the image is built
+      target: validator
+      args:
+        BINARIES: ${MARS_BINARIES:-source}
     ports: &ports
-      - "127.0.0.1:${MARS_RPC_PORT:-26657}:26657"
-      - "127.0.0.1:${MARS_REST_PORT:-1317}:1317"
-      - "127.0.0.1:${MARS_GRPC_PORT:-9090}:9090"
+      - &rpc "127.0.0.1:${MARS_RPC_PORT:-26657}:26657"
+      - &rest "127.0.0.1:${MARS_REST_PORT:-1317}:1317"
+      - &grpc "127.0.0.1:${MARS_GRPC_PORT:-9090}:9090"
     volumes:
       - chain:/home/mars/.marsd
+
+  protocol:
+    profiles: [protocol]
+    build: { <<: *build, target: protocol }
+    environment:
+      PUBLISHED: >-
+        127.0.0.1:26657=${MARS_RPC_PORT:-26657} 127.0.0.1:1317=${MARS_REST_PORT:-1317}
+        127.0.0.1:9090=${MARS_GRPC_PORT:-9090}
+    ports: [*rpc, *rest, *grpc, "127.0.0.1:${MARS_APP_PORT:-8180}:8181"]
+    volumes:
+      - protocol:/home/mars/.marsd
 
   mars-chain:
     <<: *network
@@ -37,10 +51,7 @@ services:
   chains:
     <<: *network
     pull_policy: build
-    build:
-      context: .
-      dockerfile: engine/Dockerfile.network
-      network: none
+    build: { <<: *build, target: network }
     command: [chains]
     depends_on:
       mars-chain: { condition: service_completed_successfully, required: false }
@@ -84,4 +95,5 @@ services:
       - "127.0.0.1:${MARS_APP_PORT:-8180}:8180"
 volumes:
   chain:
+  protocol:
   network:

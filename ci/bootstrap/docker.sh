@@ -1,5 +1,5 @@
 # Provides what ci/compose needs on a machine that lacks it: a private docker engine (only as root),
-# docker compose, and the base image. Downloads are kept in target/compose; nothing is installed.
+# compose, buildx and the base images. Downloads are kept in target/compose; nothing is installed.
 #
 # The caller sources lib.sh first and sets `work` to a temporary folder. It calls provide_docker,
 # and remove_docker when it exits.
@@ -7,28 +7,42 @@
 # shellcheck shell=bash disable=SC2154 # root and work
 
 cache=${CARGO_TARGET_DIR:-$root/target}/compose
-compose_version=2.40.1
-image=debian:bookworm-slim
 cgroup=mars-compose-$$
-private_engine='' own_image=''
+private_engine='' stand_ins=()
+# shellcheck source=stand-ins.sh
+source "$root/ci/bootstrap/stand-ins.sh"
 
 provide_docker() {
+    local image
     mkdir -p "$cache" "$work/config/cli-plugins"
     export DOCKER_CONFIG=$work/config
     timeout 20 docker info >/dev/null 2>&1 || start_engine
     say "docker engine $(docker version --format '{{.Server.Version}}')${private_engine:+, started for this check}"
-    docker compose version >/dev/null 2>&1 || install_compose
-    say "$(docker compose version)"
-    if ! docker image inspect "$image" >/dev/null 2>&1; then
-        create_image
-        own_image=yes
+    provide_plugin compose 2.40.1
+    provide_plugin buildx 0.19.3
+    for image in $(base_images); do provide_image "$image"; done
+}
+
+# Prints the network through which builds download their dependencies. A private engine has only the host's.
+build_network() { if docker network inspect bridge >/dev/null 2>&1; then echo default; else echo host; fi; }
+
+base_images() { awk '$1 == "FROM" && $2 ~ /:/ { print $2 }' "$root/engine/Dockerfile" | sort; }
+
+provide_image() {
+    if docker image inspect "$1" >/dev/null 2>&1; then
+        say "the engine already has $1"
+    elif [ "${MARS_STAND_INS-}" = yes ]; then
+        create_stand_in "$1"
+        stand_ins+=("$1")
+    else
+        docker pull --quiet "$1" >&2 || die "cannot pull $1; without a registry, set MARS_STAND_INS=yes"
     fi
 }
 
-# Removes the image and stops the engine, if provide_docker created them.
+# Removes the stand-ins, which have the official names, and stops a private engine.
 remove_docker() {
     local code=0
-    [ -z "$own_image" ] || docker image rm "$image" >/dev/null || code=1
+    [ ${#stand_ins[@]} = 0 ] || docker image rm "${stand_ins[@]}" >/dev/null || code=1
     if [ -n "$private_engine" ]; then
         kill "$private_engine" 2>/dev/null || true
         wait "$private_engine" || true
@@ -85,36 +99,19 @@ start_engine() {
     die "dockerd did not start"
 }
 
-install_compose() {
-    local prefix=$cache/compose-$compose_version
-    if [ ! -e "$prefix/bin/docker-compose" ]; then
-        command -v micromamba >/dev/null || die "docker compose is missing; install it, or put micromamba on the PATH"
-        say "downloading docker compose from conda-forge"
-        micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge --no-deps \
-            "docker-compose=$compose_version" >&2
-    fi
-    cp "$prefix/bin/docker-compose" "$work/config/cli-plugins/"
+# from_conda PACKAGE VERSION [OPTION...]: installs a package of conda-forge into $cache/PACKAGE-VERSION.
+from_conda() {
+    [ ! -e "$cache/$1-$2/bin" ] || return 0
+    command -v micromamba >/dev/null || die "$1 is missing and cannot be downloaded without micromamba"
+    say "downloading $1 from conda-forge"
+    micromamba create --quiet --yes --prefix "$cache/$1-$2" --override-channels --channel conda-forge "${@:3}" "$1=$2" >&2
 }
 
-create_image() {
-    local mirror debootstrap
-    ! timeout 60 docker pull --quiet "$image" >/dev/null 2>&1 || return 0
-    if [ ! -e "$cache/bookworm.tar" ]; then
-        # shellcheck disable=SC2016 # apt-get expands this one
-        mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Codename: bookworm' | head --lines 1)
-        [ -n "$mirror" ] || die "cannot pull $image, and cannot create it because no package source for bookworm is configured"
-        debootstrap=$(command -v debootstrap) || {
-            unpack debootstrap
-            debootstrap=$cache/debootstrap/usr/sbin/debootstrap
-            export DEBOOTSTRAP_DIR=$cache/debootstrap/usr/share/debootstrap
-        }
-        say "creating $image"
-        "$debootstrap" --variant=minbase bookworm "$work/root" "$mirror" >"$work/debootstrap.log" 2>&1 ||
-            die "debootstrap failed: $(tail --lines 1 "$work/debootstrap.log")"
-        rm -rf "$work/root"/var/cache/apt/archives/*.deb "$work/root"/var/lib/apt/lists/*
-        tar --directory "$work/root" --create --file "$cache/bookworm.tar.new" .
-        mv "$cache/bookworm.tar.new" "$cache/bookworm.tar"
-        rm -rf "$work/root"
+# provide_plugin NAME VERSION: the version is for a machine that has none.
+provide_plugin() {
+    if ! docker "$1" version >/dev/null 2>&1; then
+        from_conda "docker-$1" "$2" --no-deps
+        cp "$cache/docker-$1-$2/bin/docker-$1" "$work/config/cli-plugins/"
     fi
-    docker import "$cache/bookworm.tar" "$image" >/dev/null
+    say "$(docker "$1" version)"
 }
