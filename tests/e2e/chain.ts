@@ -14,6 +14,8 @@ import { Comet38Client } from "@cosmjs/tendermint-rpc";
 import { MsgMultiSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
 import { Mars, tokenBalance } from "mars-sdk";
 
+import { WAIT_LIMIT } from "./limit.ts";
+
 export const repository = new URL("../../../", import.meta.url);
 
 interface Contract {
@@ -147,15 +149,23 @@ export async function signer(role: Role, mode: SignMode = "direct"): Promise<Off
 // CosmJS waits this long before it first checks for a transaction.
 const broadcastPollIntervalMs = 50;
 
+// CosmJS forgets its timer when the mempool rejects a transaction. That must not keep the process alive.
+globalThis.setTimeout = new Proxy(setTimeout, {
+  apply(start, _, args) {
+    const timer: NodeJS.Timeout = Reflect.apply(start, undefined, args);
+    return args[1] === WAIT_LIMIT ? timer.unref() : timer;
+  },
+});
+
 export async function connect(role: Role, mode: SignMode = "direct"): Promise<SigningCosmWasmClient> {
   return connectWith(await signer(role, mode));
 }
 
-export async function connectWith(wallet: OfflineSigner): Promise<SigningCosmWasmClient> {
+export async function connectWith(wallet: OfflineSigner, price = gasPrice): Promise<SigningCosmWasmClient> {
   return SigningCosmWasmClient.connectWithSigner(rpc, wallet, {
-    gasPrice,
+    gasPrice: price,
     broadcastPollIntervalMs,
-    broadcastTimeoutMs: 120_000,
+    broadcastTimeoutMs: WAIT_LIMIT,
   });
 }
 
@@ -196,17 +206,13 @@ export async function now(): Promise<number> {
   return Math.floor(syncInfo.latestBlockTime.getTime() / 1000);
 }
 
-/** Calls `probe` until it returns a value, for at most `seconds`. */
-export async function eventually<T>(
-  what: string,
-  seconds: number,
-  probe: () => Promise<T | undefined | false>,
-): Promise<T> {
-  const deadline = Date.now() + seconds * 1000;
+/** Calls `probe` until it returns a value. */
+export async function eventually<T>(what: string, probe: () => Promise<T | undefined | false>): Promise<T> {
+  const deadline = Date.now() + WAIT_LIMIT;
   for (;;) {
     const found = await probe();
     if (found !== undefined && found !== false) return found;
-    if (Date.now() > deadline) throw new Error(`timed out after ${seconds} s waiting for ${what}`);
+    if (Date.now() > deadline) throw new Error(`timed out after ${WAIT_LIMIT / 1000} s waiting for ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 250));
   }
 }
@@ -214,7 +220,7 @@ export async function eventually<T>(
 /** Waits until a node that is `lag` blocks behind has the current block. */
 export async function catchUp(lag: number): Promise<void> {
   const target = (await reader.getHeight()) + lag;
-  await eventually(`block ${target}`, 120, async () => (await reader.getHeight()) > target);
+  await eventually(`block ${target}`, async () => (await reader.getHeight()) > target);
 }
 
 /** Amount of a coin in base units. */

@@ -112,7 +112,6 @@ describe("marsd", () => {
     assert(txhash);
     const tx = await chain.eventually(
       "the transaction",
-      60,
       async () => (await chain.reader.getTx(txhash)) ?? undefined,
     );
     assert.equal(tx.code, 0);

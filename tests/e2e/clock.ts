@@ -21,7 +21,7 @@ function ahead(file: string): number {
 /** Waits until all feeders, for which `scripts/start` or a keeper reports, have reported prices since a time. */
 export async function pricesSince(time: number): Promise<void> {
   const question = { feeds: { asset: { native: "uusdc" } } };
-  await chain.eventually("new prices", 60, async () => {
+  await chain.eventually("new prices", async () => {
     const { feeds }: { feeds: { time: number }[] } = await chain.reader.queryContractSmart(oracle, question);
     return feeds.length === 3 && feeds.every((report) => report.time >= time);
   });
@@ -41,7 +41,7 @@ export async function moveTo(target: number): Promise<void> {
       renameSync(`${file}.new`, file);
     }
   }
-  await chain.eventually(`the time ${target}`, 30, async () => (await chain.now()) >= target);
+  await chain.eventually(`the time ${target}`, async () => (await chain.now()) >= target);
   await pricesSince(target - 60);
 }
 

@@ -14,6 +14,7 @@ import { TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
 
 import * as chain from "./chain.ts";
+import { WAIT_LIMIT } from "./limit.ts";
 import { refusalIn } from "./refusal.ts";
 import { nextRelease } from "./release.ts";
 
@@ -84,7 +85,7 @@ for (const mode of chain.signModes) {
     test("reads the chain: id, height, blocks, accounts and balances", async () => {
       assert.equal(await client.getChainId(), chain.network.chain_id);
       const height = await client.getHeight();
-      const block = await chain.eventually("the next block", 30, async () => {
+      const block = await chain.eventually("the next block", async () => {
         const block = await client.getBlock();
         return block.header.height > height && block;
       });
@@ -231,7 +232,7 @@ for (const mode of chain.signModes) {
       const signerData = { accountNumber, sequence, chainId: chain.network.chain_id };
       const signed = async (changes: Partial<typeof signerData>) => {
         const tx = await client.sign(trader, [message], feeFor(300_000), "", { ...signerData, ...changes });
-        return client.broadcastTx(TxRaw.encode(tx).finish());
+        return client.broadcastTx(TxRaw.encode(tx).finish(), WAIT_LIMIT, client.broadcastPollIntervalMs);
       };
       assert.match(
         await rejected(32, signed({ sequence: sequence + 5 })),

@@ -141,7 +141,6 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
   await decide("Leave", ofDelegator({ unstake: { amount: "600" } }));
   await chain.eventually(
     "unbonding",
-    90,
     async () => (await query(delegator, { holdings: {} })).claimable === "600",
   );
   await execute(delegator, { claim: {} });

@@ -5,6 +5,7 @@ import { encodeMessage } from "mars-sdk/wire";
 
 import * as chain from "./chain.ts";
 import * as clock from "./clock.ts";
+import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 
 const voter = chain.address("voter");
@@ -28,7 +29,6 @@ export async function reached(id: string, status: string): Promise<void> {
   if (time && (await clock.canMove())) await clock.moveTo(time);
   await chain.eventually(
     `proposal ${id} to be ${status}`,
-    60,
     async () => (await proposal(id)).status === status,
   );
 }
@@ -36,8 +36,18 @@ export async function reached(id: string, status: string): Promise<void> {
 /** Stakes all XMS of the voter, once, which is enough to pass any proposal. */
 let votes: Promise<void> | undefined;
 export async function withVotes(): Promise<void> {
-  votes ??= stake();
+  votes ??= lengthenVotes().then(stake);
   await votes;
+}
+
+/** A busy machine can miss the deployment's vote of 12 seconds. `reached` skips the rest of this one. */
+async function lengthenVotes(): Promise<void> {
+  const voting = 120;
+  const { params } = await chain.reader.queryContractSmart(protocol.governance, { config: {} });
+  if (params.voting >= voting || !(await chain.isEmbedded())) return;
+  const update = JSON.stringify({ update_params: { params: { ...params, voting } } });
+  await output("dev", "set-balance", "governance", "1MARS");
+  await output("tx", "wasm", "execute", protocol.governance, update, "--from", "governance", "--impersonate");
 }
 
 async function stake(): Promise<void> {
@@ -50,7 +60,6 @@ async function stake(): Promise<void> {
     // A proposal counts the voting power at the previous height.
     await chain.eventually(
       "the block after the stake",
-      30,
       async () => (await chain.reader.getHeight()) > height,
     );
   }

@@ -10,7 +10,7 @@ export type Service = (typeof SERVICES)[number];
 export interface Exchanges extends Listening {
   /** US dollars by symbol. Can be changed while the mocks run. Pyth's feed ids are these symbols too. */
   prices: Record<string, number>;
-  /** Services that respond with this HTTP status. A 429 comes with `Retry-After: 60`. */
+  /** Services that respond with this HTTP status. A 429 comes with `Retry-After: 3600`. */
   failing: Partial<Record<Service, number>>;
   requests: { service: Service; url: string; headers: IncomingHttpHeaders }[];
   /** The section of a keeper file that sends every preset to these mocks. */
@@ -110,7 +110,7 @@ export async function mockExchanges(): Promise<Exchanges> {
     const [status, body] = failure ? [failure, {}] : respond(mocks.prices, new URL(url, mocks.url), headers);
     response.writeHead(status, {
       "content-type": "application/json",
-      ...(status === 429 && { "retry-after": "60" }),
+      ...(status === 429 && { "retry-after": "3600" }),
     });
     response.end(JSON.stringify(body));
   });

@@ -88,7 +88,6 @@ describe("the redemption queue", () => {
     // It refills once per second of block time, and blocks are faster than that.
     await chain.eventually(
       "a budget to pay from",
-      30,
       async () => BigInt((await protocol.epoch()).epoch_budget.level) > 0n,
     );
     const before = { ...(await protocol.solvency()), xms: await chain.tokens(trader, protocol.xms) };

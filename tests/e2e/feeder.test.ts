@@ -165,7 +165,7 @@ describe("a feeder", { concurrency: true }, () => {
     const stop = new AbortController();
     t.after(() => stop.abort());
     const running = marsd(["keeper", "run", "feed", ...file], stop.signal, env);
-    await chain.eventually("three rounds", 55, async () => asked("bitstamp") >= 3);
+    await chain.eventually("three rounds", async () => asked("bitstamp") >= 3);
     const metrics = await (await fetch(`http://${address}/metrics`)).text();
     stop.abort();
     const { stderr } = await running;

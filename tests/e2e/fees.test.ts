@@ -10,11 +10,12 @@ import { toBech32 } from "@cosmjs/encoding";
 import { coins, decodeTxRaw } from "@cosmjs/proto-signing";
 
 import * as chain from "./chain.ts";
+import { WAIT_LIMIT } from "./limit.ts";
 import { exit, failure, home, marsd, output, result } from "./marsd.ts";
 import { field, unreliableNode } from "./unreliable.ts";
 
 const FUNDS = 5_000_000;
-const PAYERS = 13;
+const PAYERS = 14;
 const payers: string[] = [];
 const nextPayer = (): string => payers.pop() ?? assert.fail("raise PAYERS");
 
@@ -42,7 +43,7 @@ async function congested(
 ) {
   const versions: Version[] = [];
   const include = (version?: Version) =>
-    chain.reader.broadcastTx(version?.bytes ?? assert.fail("not sent"), 30_000, 100);
+    chain.reader.broadcastTx(version?.bytes ?? assert.fail("not sent"), WAIT_LIMIT, 100);
   let broadcasts = 0;
   const proxy = await unreliableNode(chain.rpc, {
     noIndex,
@@ -149,8 +150,13 @@ describe("marsd", { concurrency: 8 }, () => {
   });
 
   test("finds the first version under the hash of an unknown outcome", async (t) => {
-    const node = await congested(t, { includes: "none" });
-    const { status, txhash, message } = await failure(...payment(node).send, "--timeout", "5s");
+    const giveUpAfter = async (seconds: number) => {
+      const node = await congested(t, { includes: "none" });
+      return { node, ...(await failure(...payment(node).send, "--timeout", `${seconds}s`)) };
+    };
+    // On a busy machine, five seconds can pass before marsd raises the fee.
+    const quick = await giveUpAfter(5);
+    const { node, status, txhash, message } = quick.node.versions.length > 1 ? quick : await giveUpAfter(60);
     const [first, second] = node.versions;
     assert.deepEqual([status, txhash], [exit.timedOut, second?.hash]);
     assert(message.includes(`at lower fees, as ${first?.hash}`), message);

@@ -197,7 +197,6 @@ describe("the MarsDAO", () => {
     );
     await chain.eventually(
       "the block after the delegation",
-      30,
       async () => (await chain.reader.getHeight()) > Number(height),
     );
     const text = {
@@ -207,7 +206,6 @@ describe("the MarsDAO", () => {
     client.disconnect();
     await chain.eventually(
       "the vote there to begin",
-      30,
       async () =>
         (await chain.reader.queryContractSmart(other, { proposal: { proposal: 1 } })).status === "active",
     );

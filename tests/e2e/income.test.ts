@@ -120,7 +120,7 @@ describe("payments", () => {
   const shop = new ShopServer();
   after(() => shop.kill());
   const isPaid = (order: Order) =>
-    chain.eventually(`order ${order.id} to be paid`, 30, async () => (await shop.booked(order)).paid);
+    chain.eventually(`order ${order.id} to be paid`, async () => (await shop.booked(order)).paid);
 
   test("a shop is paid in USDM for BTC, and knows it after a restart", async () => {
     await shop.register("--till", "staker");
@@ -145,7 +145,6 @@ describe("payments", () => {
     assert.equal(await usdm(trader), refunded + 4_500_000n);
     await chain.eventually(
       "the shop to book the refund",
-      30,
       async () => (await shop.booked(coffee)).refunded === "4500000",
     );
 
@@ -165,7 +164,6 @@ describe("payments", () => {
     await output("tx", "payments", "pay", cheap.trim(), "--with", "0.001BTC", "--from", "trader");
     await chain.eventually(
       "the shop to see the cent",
-      30,
       async () => (await shop.booked(dinner)).received === "10000",
     );
     assert.equal((await shop.booked(dinner)).paid, false);

@@ -1,7 +1,8 @@
 // An embedded chain of its own, launched from deploy/mainnet.toml with 9,000,000 USDC. Each block takes a second.
 
 import assert from "node:assert/strict";
-import { execFile, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -33,37 +34,58 @@ export const marsd = (line: string): Promise<{ stdout: string; stderr: string }>
 export const result = async <T>(line: string): Promise<T> =>
   JSON.parse((await marsd(`${line} --output json`)).stdout);
 
-const start =
-  "start --memory --step 1s --no-faucet --rpc-port 0 --rest-port 0 --grpc-port 0 --ready-file ready.json";
-const node = spawn(binary, start.split(" "), { env, cwd: home, stdio: "ignore" });
-node.unref();
+let node: ChildProcess | undefined;
 process
   .once("SIGTERM", () => process.exit(1))
   .on("exit", () => {
-    node.kill("SIGKILL");
+    node?.kill("SIGKILL");
     rmSync(home, { recursive: true, force: true });
   });
-for (; !existsSync(join(home, "ready.json")); await sleep(50))
-  assert.equal(node.exitCode ?? node.signalCode, null, "the chain stopped");
-const apis = { rpc: [{ address: JSON.parse(read(home, "ready.json")).rpc }] };
-writeFileSync(
-  join(home, "network.json"),
-  JSON.stringify({ ...JSON.parse(read(root, "scripts/network.json")), apis }),
-);
-await run(join(root, "scripts/store-keys"));
+
+/** Starts or continues the chain, and writes its address into the network file. */
+async function start(): Promise<ChildProcess> {
+  const line = "start --step 1s --no-faucet --rpc-port 0 --rest-port 0 --grpc-port 0 --ready-file ready.json";
+  node = spawn(binary, line.split(" "), { env, cwd: home, stdio: "ignore" });
+  for (; !existsSync(join(home, "ready.json")); await sleep(50))
+    assert.equal(node.exitCode ?? node.signalCode, null, "the chain stopped");
+  const apis = { rpc: [{ address: JSON.parse(read(home, "ready.json")).rpc }] };
+  writeFileSync(
+    join(home, "network.json"),
+    JSON.stringify({ ...JSON.parse(read(home, "network.json")), apis }),
+  );
+  return node;
+}
 
 const accounts = read(root, "packages/marsd/assets/accounts");
 const account = (name: string): string =>
   new RegExp(`^(?:\\d+ )?${name} +(.+)`, "m").exec(accounts)?.[1] ?? assert.fail(name);
-const standIns: Record<string, string> = { feeder4: "faucet", feeder5: "staker" };
-cpSync(join(root, "deploy"), join(home, "deploy"), { recursive: true, dereference: true });
-symlinkSync(join(root, "artifacts"), join(home, "artifacts"));
-// The embedded chain has no validators to bond with.
-const filled = read(root, "deploy/mainnet.toml")
-  .replace(/^\[bond\]\n(.+\n)+/m, "")
-  .replace(/^(\w+) = "FILL IN.*/gm, (_, name: string) => `${name} = "${account(standIns[name] ?? name)}"`);
-writeFileSync(join(home, "deploy/launch.toml"), filled);
-await marsd("deploy deploy/launch.toml --yes");
+
+/** Leaves a stopped chain with the contracts in the home. */
+async function deploy(): Promise<void> {
+  cpSync(join(root, "scripts/network.json"), join(home, "network.json"));
+  const chain = await start();
+  await run(join(root, "scripts/store-keys"));
+  const standIns: Record<string, string> = { feeder4: "faucet", feeder5: "staker" };
+  cpSync(join(root, "deploy"), join(home, "deploy"), { recursive: true, dereference: true });
+  symlinkSync(join(root, "artifacts"), join(home, "artifacts"));
+  // The embedded chain has no validators to bond with.
+  const filled = read(root, "deploy/mainnet.toml")
+    .replace(/^\[bond\]\n(.+\n)+/m, "")
+    .replace(/^(\w+) = "FILL IN.*/gm, (_, name: string) => `${name} = "${account(standIns[name] ?? name)}"`);
+  writeFileSync(join(home, "deploy/launch.toml"), filled);
+  await marsd("deploy deploy/launch.toml --yes");
+  chain.kill();
+  await once(chain, "exit");
+}
+
+/** The folder through which the files of one tests/e2e/run share a deployment. */
+const saved = process.env["MARS_SAVED_MAINNET"];
+if (saved && existsSync(saved)) cpSync(saved, home, { recursive: true });
+else {
+  await deploy();
+  if (saved) cpSync(home, saved, { recursive: true });
+}
+(await start()).unref();
 
 export const mars = new Mars(JSON.parse(read(home, "network.json")));
 export const minter = await Sender.of(

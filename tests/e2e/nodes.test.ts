@@ -156,13 +156,13 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     assert.deepEqual([status, txhash], [exit.timedOut, ...proxy.transactions]);
     assert.match(message, /is unknown.*until block \d+/);
     assert(hint?.includes(`marsd query tx ${txhash}`));
-    await chain.eventually("the payment", 60, async () => (await received()) === 7n);
+    await chain.eventually("the payment", async () => (await received()) === 7n);
   });
 
   test("knows that a transaction is not included once another has its sequence", async (t) => {
     const [proxy, { send, received }] = [await node(t, { dropBroadcast: 1 }), payment()];
     const dropped = failure(...send, ...through(proxy));
-    await chain.eventually("the broadcast", 60, async () => proxy.transactions.size > 0);
+    await chain.eventually("the broadcast", async () => proxy.transactions.size > 0);
     await output(...send, "--note", "another");
     const { status, message } = await dropped;
     assert.match(message, /never can be: another transaction/);

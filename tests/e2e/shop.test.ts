@@ -70,7 +70,7 @@ async function webhook(t: TestContext, shop: ShopServer) {
           .map((call) => [call.message, call.event]),
       ).values(),
     ];
-    await chain.eventually(types.join(), 30, async () => events().length >= types.length);
+    await chain.eventually(types.join(), async () => events().length >= types.length);
     assert.deepEqual(
       events().map(({ type }) => type),
       types,
@@ -96,7 +96,7 @@ test("failing notifications hold up no other order, and survive a crash", async 
   await pay(next);
   await hook.hears(next, "order.paid");
   const refused = failing.slice(1);
-  await chain.eventually("retries", 30, async () => refused.every((order) => hook.about(order).length > 1));
+  await chain.eventually("retries", async () => refused.every((order) => hook.about(order).length > 1));
 
   await shop.kill();
   hook.faults.clear();

@@ -56,7 +56,6 @@ export async function reportUnfedPrice(): Promise<void> {
   );
   await chain.eventually(
     "the price of the unfed coin",
-    30,
     async () => (await protocol.price(coin)).price !== null,
   );
 }

@@ -7,7 +7,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-import { SigningCosmWasmClient, toBinary } from "@cosmjs/cosmwasm";
+import { type SigningCosmWasmClient, toBinary } from "@cosmjs/cosmwasm";
 import { toBech32 } from "@cosmjs/encoding";
 import { coins, DirectSecp256k1Wallet, decodeTxRaw } from "@cosmjs/proto-signing";
 import { GasPrice } from "@cosmjs/stargate";
@@ -45,8 +45,7 @@ async function account(name: string): Promise<string> {
 async function cosmjs(name: string): Promise<SigningCosmWasmClient> {
   const key = Buffer.from(await brief(`keys export ${name} --unarmored-hex --unsafe`), "hex");
   const wallet = await DirectSecp256k1Wallet.fromKey(key, "mars");
-  const options = { gasPrice: GasPrice.fromString("0.02uusdm"), broadcastPollIntervalMs: 100 };
-  return SigningCosmWasmClient.connectWithSigner(chain.rpc, wallet, options);
+  return chain.connectWith(wallet, GasPrice.fromString("0.02uusdm"));
 }
 
 const [sponsor, shop] = [await account("sponsor"), await account("shop")];

@@ -46,7 +46,6 @@ export async function asOperator(node: number, gasPrice: string, ...args: string
   assert.equal(code, 0, raw_log);
   const tx = await chain.eventually(
     "the transaction",
-    60,
     async () => (await chain.reader.getTx(txhash)) ?? false,
   );
   assert.equal(tx.code, 0, tx.rawLog);

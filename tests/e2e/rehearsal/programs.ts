@@ -9,6 +9,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 
+import { WAIT_LIMIT } from "../limit.ts";
+
 export const setting = (name: string): string =>
   process.env[name] ?? assert.fail(`${name} is not set; run ci/rehearsal`);
 
@@ -69,9 +71,8 @@ export function write(name: string, content: string | object): string {
 }
 
 export async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-  const seconds = 240;
-  for (const end = Date.now() + seconds * 1000; !(await condition()); await sleep(200)) {
-    assert(Date.now() < end, `waited ${seconds} s for ${what}`);
+  for (const end = Date.now() + WAIT_LIMIT; !(await condition()); await sleep(200)) {
+    assert(Date.now() < end, `waited ${WAIT_LIMIT / 1000} s for ${what}`);
   }
 }
 

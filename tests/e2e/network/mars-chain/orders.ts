@@ -55,7 +55,6 @@ export async function relayed(sequence: string): Promise<IndexedTx> {
   const query = [{ key: "write_acknowledgement.packet_sequence", value: sequence }];
   const tx = await chain.eventually(
     `packet ${sequence}`,
-    120,
     async () => (await chain.reader.searchTx(query))[0],
   );
   await settled();
