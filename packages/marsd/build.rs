@@ -45,11 +45,11 @@ fn find_app(root: &Path, out: &Path) -> Result<PathBuf> {
         println!("cargo:rerun-if-changed={}", dist.join(".built").display());
         return Ok(dist);
     }
-    println!("cargo:rerun-if-changed={}", dist.display());
+    // Not `dist`: Cargo takes a missing path for a changed one, and would compile the package in every build.
+    println!("cargo:rerun-if-changed={}", root.join("app").display());
     let folder = empty_folder(out.join("app"))?;
     fs::write(folder.join(APP_FILES), "&[]")?;
     if env::var("PROFILE")? == "release" {
-        println!("cargo:rerun-if-changed={}", root.join("app/src").display());
         println!("cargo:rerun-if-changed={}", root.join("sdk/src").display());
         // Cargo reads the standard output of this program.
         let built =

@@ -3,6 +3,10 @@
 //! The tokens are the real ones. What else a contract talks to is up to its tests.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "test helpers fail by panicking")]
 
+#[doc(hidden)]
+pub mod chain;
+mod storage;
+
 use std::fmt::Debug;
 
 use cosmwasm_std::{
@@ -16,6 +20,9 @@ use mars_types::token::{InstantiateMsg, LpInstantiateMsg};
 use mars_types::{Asset, Refusal, RefusalCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+pub use crate::chain::Chain;
+pub use crate::storage::SharedStorage;
 
 const PREFIX: &str = "mars";
 

@@ -439,7 +439,7 @@ impl Mars {
 
     /// Executes all messages in one transaction.
     pub fn transact(&mut self, who: impl Who, messages: Vec<CosmosMsg>) -> Result<AppResponse, Refusal> {
-        match self.app.execute_multi(who.address(), messages) {
+        match mars_sandbox::chain::execute(&mut self.app, who.address(), messages) {
             Ok(responses) => {
                 let events: Vec<Event> = responses.into_iter().flat_map(|response| response.events).collect();
                 assert_known(&events);

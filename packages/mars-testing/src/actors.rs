@@ -1,5 +1,4 @@
 use cosmwasm_std::Addr;
-use cw_multi_test::MockApiBech32;
 
 /// Accounts used in tests. Each has the same address in every deployment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +36,7 @@ impl Actor {
             Self::Stranger => "stranger".to_string(),
             Self::Feeder(number) => format!("feeder{number}"),
         };
-        MockApiBech32::new("mars").addr_make(&name)
+        mars_sandbox::chain::address(&name)
     }
 }
 

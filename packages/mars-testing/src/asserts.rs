@@ -4,13 +4,13 @@ use std::fmt::Debug;
 use cosmwasm_schema::schemars::{JsonSchema, schema_for};
 use cosmwasm_std::{Addr, BlockInfo, Event, Uint128, to_json_string};
 use cw20::{AllAccountsResponse, BalanceResponse, Cw20QueryMsg};
+use mars_sandbox::SharedStorage;
 use mars_types::events::EVENTS;
 use mars_types::treasury::Level;
 use mars_types::{Asset, InvariantsResponse, Refusal, RefusalCode, oracle};
 use serde::Serialize;
 
 use crate::deploy::{Feed, Mars};
-use crate::storage::SharedStorage;
 use crate::tokens::Token;
 
 /// The state of the whole chain at one moment.

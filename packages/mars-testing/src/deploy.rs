@@ -1,11 +1,9 @@
 use std::collections::BTreeMap;
 
-use cosmwasm_std::{Addr, Api, BlockInfo, Coin, Decimal, Empty, Timestamp, Uint128, instantiate2_address};
-use cw_multi_test::{
-    App, AppBuilder, BankKeeper, ContractWrapper, DistributionKeeper, Executor, FailingModule,
-    GovAcceptingModule, IbcAcceptingModule, MockApiBech32, StakeKeeper, WasmKeeper,
-};
+use cosmwasm_std::{Addr, Api, BlockInfo, Coin, Decimal, Timestamp, Uint128, instantiate2_address};
+use cw_multi_test::{ContractWrapper, Executor};
 use cw20::Cw20Coin;
+pub(crate) use mars_sandbox::Chain;
 use mars_types::launch::LaunchMode;
 use mars_types::oracle::{FeederRules, SourceUnchecked};
 use mars_types::token::{UsdmInstantiateMsg, XMS_SUPPLY, XmsInstantiateMsg};
@@ -16,22 +14,7 @@ use mars_types::{Asset, AssetUnchecked, GuardianUnchecked, genesis, sale};
 use crate::actors::Actor::{self, Attacker, Guardian, Keeper, Minter, Owner, Trader};
 use crate::contract::{Code, Contract, OnBench};
 use crate::prices::decimal;
-use crate::storage::SharedStorage;
 use crate::tokens::Token;
-
-/// The test chain. All of its state is in one storage, its governance accepts every vote, and packets to other
-/// chains are accepted and forgotten.
-pub type Chain = App<
-    BankKeeper,
-    MockApiBech32,
-    SharedStorage,
-    FailingModule<Empty, Empty, Empty>,
-    WasmKeeper<Empty, Empty>,
-    StakeKeeper,
-    DistributionKeeper,
-    IbcAcceptingModule,
-    GovAcceptingModule,
->;
 
 /// Block time at deployment: midnight, so that a UTC day, an epoch and all longer windows start there.
 pub const START: u64 = 1_700_006_400;
@@ -296,25 +279,19 @@ impl Mars {
 }
 
 pub(crate) fn chain() -> Chain {
-    AppBuilder::new()
-        .with_api(MockApiBech32::new("mars"))
-        .with_storage(SharedStorage::default())
-        .with_gov(GovAcceptingModule::new())
-        .with_ibc(IbcAcceptingModule::new())
-        .with_block(BlockInfo {
-            height: 1,
-            time: Timestamp::from_seconds(START),
-            chain_id: "mars-test-1".to_string(),
-        })
-        .build(|router, _, storage| {
-            for actor in Actor::FUNDED {
-                let coins = Token::COLLATERAL
-                    .iter()
-                    .filter_map(|token| Some(Coin::new(token.units(INITIAL_BALANCE), token.denom()?)))
-                    .collect();
-                router.bank.init_balance(storage, &actor.addr(), coins).unwrap();
-            }
-        })
+    let time = Timestamp::from_seconds(START);
+    let mut app =
+        mars_sandbox::chain::new(BlockInfo { height: 1, time, chain_id: "mars-test-1".to_string() });
+    app.init_modules(|router, _, storage| {
+        for actor in Actor::FUNDED {
+            let coins = Token::COLLATERAL
+                .iter()
+                .filter_map(|token| Some(Coin::new(token.units(INITIAL_BALANCE), token.denom()?)))
+                .collect();
+            router.bank.init_balance(storage, &actor.addr(), coins).unwrap();
+        }
+    });
+    app
 }
 
 /// The whole supply of XMS. The owner holds what is left for the community.

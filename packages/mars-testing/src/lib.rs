@@ -51,7 +51,6 @@ mod queries;
 mod releases;
 mod sale;
 mod staking;
-mod storage;
 mod swap;
 mod tokens;
 mod vesting;
@@ -62,17 +61,17 @@ pub use airdrop::DropList;
 pub use asserts::{Snapshot, assert_every_variant, refused};
 pub use bridge::CHANNEL;
 pub use contract::{Contract, OnBench};
-pub use deploy::{Chain, Mars, MarsBuilder, START};
+pub use deploy::{Mars, MarsBuilder, START};
 pub use gateway::{IBC_USDC, escrow};
 pub use governance::Bill;
 pub use manual::{
     Entry, Manual, Role, Stop, Switch, assert_coins_come_with, assert_senders, assert_senders_of_owned,
 };
 pub use market::Script;
+pub use mars_sandbox::{Chain, SharedStorage};
 pub use meter::Meter;
 pub use odd::Quirk;
 pub use prices::decimal;
 pub use staking::EMISSION;
-pub use storage::SharedStorage;
 pub use swap::{Trade, USDM_USDC, XMS_USDC, hop};
 pub use tokens::Token;

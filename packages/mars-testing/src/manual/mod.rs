@@ -111,24 +111,31 @@ impl World {
         samples.into_iter().map(|(message, _)| Call { contract, message }).collect()
     }
 
-    /// Sends a message in a given state.
-    fn send_at(&mut self, working_state: usize, call: &Call, role: Role) -> Result<AppResponse, Refusal> {
-        self.mars.restore(&self.states[working_state]);
-        self.mars.transact(self.mars.who(role), call.among(&samples(&self.mars, call.contract)))
+    /// Sends a message from each role in turn, always in the same state.
+    fn attempts(
+        &mut self,
+        state: usize,
+        call: &Call,
+    ) -> impl Iterator<Item = (Role, Result<AppResponse, Refusal>)> {
+        self.mars.restore(&self.states[state]);
+        let messages = call.among(&samples(&self.mars, call.contract));
+        Role::ALL.into_iter().map(move |role| {
+            self.mars.restore(&self.states[state]);
+            (role, self.mars.transact(self.mars.who(role), messages.clone()))
+        })
     }
 
-    /// The first state in which one of these roles can send it.
-    fn working_state(&mut self, call: &Call, roles: &[Role]) -> Option<usize> {
-        let states = 0..self.states.len();
-        states.into_iter().find(|at| roles.iter().any(|role| self.send_at(*at, call, *role).is_ok()))
+    /// The first state in which some role can send it.
+    fn working_state(&mut self, call: &Call) -> Option<usize> {
+        (0..self.states.len()).find(|state| self.attempts(*state, call).any(|(_, result)| result.is_ok()))
     }
 
     /// Roles that can send it. All others must be rejected because of their role.
     fn senders(&mut self, call: &Call) -> BTreeSet<Role> {
-        let working_state = self.working_state(call, &Role::ALL).unwrap_or_default();
+        let working_state = self.working_state(call).unwrap_or_default();
         let (mut senders, mut refusals) = (BTreeSet::new(), vec![]);
-        for role in Role::ALL {
-            match self.send_at(working_state, call, role) {
+        for (role, result) in self.attempts(working_state, call) {
+            match result {
                 Ok(_) if role == Role::Anyone => return [role].into(),
                 Ok(_) => {
                     senders.insert(role);
