@@ -12,6 +12,8 @@ mod local;
 mod operate;
 mod output;
 mod submit;
+#[doc(hidden)]
+pub mod tested;
 mod tx_file;
 
 use std::process::ExitCode;

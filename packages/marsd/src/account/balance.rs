@@ -14,7 +14,7 @@ const TRADE_GAS: u64 = 2_500_000;
 pub struct Funds {
     pub balance: Uint128,
     /// The amount reserved for a fee in this asset.
-    fee: Uint128,
+    pub fee: Uint128,
 }
 
 impl Funds {
@@ -37,19 +37,5 @@ impl Funds {
     /// enough for the cost must not fail for lack of the margin, or because the margin takes its fee.
     pub fn affordable(&self, cost: Uint128, max: Uint128) -> Uint128 {
         if self.balance >= cost { max.min(self.balance.saturating_sub(self.fee).max(cost)) } else { max }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_margin_gives_way_to_the_fee() {
-        let sent = |balance: u128| {
-            let funds = Funds { balance: balance.into(), fee: Uint128::new(3) };
-            funds.affordable(Uint128::new(100), Uint128::new(110)).u128()
-        };
-        assert_eq!([200, 110, 102, 99].map(sent), [110, 107, 100, 110]);
     }
 }

@@ -23,25 +23,3 @@ fn call(message: &CosmosMsg) -> Option<(&str, ExecuteMsg)> {
     let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { return None };
     Some((contract_addr, from_json(msg).ok()?))
 }
-
-#[cfg(test)]
-mod tests {
-    use cosmwasm_std::wasm_execute;
-    use mars_types::treasury::ChainVote;
-
-    use super::*;
-
-    #[test]
-    fn a_decision_needs_a_vote_with_the_same_contract_and_number() {
-        let execute = |contract: &str, msg| wasm_execute(contract, &msg, vec![]).unwrap().into();
-        for (contract, proposal, expected) in [("bond", 2, 0), ("bond", 1, 1), ("other", 2, 1)] {
-            let messages = [
-                execute("bond", ExecuteMsg::Decide { proposal: 2, option: ChainVote::Yes }),
-                execute(contract, ExecuteMsg::Vote { proposal }),
-            ];
-            let mut descriptions = [Description::default(), Description::default()];
-            warn(&messages, &mut descriptions);
-            assert_eq!(descriptions.map(|description| description.warnings.len()), [expected, 0]);
-        }
-    }
-}

@@ -18,7 +18,7 @@ use crate::context::Context;
 use crate::context::names::{HYPERLANE, INCENTIVES};
 use crate::submit::gifts::lost_in_proposal;
 
-pub(super) fn describe_all(context: &Context, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
+pub fn describe_all(context: &Context, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
     let mut writer = Writer { context, facts, notes: Description::default() };
     let describe = |message| Description { line: writer.message(message), ..mem::take(&mut writer.notes) };
     messages.iter().map(describe).collect()

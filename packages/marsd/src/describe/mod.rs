@@ -4,15 +4,13 @@
 //! shown raw and marked. Two messages that a contract reads differently never get the same description.
 
 pub mod conflicts;
-mod decisions;
-mod messages;
+pub mod decisions;
+pub mod messages;
 mod omitted;
 pub mod parameters;
 pub mod routes;
-#[cfg(test)]
-mod tests;
 pub mod text;
-mod units;
+pub mod units;
 pub mod values;
 
 use std::collections::btree_map::Entry;
@@ -84,15 +82,15 @@ struct Settings {
 #[derive(Debug, Default, Clone)]
 pub struct Facts {
     /// Formatted parameters, by the contract's address and their path.
-    params: BTreeMap<String, BTreeMap<String, String>>,
+    pub params: BTreeMap<String, BTreeMap<String, String>>,
     /// The terms of the Hyperlane routes by domain, if they are known.
-    routes: Option<BTreeMap<u32, RouteTerms>>,
-    checksums: BTreeMap<u64, String>,
-    merchants: BTreeMap<u32, Merchant>,
+    pub routes: Option<BTreeMap<u32, RouteTerms>>,
+    pub checksums: BTreeMap<u64, String>,
+    pub merchants: BTreeMap<u32, Merchant>,
     /// The asset that each delegator stakes, by its address; `None` if the query fails.
-    staked: BTreeMap<String, Option<AssetUnchecked>>,
+    pub staked: BTreeMap<String, Option<AssetUnchecked>>,
     /// Contracts that earlier messages migrate.
-    migrated: BTreeSet<String>,
+    pub migrated: BTreeSet<String>,
 }
 
 impl Facts {

@@ -5,7 +5,7 @@ use base64::prelude::BASE64_STANDARD;
 pub use mars_client::text::escaped as quoted;
 
 /// Max width of a line of [`indented`], in columns.
-const WIDTH: usize = 76;
+pub const WIDTH: usize = 76;
 
 /// A message as it was written: JSON as it is, other text in quotes, and other bytes in base64.
 pub fn raw(message: &[u8]) -> String {
@@ -34,22 +34,4 @@ pub fn block_quote(text: &str) -> String {
 /// Wraps prose, with `prefix` before every line.
 pub fn indented(text: &str, prefix: &str) -> String {
     textwrap::fill(text, textwrap::Options::new(WIDTH).initial_indent(prefix).subsequent_indent(prefix))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn quoted_text_cannot_leave_its_quotes_or_its_line() {
-        assert_eq!(quoted("Café 茶's"), "\"Café 茶's\"");
-        assert_eq!(quoted("a\", b\n2. c”  \u{202e}"), r#""a\", b\n2. c\u{201d} \u{20}\u{202e}""#);
-    }
-
-    #[test]
-    fn every_line_of_prose_is_marked() {
-        let shown = block_quote(&format!("a\nmessages{}1. nothing\n{}", " ".repeat(200), "x".repeat(200)));
-        assert!(shown.lines().all(|line| line.starts_with('>') && line.len() <= WIDTH), "{shown}");
-        assert_eq!(one_line("a │\n│ state ┆ vetoed"), "a state vetoed");
-    }
 }

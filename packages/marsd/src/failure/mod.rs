@@ -2,7 +2,7 @@
 
 pub mod chain_codes;
 pub mod explain;
-mod meaning;
+pub mod meaning;
 pub mod refusal;
 
 use std::path::PathBuf;
@@ -121,7 +121,7 @@ impl Failure {
         }
     }
 
-    fn kind(&self) -> &'static str {
+    pub fn kind(&self) -> &'static str {
         match self {
             Self::Client(error) => error.kind().as_str(),
             Self::WouldRefuse { .. }
@@ -200,7 +200,7 @@ impl Failure {
     }
 
     /// Advice for the user. `contract` is the one that the command calls.
-    fn hint(&self, contract: Option<Contract>) -> Option<String> {
+    pub fn hint(&self, contract: Option<Contract>) -> Option<String> {
         if let Self::WouldRefuse { advice: Some(advice), .. } = self {
             return Some(advice.clone());
         }
@@ -263,7 +263,7 @@ impl Failure {
 
     /// Code and codespace for JSON: those of the protocol if one of its contracts refused, otherwise those of
     /// the chain.
-    fn code(&self) -> (Value, Value) {
+    pub fn code(&self) -> (Value, Value) {
         let refusal_code = |refusal: &Refusal| (json!(refusal.code.as_str()), json!("mars"));
         match (self, self.refused()) {
             (Self::WouldRefuse { refusal, .. }, _) => refusal_code(refusal),
@@ -301,33 +301,5 @@ impl Failure {
                 }
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_request_that_is_too_large_needs_a_private_node() {
-        let error = Error::Protocol { node: "a".into(), reason: "HTTP status 413 Payload Too Large".into() };
-        assert!(Failure::from(error).hint(None).unwrap().contains("private node"));
-    }
-
-    #[test]
-    fn failing_proposals_are_rejected_with_the_code_of_the_failing_message() {
-        let of = |log: &str| {
-            let refused = Refused { codespace: "sdk".into(), code: 6, log: log.into() };
-            let dry_run = DryRun { outcome: Simulated::Fails(refused), text: "it fails".into() };
-            Failure::Proposal(Box::new(dry_run))
-        };
-        let refused = of("failed: balance: the balance is smaller than the amount (value 2, limit 1)");
-        assert_eq!((refused.exit_code(), refused.kind()), (6, "rejected"));
-        assert_eq!(refused.code(), (json!("balance"), json!("mars")));
-        assert!(refused.message().starts_with("it fails\nNothing was proposed."));
-        assert_eq!(of("no such code").code(), (json!(6), json!("sdk")));
-        let unknown = DryRun { outcome: Simulated::Unknown, text: "who knows".into() };
-        let unknown = Failure::Proposal(Box::new(unknown));
-        assert_eq!((unknown.exit_code(), unknown.code()), (6, (Value::Null, Value::Null)));
     }
 }

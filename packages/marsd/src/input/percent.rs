@@ -7,13 +7,13 @@ use cosmwasm_std::{Decimal, Uint128};
 
 /// A share from 0 to 1, written as a percentage: `0.5` or `0.5%`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Percent(Decimal);
+pub struct Percent(pub Decimal);
 
 /// Default slippage tolerance.
 pub const SLIPPAGE: Percent = Percent(Decimal::permille(5));
 /// Upper limit for `--slippage`, because someone who means half a percent could type 50. A higher tolerance
 /// has to be given as an amount.
-const MAX_SLIPPAGE: Percent = Percent(Decimal::percent(20));
+pub const MAX_SLIPPAGE: Percent = Percent(Decimal::percent(20));
 /// Default maximum price impact.
 pub const MAX_IMPACT: Percent = Percent(Decimal::percent(5));
 
@@ -71,35 +71,5 @@ pub fn slippage(text: &str) -> Result<Percent, String> {
             "{text} % is above the maximum of {MAX_SLIPPAGE} %; to accept more, set an amount instead"
         )),
         slippage => Ok(slippage),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn percentages_are_parsed_and_applied() {
-        for (text, percent) in [
-            ("0.5", SLIPPAGE),
-            ("0.5%", SLIPPAGE),
-            ("5 %", MAX_IMPACT),
-            ("1.00", Percent(Decimal::percent(1))),
-        ] {
-            assert_eq!(text.parse(), Ok(percent), "{text}");
-        }
-        assert_eq!("100".parse::<Percent>().unwrap().below(Uint128::new(7)), Uint128::zero());
-        for wrong in ["", "%", "-1", "101", "half", "1,5", "5bp"] {
-            assert!(wrong.parse::<Percent>().is_err(), "{wrong}");
-        }
-        let thousand = Uint128::new(1_000);
-        assert_eq!((SLIPPAGE.below(thousand).u128(), SLIPPAGE.above(thousand).u128()), (995, 1_005));
-        assert_eq!(SLIPPAGE.to_string(), "0.5");
-    }
-
-    #[test]
-    fn slippage_above_the_maximum_is_rejected() {
-        assert_eq!(slippage("20"), Ok(MAX_SLIPPAGE));
-        assert!(slippage("50").unwrap_err().contains("set an amount"));
     }
 }

@@ -42,7 +42,7 @@ pub fn versions(context: &Context, txhash: &str) -> Result<Vec<String>, Failure>
     }
 }
 
-fn linked(record: &str, txhash: &str) -> Vec<String> {
+pub fn linked(record: &str, txhash: &str) -> Vec<String> {
     let links = || record.lines().filter_map(|line| line.split_once(' '));
     let first =
         links().rfold(txhash, |hash, (old, new)| if new.eq_ignore_ascii_case(hash) { old } else { hash });
@@ -53,18 +53,4 @@ fn linked(record: &str, txhash: &str) -> Vec<String> {
         }
     }
     versions
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn any_version_leads_to_all_others() {
-        let record = "A1 A2\nB1 B2\nA2 A3\n";
-        for txhash in ["A1", "a2", "A3"] {
-            assert_eq!(linked(record, txhash), ["A1", "A2", "A3"]);
-        }
-        assert_eq!(linked(record, "C1"), ["C1"]);
-    }
 }

@@ -1,5 +1,7 @@
 //! Runs `marsd` in a temporary home directory per test.
 
+use std::time::Duration;
+
 use assert_cmd::Command;
 use assert_cmd::assert::Assert;
 use serde_json::Value;
@@ -13,6 +15,9 @@ pub const TRADER: &str = "mars1a7r39n8m75r2mtcuq2cvanpawyxlsxnqr3ff4h";
 
 /// No node listens here.
 pub const DEAD_NODE: &str = "http://127.0.0.1:1";
+
+/// The one time limit of these tests. It only catches hangs, so that a slow machine does not fail them.
+pub const HANG: Duration = Duration::from_secs(300);
 
 pub struct Home {
     pub folder: TempDir,

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use self::service::Service;
 use crate::bench::{Home, TRADER, text};
+use crate::releases;
 use crate::start::Running;
-use crate::{releases, up};
 
 const RULES: &str = include_str!("../../../../deploy/monitoring/alerts.yml");
 const DASHBOARD: &str = include_str!("../../../../deploy/monitoring/dashboard.json");
@@ -81,8 +81,7 @@ fn metrics_in_use() -> impl Iterator<Item = &'static str> {
 
 #[test]
 fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
-    let home = Home::empty();
-    up::up(&home, &[]).stop();
+    let home = Home::deployed();
     let _chain = Running::with(&home, &["--step", "1s"]);
     wait(&home, "2d");
     feed(&home, "USDC=1 BTC=60000");

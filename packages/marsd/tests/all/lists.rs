@@ -9,13 +9,14 @@ use crate::bench::Home;
 use crate::protocol::Protocol;
 use crate::start::Running;
 
-/// One test, because the deployment takes most of its time.
 #[test]
 fn a_list_is_complete_or_says_that_there_is_more() {
-    let home = Home::empty();
-    let chain = Running::with(&home, &["--memory", "--step", "100ms"]);
-    let mars = Protocol::new(home);
-    mars.run("deploy deploy/local.toml");
+    let home = Home::deployed();
+    let chain = Running::with(&home, &["--step", "100ms"]);
+    let mars = Protocol { home };
+    // The feeders have just reported.
+    mars.run("dev time increase 2s");
+    mars.run("dev mine");
     mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
     mars.run("tx treasury mint 200000USDC --from minter");
 

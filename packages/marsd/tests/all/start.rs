@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
 
-use crate::bench::{DEAD_NODE, Home, MINTER, TRADER, WORDS, text};
+use crate::bench::{DEAD_NODE, HANG, Home, MINTER, TRADER, WORDS, text};
 
 pub const FREE_PORTS: [&str; 6] = ["--rpc-port", "0", "--rest-port", "0", "--grpc-port", "0"];
 
@@ -310,7 +310,7 @@ fn refuses_invalid_settings() {
         let home = Home::empty();
         let ports = ["start", "--memory", "--rpc-port", "0", "--rest-port", "0", "--grpc-port", "0"];
         let mut command = home.run(&[&ports[..], wrong].concat());
-        let output = command.timeout(std::time::Duration::from_secs(60)).assert().code(2);
+        let output = command.timeout(HANG).assert().code(2);
         let output = text(&output.get_output().stderr);
         assert!(output.contains(words), "{wrong:?}: {output}");
     }

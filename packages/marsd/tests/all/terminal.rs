@@ -3,15 +3,12 @@
 use rexpect::process::WaitStatus;
 use rexpect::session::{PtySession, spawn_command};
 
-use crate::bench::{Home, MINTER, WORDS, text};
+use crate::bench::{HANG, Home, MINTER, WORDS, text};
 use crate::start::Running;
-
-/// In milliseconds. Key derivation is slow in debug builds.
-const TIMEOUT: u64 = 60_000;
 
 /// Starts `marsd` in a terminal.
 fn at_terminal(home: &Home, arguments: &[&str]) -> PtySession {
-    spawn_command(home.command(arguments), Some(TIMEOUT)).unwrap()
+    spawn_command(home.command(arguments), Some(HANG.as_secs() * 1_000)).unwrap()
 }
 
 /// Waits for the end. Returns the remaining output and the exit code.

@@ -1,7 +1,7 @@
 //! Orders for the gateway, from other chains and from this one.
 
 mod invoice;
-mod order;
+pub mod order;
 pub mod query;
 mod quote;
 pub mod show;

@@ -149,7 +149,7 @@ async fn way_home(chain: &Chain, asset: &Asset) -> Option<String> {
 }
 
 /// Over any other channel than the one that it came from, a coin arrives as a voucher of this chain, which nobody accepts.
-fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
+pub fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
     let cause = match chosen {
         Some(channel) if channel == home => return None,
         Some(channel) => format!("over {channel}"),
@@ -159,17 +159,4 @@ fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
         "warning: {cause}, the receiver gets a voucher that differs from the usual {symbol} there; \
          --channel {home} leads back to where {symbol} came from"
     ))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::detour;
-
-    #[test]
-    fn only_the_way_home_needs_no_warning() {
-        let warning = |chosen| detour("USDC", "channel-0", chosen);
-        assert_eq!(warning(Some("channel-0")), None);
-        assert!(warning(Some("channel-1")).unwrap().starts_with("warning: over channel-1, "));
-        assert!(warning(None).unwrap().contains("unless your transfer arrives over channel-0"));
-    }
 }

@@ -136,7 +136,7 @@ fn expected(
 }
 
 /// Truncates to at most `max` bytes without splitting a character.
-fn truncated(text: &str, max: usize) -> String {
+pub fn truncated(text: &str, max: usize) -> String {
     let mut truncated = String::new();
     for character in text.chars() {
         if truncated.len().saturating_add(character.len_utf8()) > max {
@@ -145,16 +145,4 @@ fn truncated(text: &str, max: usize) -> String {
         truncated.push(character);
     }
     truncated
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn truncation_does_not_split_characters() {
-        assert_eq!(truncated("aµb", 2), "a");
-        assert_eq!(truncated("aµb", 3), "aµ");
-        assert_eq!(truncated("aµb", 99), "aµb");
-    }
 }

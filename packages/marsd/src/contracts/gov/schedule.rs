@@ -23,7 +23,7 @@ pub enum Step {
 
 /// Why a step is not possible yet.
 #[derive(Debug, PartialEq, Eq)]
-enum TooEarly {
+pub enum TooEarly {
     /// What has to happen first, and its block time.
     Until(&'static str, u64),
     /// The proposal passed, but its timelock has not started.
@@ -100,7 +100,7 @@ impl Step {
         }
     }
 
-    fn too_early(self, proposal: &ProposalResponse) -> Option<TooEarly> {
+    pub fn too_early(self, proposal: &ProposalResponse) -> Option<TooEarly> {
         match (self, proposal.status) {
             (Self::Vote, Status::Pending) => Some(TooEarly::Until("voting begins", proposal.starts)),
             (Self::Queue | Self::Execute, Status::Pending | Status::Active) => {
@@ -121,52 +121,5 @@ impl Step {
             Self::Queue => Status::Succeeded,
             Self::Execute => Status::Ready,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use cosmwasm_std::{Addr, Uint128};
-    use mars_types::governance::Tally;
-
-    use super::*;
-
-    #[test]
-    fn each_status_determines_what_to_wait_for() {
-        let none = Uint128::zero();
-        let mut proposal = ProposalResponse {
-            proposal: 1,
-            status: Status::Pending,
-            proposer: Addr::unchecked("mars1"),
-            title: String::new(),
-            description: String::new(),
-            messages: vec![],
-            dry_run: None,
-            heavy: false,
-            snapshot_height: 1,
-            supply: none,
-            quorum: none,
-            tally: Tally { votes_for: none, against: none, abstain: none },
-            starts: 10,
-            ends: 20,
-            eta: None,
-            expires: 40,
-            closed_at: None,
-        };
-        let mut too_early = |status, eta| {
-            (proposal.status, proposal.eta) = (status, eta);
-            [Step::Vote, Step::Queue, Step::Execute].map(|step| step.too_early(&proposal))
-        };
-        let ends = || Some(TooEarly::Until("voting ends", 20));
-        assert_eq!(
-            too_early(Status::Pending, None),
-            [Some(TooEarly::Until("voting begins", 10)), ends(), ends()]
-        );
-        assert_eq!(too_early(Status::Active, None), [None, ends(), ends()]);
-        assert_eq!(too_early(Status::Succeeded, None), [None, None, Some(TooEarly::NotQueued)]);
-        let eta = Some(TooEarly::Until("its timelock ends", 30));
-        assert_eq!(too_early(Status::Queued, Some(30)), [None, None, eta]);
-        assert_eq!(too_early(Status::Ready, Some(30)), [None, None, None]);
-        assert_eq!(too_early(Status::Defeated, None), [None, None, None]);
     }
 }

@@ -134,7 +134,7 @@ async fn with_guardian(context: &Context, address: &str) -> Outcome {
     Ok(Output::plain(format!("{text}\n{}", Proposal { title, description, messages }.to_toml()?)))
 }
 
-fn blank(kind: Kind) -> Outcome {
+pub fn blank(kind: Kind) -> Outcome {
     let name = kind.to_possible_value().map(|value| value.get_name().to_string()).unwrap_or_default();
     let text = TEMPLATES.iter().find(|(of, _)| *of == name).map(|(_, text)| text);
     text.map(Output::plain).ok_or_else(|| Error::Internal(format!("no template {name:?}")).into())
@@ -160,17 +160,4 @@ async fn with_params(context: &Context, contract: &str) -> Outcome {
     });
     let proposal = toml::to_string(&proposal).map_err(|error| Error::Internal(error.to_string()))?;
     Ok(Output::plain(format!("{text}\n{proposal}")))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_kind_has_a_template() {
-        for kind in Kind::value_variants() {
-            assert!(blank(*kind).is_ok(), "{kind:?}");
-        }
-        assert_eq!(Kind::value_variants().len(), TEMPLATES.len());
-    }
 }

@@ -195,7 +195,7 @@ impl Incentives {
 }
 
 /// Parses a pool id, its weight and its minimum stake.
-fn farm(text: &str) -> Result<Farm, Failure> {
+pub fn farm(text: &str) -> Result<Farm, Failure> {
     let wrong = || Failure::usage(format!("{text:?} is not POOL:WEIGHT:MIN_STAKED like 1:50:9000LP"));
     let parts: [&str; 3] = text.split(':').collect::<Vec<_>>().try_into().map_err(|_| wrong())?;
     let [pool, weight, min_staked] = parts;
@@ -293,18 +293,4 @@ async fn reward(context: &Context, tx: &TxArgs, asked: &Asked<QueryMsg, ExecuteM
     let expected =
         |receipt: &HarvestReceipt| Ok(Output::new(json_of(receipt)?, harvest_receipt(context, receipt)?));
     submit_simulated(context, tx, INCENTIVES, asked, expected, Box::new(harvested)).await
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pools_that_earn_are_typed_in_three_parts() {
-        let typed = farm("1:50:9000LP").unwrap();
-        assert_eq!(typed, Farm { pool: 1, weight: 50, min_staked: Uint128::new(9_000_000_000) });
-        for wrong in ["1:50", "1:50:9000LP:1", "x:50:9000LP", "1:10001:9000LP", "1:50:0LP", "1:50:9USDC"] {
-            assert!(farm(wrong).is_err(), "{wrong}");
-        }
-    }
 }

@@ -11,7 +11,7 @@ use crate::context::{Context, ask};
 use crate::contracts::swap::pools::check_impact;
 use crate::failure::Failure;
 
-const YEAR: u64 = 365 * DAY;
+pub const YEAR: u64 = 365 * DAY;
 
 /// Lenders buy notes, and so does a borrower who repays early.
 #[derive(Clone, Copy)]
@@ -60,7 +60,7 @@ impl PoolLimits {
 impl Trade {
     /// The price impact relative to a small trade, whose yearly discount `rate` is in basis points. Notes
     /// beyond `traded` cost their face value.
-    fn impact(&self, traded: Uint128, rate: Uint128, now: u64) -> Option<Decimal> {
+    pub fn impact(&self, traded: Uint128, rate: Uint128, now: u64) -> Option<Decimal> {
         let whole = Uint128::new(Bps::ONE.u128()).checked_mul(YEAR.into()).ok()?;
         let interest = rate.checked_mul(self.date.saturating_sub(now).into()).ok()?;
         let discounted = traded.checked_multiply_ratio(whole.checked_sub(interest).ok()?, whole).ok()?;
@@ -71,35 +71,5 @@ impl Trade {
         };
         // Rounding is not an impact.
         Decimal::checked_from_ratio(given.saturating_sub(got).saturating_sub(Uint128::one()), given).ok()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::input::percent::{MAX_IMPACT, SLIPPAGE};
-    use crate::input::terms::ImpactArgs;
-
-    #[test]
-    fn impact_is_measured_against_the_rate_of_a_small_trade() {
-        // At 10% a year, 1,000 notes are worth 950 USDM half a year before their date.
-        let impact = |side, notes: u128, usdm: u128| {
-            let trade = Trade { date: YEAR, side, notes: notes.into(), usdm: usdm.into() };
-            trade.impact(Uint128::new(1_000), Uint128::new(1_000), YEAR / 2).unwrap()
-        };
-        assert_eq!(impact(Side::Sell, 1_000, 930), Decimal::percent(2));
-        assert_eq!(impact(Side::Buy, 1_000, 960), Decimal::from_ratio(9u8, 960u16));
-        assert_eq!(impact(Side::Buy, 2_000, 1_950), Decimal::zero());
-    }
-
-    #[test]
-    fn the_margin_is_a_hundredth_of_the_interest_or_the_slippage() {
-        let margin = |slippage, usdm: u128| {
-            let limits = PoolLimits { slippage, impact: ImpactArgs { max_impact: MAX_IMPACT } };
-            limits.margin(Uint128::new(20_000_000), usdm.into()).u128()
-        };
-        assert_eq!(margin(None, 19_300_000), 7_000);
-        assert_eq!(margin(None, 20_100_000), 0);
-        assert_eq!(margin(Some(SLIPPAGE), 19_300_000), 96_500);
     }
 }

@@ -112,18 +112,7 @@ pub fn warn_of_lost_interest(
 }
 
 /// The late fee of a debt for this time, uusdm.
-fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
+pub fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
     let share = (daily_fee.u128().saturating_mul(seconds.into()), Bps::ONE.u128().saturating_mul(DAY.into()));
     notes.checked_mul_ceil(share).unwrap_or(Uint128::MAX)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_late_fee_grows_by_the_second() {
-        let fees = [0, 1, 864].map(|seconds| late_fee(Uint128::new(20_000_000), Bps(10), seconds).u128());
-        assert_eq!(fees, [0, 1, 200]);
-    }
 }

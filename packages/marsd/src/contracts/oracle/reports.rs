@@ -18,8 +18,8 @@ use crate::output::figures::{count, grouped, span};
 /// The reports for an asset, with the rules that apply to them.
 pub struct Reports {
     pub feeds: FeedsResponse,
-    rules: Option<FeederRules>,
-    now: u64,
+    pub rules: Option<FeederRules>,
+    pub now: u64,
 }
 
 /// Why a report is ignored.
@@ -72,7 +72,7 @@ impl Reports {
     }
 
     /// The explanation if there is no price because reports are too far from the last one.
-    fn out_of_band(&self) -> Option<String> {
+    pub fn out_of_band(&self) -> Option<String> {
         let (median, rules) = (self.feeds.last_median?, self.rules?);
         let out = self
             .feeds
@@ -115,44 +115,5 @@ pub async fn why_no_price(context: &Context, chain: &Chain, asset: &Asset, refus
             }
         }
         _ => text,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use cosmwasm_std::Addr;
-    use mars_types::oracle::AcceptedMedian;
-
-    use super::*;
-
-    #[test]
-    fn reports_outside_the_band_are_not_reported_as_old() {
-        let report = |price, time, fresh| FeedEntry {
-            feeder: Addr::unchecked("mars1"),
-            price: Decimal::percent(price),
-            time,
-            fresh,
-        };
-        let reports = Reports {
-            feeds: FeedsResponse {
-                feeds: vec![
-                    report(103, 990, false),
-                    report(97, 990, false),
-                    report(100, 990, true),
-                    report(100, 10, false),
-                ],
-                last_median: Some(AcceptedMedian { price: Decimal::one(), time: 900 }),
-            },
-            rules: Some(FeederRules::default()),
-            now: 1_000,
-        };
-        let ignored: Vec<_> = reports.feeds.feeds.iter().map(|report| reports.ignored(report)).collect();
-        let three = || Some(Ignored::OutOfBand(Percent::of(Decimal::percent(3))));
-        assert_eq!(ignored, [three(), three(), None, Some(Ignored::TooOld(990))]);
-        let why = reports.out_of_band().unwrap();
-        assert!(
-            why.starts_with("2 reports are outside the band of 2 % around the last accepted price, 1 USD"),
-            "{why}"
-        );
     }
 }

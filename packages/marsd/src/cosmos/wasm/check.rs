@@ -39,13 +39,13 @@ const ENTRY_POINTS: [&str; 18] = [
 
 /// Properties of an accepted contract.
 #[derive(Debug, PartialEq, Eq, Serialize)]
-struct Report {
+pub struct Report {
     /// Uncompressed size in bytes.
-    size: usize,
+    pub size: usize,
     /// Its entry points, sorted by name.
-    entry_points: BTreeSet<String>,
+    pub entry_points: BTreeSet<String>,
     /// The capabilities that it requires, sorted by name.
-    required_capabilities: BTreeSet<String>,
+    pub required_capabilities: BTreeSet<String>,
 }
 
 #[derive(Debug, Subcommand)]
@@ -99,7 +99,7 @@ impl Check {
 }
 
 /// Checks a contract, and compiles it as a chain would.
-fn compile(wasm: &[u8]) -> Result<Report, WasmCheckError> {
+pub fn compile(wasm: &[u8]) -> Result<Report, WasmCheckError> {
     rules::check(wasm)?;
     let (module, _engine) = compile_module(wasm, None)?;
 
@@ -114,28 +114,4 @@ fn compile(wasm: &[u8]) -> Result<Report, WasmCheckError> {
             .map(str::to_owned)
             .collect(),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::rules::tests::contract;
-    use super::*;
-
-    #[test]
-    fn reports_entry_points_capabilities_and_size_of_an_accepted_contract() {
-        let wasm = contract(
-            r#"(func (export "requires_iterator")) (func (export "requires_cosmwasm_2_2"))
-            (func (export "query") (param i32 i32) (result i32) i32.const 0)
-            (func (export "execute") (param i32 i32 i32) (result i32) i32.const 0)
-            (func (export "helper"))"#,
-        );
-        assert_eq!(
-            compile(&wasm).unwrap(),
-            Report {
-                size: wasm.len(),
-                entry_points: ["execute", "query"].map(String::from).into(),
-                required_capabilities: ["cosmwasm_2_2", "iterator"].map(String::from).into(),
-            }
-        );
-    }
 }

@@ -35,7 +35,7 @@ pub struct Site {
 }
 
 impl Site {
-    fn read(&self) -> mars_client::Result<Network> {
+    pub fn read(&self) -> mars_client::Result<Network> {
         let mut network = Network::load(&self.network)?;
         if let Some(node) = &self.node {
             network.apis.rpc = vec![Api { address: node.clone(), other: Map::new() }];
@@ -43,7 +43,7 @@ impl Site {
         Ok(network)
     }
 
-    fn respond(&self, path: &str, accepts_gzip: bool) -> Response {
+    pub fn respond(&self, path: &str, accepts_gzip: bool) -> Response {
         let network = match self.read() {
             Ok(network) => network,
             Err(error) => return (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()).into_response(),
@@ -98,7 +98,7 @@ fn origin(address: &str) -> Option<String> {
 
 /// Allows only the app's own files, pictures from the chain, and connections to the nodes and rate sources of the
 /// network file.
-fn security_policy(network: &Network) -> String {
+pub fn security_policy(network: &Network) -> String {
     let nodes: String = std::iter::once(network)
         .chain(&network.mars.chains)
         .flat_map(Network::rpcs)
@@ -129,61 +129,4 @@ pub async fn serve(listener: TcpListener, site: Site) -> io::Result<()> {
 async fn respond(State(site): State<Site>, uri: Uri, headers: HeaderMap) -> Response {
     let accepted = headers.get(header::ACCEPT_ENCODING).and_then(|value| value.to_str().ok());
     site.respond(uri.path(), accepted.is_some_and(|encodings| encodings.contains("gzip")))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn site(rpc: &str) -> (tempfile::TempDir, Site) {
-        let folder = tempfile::tempdir().unwrap();
-        let network = folder.path().join("network.json");
-        let mut file: Network =
-            serde_json::from_str(include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/network.json")))
-                .unwrap();
-        file.apis.rpc = vec![Api { address: rpc.into(), other: Map::new() }];
-        file.save(&network).unwrap();
-        (folder, Site { network, node: None })
-    }
-
-    #[test]
-    fn security_policy_allows_only_the_nodes() {
-        let policy = |rpc: &str| security_policy(&site(rpc).1.read().unwrap());
-        assert!(
-            policy("http://127.0.0.1:26657")
-                .contains("connect-src 'self' http://127.0.0.1:26657 ws://127.0.0.1:26657; base-uri 'none'")
-        );
-        assert!(
-            policy("https://rpc.example/mars; script-src *")
-                .contains("connect-src 'self' https://rpc.example wss://rpc.example;")
-        );
-        assert!(policy("not an address").contains("connect-src 'self';"));
-
-        let mut network = site("http://127.0.0.1:1").1.read().unwrap();
-        network.mars.chains = vec![site("http://127.0.0.1:2").1.read().unwrap()];
-        assert!(security_policy(&network).contains(
-            "connect-src 'self' http://127.0.0.1:1 ws://127.0.0.1:1 http://127.0.0.1:2 ws://127.0.0.1:2;"
-        ));
-        network.apis.rpc.push(Api { address: "http://127.0.0.1:3".into(), other: Map::new() });
-        assert!(security_policy(&network).contains(" http://127.0.0.1:3 ws://127.0.0.1:3 "));
-        network.mars.other.insert("rate_sources".into(), vec!["https://rates.example/usd?a; b"].into());
-        assert!(security_policy(&network).contains(" https://rates.example; base-uri"));
-    }
-
-    #[test]
-    fn node_flag_overrides_network_file() {
-        let (_folder, mut site) = site("http://127.0.0.1:1");
-        site.node = Some("http://127.0.0.1:2".into());
-        assert_eq!(site.read().unwrap().rpc(), Some("http://127.0.0.1:2"));
-    }
-
-    #[test]
-    fn missing_files_are_not_served_as_pages() {
-        let (_folder, site) = site("http://127.0.0.1:1");
-        assert_eq!(site.respond("/dao/1", true).status(), StatusCode::SERVICE_UNAVAILABLE);
-        provide(&[("index.html", b"<title>Mars</title>")]);
-        assert_eq!(site.respond("/dao/1", true).status(), StatusCode::OK);
-        assert_eq!(site.respond("/assets/none.js", true).status(), StatusCode::NOT_FOUND);
-        assert_eq!(site.respond("/network.json", true).status(), StatusCode::OK);
-    }
 }

@@ -14,7 +14,7 @@ use crate::failure::Failure;
 use crate::local::test_accounts;
 
 /// Network file of the local test chain.
-const NETWORK: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/network.json"));
+pub const NETWORK: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/network.json"));
 /// Timeout for connecting to a server on this machine.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(200);
 
@@ -44,7 +44,7 @@ fn store_keys(home: &Path) -> Result<(), Failure> {
 
 /// Points the network file of `home` to this chain and returns its path. Returns none, and leaves the file
 /// alone, if it belongs to another chain.
-fn write_network(home: &Path, chain: &Announcement, new: bool) -> Result<Option<PathBuf>, Failure> {
+pub fn write_network(home: &Path, chain: &Announcement, new: bool) -> Result<Option<PathBuf>, Failure> {
     let path = home.join("network.json");
     let known = if path.exists() { Some(Network::load(&path)?) } else { None };
     let points_here = |known: &Network| known.chain_id == chain.chain_id && known.rpc() == Some(&chain.rpc);
@@ -74,71 +74,4 @@ fn is_stale(rpc: Option<&str>) -> bool {
     address.is_some_and(|address| {
         address.ip().is_loopback() && TcpStream::connect_timeout(&address, CONNECT_TIMEOUT).is_err()
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use std::net::TcpListener;
-
-    use mars_client::network::Contract;
-
-    use super::*;
-
-    fn chain(rpc: &str) -> Announcement {
-        let (chain_id, rpc) = ("mars-local-1".into(), rpc.into());
-        let (rest, grpc, metrics) = ("http://127.0.0.1:2".into(), "http://127.0.0.1:3".into(), None);
-        let (mining, faucet, home, network, accounts) = (String::new(), None, None, None, Vec::new());
-        Announcement {
-            chain_id,
-            height: 0,
-            mining,
-            rpc,
-            rest,
-            grpc,
-            faucet,
-            metrics,
-            home,
-            network,
-            accounts,
-        }
-    }
-
-    #[test]
-    fn network_file_is_replaced_only_if_its_chain_has_stopped() {
-        let home = tempfile::tempdir().unwrap();
-        let file = home.path().join("network.json");
-        let rpc = || Network::load(&file).unwrap().rpc().unwrap().to_string();
-        let first = TcpListener::bind("127.0.0.1:0").unwrap();
-        let first_rpc = format!("http://{}", first.local_addr().unwrap());
-        // Unlike a port that has been released, this one cannot be given to another process.
-        assert!(write_network(home.path(), &chain("http://127.0.0.1:1"), false).unwrap().is_some());
-        assert_eq!(rpc(), "http://127.0.0.1:1");
-        let other = Announcement { chain_id: "mars-1".into(), ..chain("http://127.0.0.1:4") };
-        assert!(
-            write_network(home.path(), &other, false).unwrap().is_none(),
-            "the file is for another chain"
-        );
-        assert_eq!(rpc(), "http://127.0.0.1:1");
-        assert!(write_network(home.path(), &chain(&first_rpc), false).unwrap().is_some());
-        assert_eq!(rpc(), first_rpc);
-        assert!(
-            write_network(home.path(), &chain("http://127.0.0.1:1"), false).unwrap().is_none(),
-            "the first chain is still running"
-        );
-        assert_eq!(rpc(), first_rpc);
-    }
-
-    #[test]
-    fn only_a_new_chain_removes_contracts_from_the_network_file() {
-        let home = tempfile::tempdir().unwrap();
-        let file = home.path().join("network.json");
-        let mut network: Network = serde_json::from_str(NETWORK).unwrap();
-        let contract = Contract { address: "mars1usdm".into(), code_id: 1, checksum: "00".into() };
-        network.mars.contracts.insert("usdm".into(), contract);
-        network.save(&file).unwrap();
-        for (new, contracts) in [(false, 1), (true, 0)] {
-            write_network(home.path(), &chain("http://127.0.0.1:1"), new).unwrap();
-            assert_eq!(Network::load(&file).unwrap().mars.contracts.len(), contracts);
-        }
-    }
 }

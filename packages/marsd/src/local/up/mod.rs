@@ -2,7 +2,7 @@
 
 mod chain;
 pub mod notes;
-mod show;
+pub mod show;
 
 use std::fs::{self, File};
 use std::io::Write;

@@ -75,21 +75,10 @@ impl Ready<'_> {
 }
 
 /// A path as one word of a shell.
-fn quoted(path: &Path) -> String {
+pub fn quoted(path: &Path) -> String {
     let text = path.to_string_lossy();
     match text.chars().all(|c| c.is_ascii_alphanumeric() || "/._-".contains(c)) {
         true => text.into_owned(),
         false => format!("'{}'", text.replace('\'', r"'\''")),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn paths_are_quoted_for_the_shell() {
-        assert_eq!(quoted(Path::new("/opt/mars-1.0/bin")), "/opt/mars-1.0/bin");
-        assert_eq!(quoted(Path::new("/my $files/it's")), r"'/my $files/it'\''s'");
     }
 }

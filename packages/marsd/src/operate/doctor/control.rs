@@ -155,7 +155,7 @@ fn split(acting: &[(&str, String)]) -> Result<String, String> {
 }
 
 /// A contract's owner or pending owner, if that is not the DAO.
-fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
+pub fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
     match (ownership.owner.as_deref().unwrap_or("nobody"), ownership.pending_owner.as_deref()) {
         (owner, _) if owner != dao => Some(format!("the owner is {owner}, not the MarsDAO")),
         (_, Some(next)) if next != dao => Some(format!("ownership is offered to {next}")),
@@ -199,21 +199,5 @@ fn pace(pace: Pace, params: &Params) -> Result<String, String> {
     match pace {
         Pace::Network => Ok(periods),
         Pace::Test => Err(format!("the MarsDAO uses the pace \"test\"; {periods}")),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_unfinished_or_offered_hand_over_is_a_problem() {
-        let found = |owner: &str, next: Option<&str>| {
-            let (owner, pending_owner) = (Some(owner.into()), next.map(Into::into));
-            stranger(&Ownership { owner, pending_owner, pending_expiry: None }, "dao")
-        };
-        assert_eq!(found("dao", None), None);
-        assert_eq!(found("deployer", Some("dao")).unwrap(), "the owner is deployer, not the MarsDAO");
-        assert_eq!(found("dao", Some("other")).unwrap(), "ownership is offered to other");
     }
 }

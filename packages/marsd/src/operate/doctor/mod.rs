@@ -1,10 +1,10 @@
 //! `marsd doctor`: checks the node, the network file and the protocol.
 
 mod backing;
-mod chain_security;
+pub mod chain_security;
 mod code;
-mod control;
-mod feeders;
+pub mod control;
+pub mod feeders;
 mod genesis;
 mod positions;
 pub mod probe;

@@ -72,7 +72,7 @@ fn paused(home: &Home) -> [Value; 2] {
 
 #[test]
 fn a_theft_behind_a_withheld_return_pauses_the_route() {
-    let mars = Protocol::new(Home::empty());
+    let mars = Protocol::new(Home::deployed());
     let home = &mars.home;
     let first = up::up(home, &[]);
     run(home, "tx treasury mint 2000USDC --from minter");

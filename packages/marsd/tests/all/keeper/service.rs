@@ -6,7 +6,7 @@ use std::{fs, thread};
 
 use tempfile::NamedTempFile;
 
-use crate::bench::Home;
+use crate::bench::{HANG, Home};
 use crate::start::http;
 
 pub struct Service {
@@ -27,7 +27,7 @@ impl Service {
     }
 
     pub fn until<T>(&self, what: &str, found: impl Fn() -> Option<T>) -> T {
-        let deadline = Instant::now() + Duration::from_secs(60);
+        let deadline = Instant::now() + HANG;
         loop {
             if let Some(found) = found() {
                 return found;

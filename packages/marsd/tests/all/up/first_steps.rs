@@ -11,13 +11,13 @@ use crate::up::up;
 
 #[test]
 fn the_examples_of_the_help_work_on_marsd_up() {
-    let mars = Protocol { home: Home::empty() };
+    let mars = Protocol { home: Home::deployed() };
     let chain = up(&mars.home, &[]);
     run_examples(&mars);
     chain.stop();
 }
 
-/// One test, because the deployment takes most of its time.
+/// One test, because it needs a new chain, whose pools have no history.
 #[test]
 fn the_chain_of_scripts_start_explains_itself() {
     let mars = Protocol { home: Home::empty() };
@@ -32,7 +32,7 @@ fn the_chain_of_scripts_start_explains_itself() {
 
 #[test]
 fn the_banner_names_the_fee_coin_and_the_stage() {
-    let home = Home::empty();
+    let home = Home::deployed();
     let mut command = home.command(&[&["up", "--no-convert"], &FREE_PORTS[..]].concat());
     let mut process = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(process.stdout.take().unwrap()).lines().map_while(Result::ok);

@@ -1,7 +1,7 @@
 //! Builds and verifies airdrop lists, without sending transactions.
 
 mod build;
-mod funding;
+pub mod funding;
 mod verify;
 
 use std::path::PathBuf;

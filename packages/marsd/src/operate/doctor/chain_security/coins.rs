@@ -44,21 +44,7 @@ pub async fn check(context: &Context, chain: &Chain, token: &str) -> Result<Opti
 }
 
 /// The module keeps the rate between these two bounds.
-fn inflates(mint: &Params, denom: &str) -> bool {
+pub fn inflates(mint: &Params, denom: &str) -> bool {
     let is_positive = |rate: &str| rate.contains(|digit| ('1'..='9').contains(&digit));
     mint.mint_denom == denom && (is_positive(&mint.inflation_max) || is_positive(&mint.inflation_min))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_inflation_of_the_coin_itself_counts() {
-        let mint =
-            |max: &str| Params { mint_denom: "uxms".into(), inflation_max: max.into(), ..Params::default() };
-        assert!(inflates(&mint("1"), "uxms"));
-        assert!(!inflates(&mint("200000000000000000"), "uusdm"));
-        assert!(!inflates(&mint("0"), "uxms"));
-    }
 }

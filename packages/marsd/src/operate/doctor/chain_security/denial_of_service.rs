@@ -17,7 +17,7 @@ pub async fn fees(context: &Context, chain: &Chain) -> Finding {
     Ok(judge_fees(&chain.app_name().await?, &Modules(chain).fee_coins().await?, &offered))
 }
 
-fn judge_fees(app: &str, listed: &[String], offered: &[&str]) -> Verdict {
+pub fn judge_fees(app: &str, listed: &[String], offered: &[&str]) -> Verdict {
     const HARM: &str = "so fees in worthless coins can lock every stake";
     if app != NODE {
         return Err(format!("the node runs {app:?}, not {NODE}, {HARM}"));
@@ -38,40 +38,10 @@ pub async fn messages(chain: &Chain) -> Finding {
     Ok(judge_messages(&Modules(chain).disabled_messages().await?))
 }
 
-fn judge_messages(disabled: &[String]) -> Verdict {
+pub fn judge_messages(disabled: &[String]) -> Verdict {
     let open = DISABLED_MESSAGES.iter().filter(|message| disabled.iter().all(|one| one != *message));
     let others = disabled.iter().filter(|message| !DISABLED_MESSAGES.contains(&message.as_str()));
     let problems = (open.map(|message| format!("{message} is not disabled")))
         .chain(others.map(|message| format!("{message:?} is disabled")));
     verdict(problems.collect(), format!("{} are disabled", count(length(disabled.len()), "unused message")))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn fees_need_our_node_and_a_short_list_with_the_coins_of_the_network_file() {
-        let listed = ["uusdm", "uxms"].map(String::from);
-        assert_eq!(judge_fees(NODE, &listed, &["uusdm"]).unwrap(), "a fee is one of uusdm, uxms");
-        for (verdict, reason) in [
-            (judge_fees("WasmApp", &listed, &[]), "runs \"WasmApp\""),
-            (judge_fees(NODE, &[], &["uusdm"]), "lists no fee coins"),
-            (judge_fees(NODE, &listed, &["uusdm", "ibc/AB"]), "pays in ibc/AB"),
-            (judge_fees(NODE, &vec!["uusdm".into(); 11], &[]), "11 fee coins, more than 10"),
-        ] {
-            assert!(verdict.unwrap_err().contains(reason), "{reason}");
-        }
-    }
-
-    #[test]
-    fn exactly_the_messages_of_the_genesis_are_disabled() {
-        let mut disabled = DISABLED_MESSAGES.map(String::from);
-        assert!(judge_messages(&disabled).is_ok());
-        disabled[1] = "/cosmos.gov.v1.MsgVote".into();
-        assert_eq!(
-            judge_messages(&disabled).unwrap_err(),
-            "/cosmos.group.v1.MsgSubmitProposal is not disabled; \"/cosmos.gov.v1.MsgVote\" is disabled"
-        );
-    }
 }

@@ -45,7 +45,7 @@ pub async fn parameters(chain: &Chain, dao: &ConfigResponse) -> Finding {
     Ok(verdict(problems, found))
 }
 
-fn weaknesses(rules: &Rules, min: &Rules, dao: &Params) -> Vec<String> {
+pub fn weaknesses(rules: &Rules, min: &Rules, dao: &Params) -> Vec<String> {
     fn below<T: Ord>(name: &str, found: T, min: T, show: impl Fn(T) -> String) -> Option<String> {
         (found < min).then(|| format!("{name} is {}, less than {}", show(found), show(min)))
     }
@@ -142,7 +142,7 @@ pub async fn upgrades(chain: &Chain) -> Finding {
 }
 
 /// The plans for which a node has a handler.
-fn known_plans(app: &str, version: &str) -> &'static [&'static str] {
+pub fn known_plans(app: &str, version: &str) -> &'static [&'static str] {
     match app {
         NODE if version.starts_with("0.17.") => &["fee-coins"],
         NODE if version.starts_with("0.18.") => &["fee-coins", "signing"],
@@ -158,7 +158,7 @@ struct Upgrade {
     name: String,
 }
 
-fn has_plan(proposal: &Proposal, name: &str) -> bool {
+pub fn has_plan(proposal: &Proposal, name: &str) -> bool {
     let messages = proposal.unwrapped_messages();
     let mut upgrades =
         messages.iter().filter(|any| any.type_url == "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade");
@@ -175,67 +175,4 @@ pub async fn pins(context: &Context, chain: &Chain) -> Finding {
     let unpinned = used.iter().filter(|(id, _)| !pinned.contains(id));
     let problems = unpinned.map(|(id, name)| format!("code {id} of {name} is not pinned"));
     Ok(verdict(problems.collect(), count(length(used.len()), "code")))
-}
-
-#[cfg(test)]
-mod tests {
-    use cosmwasm_std::Decimal;
-    use mars_codec::proto::any;
-    use mars_codec::proto::cosmos::authz::v1beta1::MsgExec;
-    use mars_codec::proto::cosmos::upgrade::v1beta1::{MsgSoftwareUpgrade, Plan};
-
-    use super::*;
-
-    const DAY: u64 = 86_400;
-
-    #[test]
-    fn a_plan_halts_only_nodes_that_have_it() {
-        assert!(known_plans(NODE, "0.19.0").contains(&"limits"));
-        assert_eq!(known_plans(NODE, "0.18.0"), ["fee-coins", "signing"]);
-        assert_eq!(known_plans(NODE, "0.17.0"), ["fee-coins"]);
-        assert_eq!(known_plans("WasmApp", "0.61.15"), ["v0.60"]);
-    }
-
-    #[test]
-    fn weaker_rules_are_named_and_stricter_ones_pass() {
-        let check = |rules| weaknesses(&rules, &Rules::PUBLIC, &Params::default());
-        assert!(check(Rules::PUBLIC).is_empty());
-        assert!(check(Rules { voting: 20 * DAY, ..Rules::PUBLIC }).is_empty());
-        assert_eq!(
-            check(Rules { quorum: Decimal::permille(334), ..Rules::PUBLIC }),
-            ["quorum is 0.334, less than 0.667"]
-        );
-        assert_eq!(
-            check(Rules { expedited_voting: 13 * DAY, ..Rules::PUBLIC }),
-            ["the rest of voting_period is 1 day, less than 3 days"]
-        );
-    }
-
-    #[test]
-    fn the_dao_must_be_able_to_decide_with_a_doubled_timelock() {
-        let slow = Params { timelock: 3 * DAY, ..Params::default() };
-        assert_eq!(
-            weaknesses(&Rules::PUBLIC, &Rules::PUBLIC, &slow),
-            ["the time for the MarsDAO to decide is 11 days, less than 12 days"]
-        );
-    }
-
-    #[test]
-    fn the_fatal_plan_is_found_inside_other_messages() {
-        let has_plan = |messages, name: &str| {
-            let mut proposal = Proposal::default();
-            proposal.messages = messages;
-            has_plan(&proposal, name)
-        };
-        let upgrade = |name: &str| {
-            let plan = Some(Plan { name: name.into(), info: "?".into(), ..Plan::default() });
-            any(&MsgSoftwareUpgrade { authority: String::new(), plan })
-        };
-        let has_fatal_plan = |messages| has_plan(messages, "v0.60");
-        let mut not_utf8 = upgrade("v0.60");
-        *not_utf8.value.last_mut().unwrap() = 0xff;
-        assert!(has_fatal_plan(vec![not_utf8]));
-        assert!(!has_fatal_plan(vec![upgrade("v0.60.1")]));
-        assert!(has_fatal_plan(vec![any(&MsgExec { grantee: String::new(), msgs: vec![upgrade("v0.60")] })]));
-    }
 }

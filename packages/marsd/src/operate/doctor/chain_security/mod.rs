@@ -1,11 +1,11 @@
 //! Checks the attack paths to the treasury that bypass the MarsDAO: counterfeit coins, the chain's
 //! governance, and its consensus. Also checks that no stranger can jam the Mars chain.
 
-mod coins;
-mod consensus;
-mod denial_of_service;
-mod gas_prices;
-mod governance;
+pub mod coins;
+pub mod consensus;
+pub mod denial_of_service;
+pub mod gas_prices;
+pub mod governance;
 mod modules;
 
 use cosmwasm_std::Uint128;

@@ -2,8 +2,8 @@
 
 mod add_coin;
 mod genesis;
-mod origin;
-mod registry;
+pub mod origin;
+pub mod registry;
 
 use std::fs;
 use std::path::{Path, PathBuf};

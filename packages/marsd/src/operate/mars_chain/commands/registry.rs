@@ -1,6 +1,6 @@
 //! `marsd chain registry`: turns the network file into entries for the chain registry and for Keplr's.
 
-mod channels;
+pub mod channels;
 mod keplr;
 
 use std::collections::BTreeMap;

@@ -12,11 +12,11 @@ use crate::context::Context;
 use crate::failure::Failure;
 
 /// One side of a channel.
-struct End<'a> {
-    chain_name: &'a str,
-    chain_id: String,
-    connection: ConnectionEnd,
-    channel_id: String,
+pub struct End<'a> {
+    pub chain_name: &'a str,
+    pub chain_id: String,
+    pub connection: ConnectionEnd,
+    pub channel_id: String,
 }
 
 /// One file for each chain from which a listed coin comes, by its path. `root` leads to the registry's schemas.
@@ -69,7 +69,7 @@ async fn ends<'a>(
     ])
 }
 
-fn file(root: &str, mut ends: [End<'_>; 2]) -> (String, Value) {
+pub fn file(root: &str, mut ends: [End<'_>; 2]) -> (String, Value) {
     ends.sort_by_key(|end| end.chain_name);
     let chain = |End { chain_name, chain_id, connection, .. }: &End<'_>| {
         let ConnectionEnd { client_id, connection_id } = connection;
@@ -90,26 +90,4 @@ fn file(root: &str, mut ends: [End<'_>; 2]) -> (String, Value) {
         }],
     });
     (format!("_IBC/{}-{}.json", first.chain_name, second.chain_name), content)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_chains_are_in_alphabetical_order_with_their_own_ids() {
-        let end = |chain_name, n: u8| End {
-            chain_name,
-            chain_id: format!("{chain_name}-1"),
-            connection: ConnectionEnd {
-                client_id: format!("07-tendermint-{n}"),
-                connection_id: format!("connection-{n}"),
-            },
-            channel_id: format!("channel-{n}"),
-        };
-        let (path, content) = file("..", [end("mars", 0), end("injective", 9)]);
-        assert_eq!(path, "_IBC/injective-mars.json");
-        assert_eq!(content["chain_1"]["connection_id"], "connection-9");
-        assert_eq!(content["channels"][0]["chain_1"]["channel_id"], "channel-9");
-    }
 }

@@ -1,7 +1,8 @@
 //! The cases that the web app and `mars-sdk` pass too.
 
+use marsd::tested::lost_in;
+
 use super::*;
-use crate::submit::gifts::lost_in;
 
 fn list(value: &Value) -> impl Iterator<Item = &str> {
     value.as_array().into_iter().flatten().map(|text| text.as_str().unwrap())
@@ -9,7 +10,7 @@ fn list(value: &Value) -> impl Iterator<Item = &str> {
 
 #[test]
 fn proposals() {
-    let cases = include_str!("../../../../../tests/vectors/proposals.json");
+    let cases = include_str!("../../../../../../tests/vectors/proposals.json");
     for case in serde_json::from_str::<Vec<Value>>(cases).unwrap() {
         let shown = shown(match (case["contract"].as_str(), case.get("hook")) {
             (Some(contract), Some(hook)) => send(contract, hook),
@@ -31,7 +32,7 @@ fn proposals() {
 #[test]
 fn recipients() {
     let cases: Value =
-        serde_json::from_str(include_str!("../../../../../tests/vectors/recipients.json")).unwrap();
+        serde_json::from_str(include_str!("../../../../../../tests/vectors/recipients.json")).unwrap();
     let context = context();
     for (group, is_lost) in [("lost", true), ("safe", false)] {
         for address in list(&cases[group]) {

@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 
 use mars_client::decode;
+use marsd::tested::unit;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 
 use super::*;
-use crate::describe::units::unit;
 
 /// Texts that resemble each other, or our own words.
 const TEXTS: [&str; 18] = [

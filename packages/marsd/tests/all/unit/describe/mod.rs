@@ -1,14 +1,15 @@
+mod decisions;
 mod schemas;
+mod text;
 mod vectors;
 
 use clap::Parser;
-use cosmwasm_std::{Binary, WasmMsg, coins};
+use cosmwasm_std::{Binary, CosmosMsg, WasmMsg, coins};
 use mars_client::network::Asset;
-use mars_types::Contract;
+use mars_types::payments::Merchant;
+use mars_types::{AssetUnchecked, Contract};
+use marsd::tested::{Cli, Context, Facts, config, describe_all, legend};
 use serde_json::{Value, json};
-
-use super::*;
-use crate::cli::Cli;
 
 /// A network on which each contract has the address `mars1NAME`.
 fn context() -> Context {
@@ -191,7 +192,7 @@ fn the_legend_explains_each_parameter_of_a_call_once() {
 #[test]
 fn a_configuration_has_labels_but_its_json_does_not() {
     let response = json!({"params": {"levels": [{"line": 9_000}, {"line": 8_000}]}});
-    let output = crate::contracts::standard::config::config(&context(), "fixed-income", response.clone());
+    let output = config(&context(), "fixed-income", response.clone());
     assert_eq!(output.json(), &response);
     let text = output.text();
     assert!(text.contains("(params.levels.1.line)"), "{text}");

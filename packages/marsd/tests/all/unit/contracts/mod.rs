@@ -1,0 +1,12 @@
+mod airdrop_funding;
+mod gateway_order;
+mod incentives;
+mod note_date;
+mod note_limits;
+mod pools;
+mod propose;
+mod repay;
+mod reports;
+mod schedule;
+mod shop_name;
+mod template;

@@ -1,0 +1,3 @@
+mod receiver;
+mod wasm_check;
+mod wasm_rules;

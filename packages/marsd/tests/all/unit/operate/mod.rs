@@ -1,0 +1,10 @@
+mod channels;
+mod coins;
+mod consensus;
+mod control;
+mod denial_of_service;
+mod feeders;
+mod gas_prices;
+mod governance;
+mod origin;
+mod switches;
