@@ -23,8 +23,8 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-/// The timeout for a complete response.
-const TIMEOUT: Duration = Duration::from_secs(20);
+/// The timeout for a complete response. It only catches hangs.
+const TIMEOUT: Duration = Duration::from_secs(300);
 /// The last call on a websocket.
 const LAST: &str = r#"{"jsonrpc":"2.0","id":"last","method":"health"}"#;
 
@@ -59,7 +59,9 @@ impl Addresses {
                 call(stream, request).await
             }
         };
-        tokio::time::timeout(TIMEOUT, answer).await.unwrap_or_else(|_| json!({ "nothing for": "20 s" }))
+        tokio::time::timeout(TIMEOUT, answer)
+            .await
+            .unwrap_or_else(|_| json!({ "nothing for": format!("{TIMEOUT:?}") }))
     }
 
     /// Converts an amino transaction, given as JSON in `encode` or as hex in `decode`. Encoded transactions

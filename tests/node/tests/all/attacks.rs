@@ -16,26 +16,28 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tonic::transport::Channel;
 
+use crate::hang::eventually;
+use crate::http;
 use crate::sender::Sender;
 use crate::servers::{CHAIN, Limits, Servers};
 
 /// Checks that all servers still work.
 async fn require_alive(servers: &Servers) {
-    let answer = reqwest::get(format!("http://{}/health", servers.rpc)).await.unwrap();
+    let answer = http::get(format!("http://{}/health", servers.rpc)).await.unwrap();
     assert_eq!(answer.status(), 200);
-    let answer = reqwest::get(format!("http://{}/cosmos/bank/v1beta1/params", servers.rest)).await.unwrap();
+    let answer = http::get(format!("http://{}/cosmos/bank/v1beta1/params", servers.rest)).await.unwrap();
     assert_eq!(answer.status(), 200);
     let channel = Channel::from_shared(format!("http://{}", servers.grpc)).unwrap().connect().await.unwrap();
     crate::grpc::raw(&channel, "/cosmos.bank.v1beta1.Query/Params", vec![]).await.unwrap();
 }
 
 async fn rest(servers: &Servers, path: &str) -> (u16, Value) {
-    let response = reqwest::get(format!("http://{}{path}", servers.rest)).await.unwrap();
+    let response = http::get(format!("http://{}{path}", servers.rest)).await.unwrap();
     (response.status().as_u16(), response.json().await.unwrap())
 }
 
 async fn post(url: String, body: Vec<u8>) -> (u16, Value) {
-    let response = reqwest::Client::new().post(url).body(body).send().await.unwrap();
+    let response = http::client().post(url).body(body).send().await.unwrap();
     let status = response.status().as_u16();
     let text = response.text().await.unwrap();
     (status, serde_json::from_str(&text).unwrap_or(Value::String(text)))
@@ -378,7 +380,7 @@ async fn excess_connections_get_an_error_in_the_protocol_of_the_server() {
         };
         late.write_all(first).await.unwrap();
         let mut answer = Vec::new();
-        tokio::time::timeout(Duration::from_secs(5), late.read_to_end(&mut answer)).await.unwrap().unwrap();
+        eventually(late.read_to_end(&mut answer)).await.unwrap();
         let text = String::from_utf8_lossy(&answer);
         if *address == servers.grpc {
             // A SETTINGS frame, and a GOAWAY frame with the reason.
@@ -392,7 +394,7 @@ async fn excess_connections_get_an_error_in_the_protocol_of_the_server() {
     // Idle connections time out.
     for mut stream in silent {
         let mut rest = Vec::new();
-        let _ = tokio::time::timeout(Duration::from_secs(5), stream.read_to_end(&mut rest)).await.unwrap();
+        let _ = eventually(stream.read_to_end(&mut rest)).await;
     }
     require_alive(&servers).await;
     servers.close().await;

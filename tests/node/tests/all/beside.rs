@@ -15,6 +15,7 @@ use mars_node::{Chain, Memory, Node, Retention, Settings, address};
 use prost::Message;
 use serde_json::{Value, json};
 
+use crate::http;
 use crate::sender::{DENOM, Sender};
 use crate::servers::{CHAIN, Limits, Servers, genesis};
 
@@ -41,7 +42,7 @@ impl Servers {
     }
 
     async fn get_at(&self, path: &str, height: Option<&str>) -> (u16, Value) {
-        let mut request = reqwest::Client::new().get(format!("http://{}{path}", self.rest));
+        let mut request = http::client().get(format!("http://{}{path}", self.rest));
         if let Some(height) = height {
             request = request.header("x-cosmos-block-height", height);
         }
@@ -209,8 +210,7 @@ async fn features_removed_from_the_sdk_are_rejected() {
     assert_eq!((status, &refused["message"]), (500, &json!("query cannot be empty")));
     let body = json!({ "tx_bytes": "AAAA", "mode": "BROADCAST_MODE_BLOCK" });
     let url = format!("http://{}/cosmos/tx/v1beta1/txs", servers.rest);
-    let refused: Value =
-        reqwest::Client::new().post(url).json(&body).send().await.unwrap().json().await.unwrap();
+    let refused: Value = http::client().post(url).json(&body).send().await.unwrap().json().await.unwrap();
     assert_eq!(refused["message"], "unsupported return type unspecified; supported types: sync, async");
     servers.close().await;
 }
@@ -372,7 +372,7 @@ async fn the_rest_server_supports_grpc_web() {
     let servers = Servers::open(Settings::default()).await;
     let call = async |kind: &str, method: &str, body: Vec<u8>| {
         let url = format!("http://{}/{method}", servers.rest);
-        let request = reqwest::Client::new().post(url).header("content-type", kind).body(body);
+        let request = http::client().post(url).header("content-type", kind).body(body);
         let response = request.send().await.unwrap();
         assert_eq!(response.headers()["content-type"], kind);
         (response.headers().get("grpc-status").cloned(), response.bytes().await.unwrap().to_vec())

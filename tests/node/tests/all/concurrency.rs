@@ -16,6 +16,7 @@ use prost::Message;
 use serde_json::{Value, json};
 use tonic::transport::Channel;
 
+use crate::http;
 use crate::rpc::Socket;
 use crate::sender::{DENOM, RECEIVER, Sender, binary};
 use crate::servers::{CHAIN, Servers};
@@ -49,7 +50,7 @@ fn require_consistent(walked: &Value) {
 
 /// Sends `tx` with one of four methods, selected by `server`, and waits for its block.
 async fn send(servers: &Servers, server: u64, tx: Vec<u8>) {
-    let http = reqwest::Client::new();
+    let http = http::client();
     match server % 4 {
         server @ (0 | 1) => {
             let (method, code) = match server {
@@ -79,7 +80,7 @@ async fn send(servers: &Servers, server: u64, tx: Vec<u8>) {
 
 /// Repeats one of three queries, selected by `server`, until `done`. Returns the number of repetitions.
 async fn read(servers: &Servers, server: usize, contract: &str, done: &AtomicBool) -> u64 {
-    let http = reqwest::Client::new();
+    let http = http::client();
     let mut socket = Socket::connect(&servers.rpc).await;
     let channel = Channel::from_shared(format!("http://{}", servers.grpc)).unwrap().connect().await.unwrap();
     let mut grpc = QueryClient::new(channel);

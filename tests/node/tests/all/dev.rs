@@ -16,6 +16,8 @@ use mars_node::{
 };
 use serde_json::{Value, json};
 
+use crate::hang::HANG;
+use crate::http;
 use crate::rpc::Bench;
 use crate::sender::probe;
 
@@ -86,7 +88,7 @@ async fn public_nodes_have_no_controls() {
         assert_eq!(bench.get(&format!("/{method}")).await.0, 404);
     }
     assert_eq!(bench.get("/dev/dump").await, (404, json!({ "jsonrpc": "2.0", "id": -1, "error": refusal })));
-    let load = reqwest::Client::new().post(format!("http://{}/dev/load", bench.address));
+    let load = http::client().post(format!("http://{}/dev/load", bench.address));
     assert_eq!(load.body("nonsense").send().await.unwrap().status(), 404);
     assert_eq!(bench.node.reader().height(), 1);
     bench.stop().await;
@@ -523,7 +525,7 @@ async fn debug_output_is_stored_and_can_be_awaited() {
     let contract = dev.instantiate(owner, code, &json!({}), &[]).await.unwrap();
     assert_eq!(dev.debug().after(0).len(), 1);
     let log = dev.debug().clone();
-    let waiting = tokio::spawn(async move { log.wait_after(1, Duration::from_secs(20)).await });
+    let waiting = tokio::spawn(async move { log.wait_after(1, HANG).await });
     let sent = dev.execute(owner, &contract, &json!({}), &[]).await.unwrap();
     let lines = waiting.await.unwrap();
     assert_eq!(lines, dev.debug().of_tx(sent.hash()));
@@ -703,11 +705,10 @@ async fn all_controls_are_available_over_rpc() {
     assert_eq!(result(call("dev_debugOutput", json!([sent["hash"]])).await), json!({ "lines": [] }));
     assert_eq!(result(call("dev_followDebug", json!([0, 1])).await), json!({ "lines": [] }));
     result(call("dev_load", json!([dump])).await);
-    let bytes =
-        reqwest::get(format!("http://{}/dev/dump", bench.address)).await.unwrap().bytes().await.unwrap();
+    let bytes = http::get(format!("http://{}/dev/dump", bench.address)).await.unwrap().bytes().await.unwrap();
     result(call("dev_reset", json!({})).await);
     assert_eq!(bench.node.reader().height(), 1);
-    let load = reqwest::Client::new().post(format!("http://{}/dev/load", bench.address));
+    let load = http::client().post(format!("http://{}/dev/load", bench.address));
     assert_eq!(load.body(bytes.clone()).send().await.unwrap().status(), 200);
     assert_eq!(bench.node.reader().height(), 5);
     result(call("dev_revert", json!([id])).await);

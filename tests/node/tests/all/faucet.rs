@@ -12,6 +12,8 @@ use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
+use crate::http;
+
 struct Open {
     url: String,
     node: Node,
@@ -55,7 +57,7 @@ async fn open(mining: Mining, change: impl FnOnce(&mut Options)) -> Open {
 
 impl Open {
     async fn send(&self, method: Method, path: &str, kind: &str, body: String) -> Response {
-        let request = reqwest::Client::new().request(method, format!("{}{path}", self.url));
+        let request = http::client().request(method, format!("{}{path}", self.url));
         request.header("content-type", kind).header("origin", "http://page").body(body).send().await.unwrap()
     }
 
@@ -69,7 +71,7 @@ impl Open {
     }
 
     async fn status(&self) -> Value {
-        let response = reqwest::get(format!("{}/status", self.url)).await.unwrap();
+        let response = http::get(format!("{}/status", self.url)).await.unwrap();
         serde_json::from_str(&response.text().await.unwrap()).unwrap()
     }
 
@@ -113,11 +115,11 @@ async fn the_status_matches_cosmjs() {
     assert_eq!(faucet.credit(&user(1), "uusdc").await, ok());
     assert_eq!(faucet.status().await, expected("24995000", None, json!(["umars"])));
     for path in ["/", "/healthz"] {
-        let response = reqwest::get(format!("{}{path}", faucet.url)).await.unwrap();
+        let response = http::get(format!("{}{path}", faucet.url)).await.unwrap();
         assert_eq!(response.status(), 200);
         assert!(response.text().await.unwrap().starts_with("Welcome to the faucet!\n"));
     }
-    assert_eq!(reqwest::get(format!("{}/other", faucet.url)).await.unwrap().status(), 404);
+    assert_eq!(http::get(format!("{}/other", faucet.url)).await.unwrap().status(), 404);
 }
 
 #[tokio::test]
@@ -203,7 +205,7 @@ async fn cors_allows_all_origins() {
         (response.status().as_u16(), &response.headers()["access-control-allow-origin"]),
         (415, &"http://page".parse().unwrap())
     );
-    let preflight = reqwest::Client::new()
+    let preflight = http::client()
         .request(Method::OPTIONS, format!("{}/credit", faucet.url))
         .header("origin", "http://page")
         .header("access-control-request-method", "POST")

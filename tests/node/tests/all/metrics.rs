@@ -8,11 +8,12 @@ use serde_json::json;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
+use crate::http;
 use crate::rpc::Bench;
 
 /// Reads all values by name and labels.
 async fn scrape(url: &str) -> BTreeMap<String, String> {
-    let response = reqwest::get(url).await.unwrap();
+    let response = http::get(url).await.unwrap();
     assert_eq!(response.headers()["content-type"], "text/plain; version=0.0.4");
     let text = response.text().await.unwrap();
     let values = text.lines().filter(|line| !line.starts_with('#'));
@@ -70,7 +71,7 @@ async fn blocks_transactions_and_requests_are_counted() {
     server.get("/health").await;
     let path = |path: &str| format!("http://{rest_server}{path}");
     for asked in ["/cosmos/bank/v1beta1/params", "/cosmos/bank/v1beta1/balances/nobody", "/nowhere"] {
-        reqwest::get(path(asked)).await.unwrap();
+        http::get(path(asked)).await.unwrap();
     }
     let channel =
         tonic::transport::Endpoint::new(format!("http://{grpc_server}")).unwrap().connect().await.unwrap();
@@ -116,7 +117,7 @@ async fn blocks_transactions_and_requests_are_counted() {
     }
 
     // The table in docs/operate/local-chains.md has exactly these metrics.
-    let text = reqwest::get(&url).await.unwrap().text().await.unwrap();
+    let text = http::get(&url).await.unwrap().text().await.unwrap();
     let names = text.lines().filter_map(|line| line.strip_prefix("# HELP ")?.split(' ').next());
     let page = include_str!("../../../../docs/operate/local-chains.md");
     let table = page.lines().filter_map(|line| Some(line.strip_prefix("| `")?.split_once(['`', '{'])?.0));

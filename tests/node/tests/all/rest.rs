@@ -12,6 +12,7 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::golden;
+use crate::http;
 
 /// A node with a recorded chain. It only produces blocks for new transactions.
 pub fn recorded_node(stream: &Value) -> (Node, tempfile::TempDir) {
@@ -140,7 +141,7 @@ fn mask(path: &str, value: &mut Value) {
 #[tokio::test(flavor = "multi_thread")]
 async fn responses_match_the_gateway() {
     let server = open(Options::default()).await;
-    let client = reqwest::Client::new();
+    let client = http::client();
     let mut differences = Vec::new();
     for case in golden::json("rest.json").as_array().unwrap() {
         let request = &case["request"];
@@ -185,7 +186,7 @@ fn excerpt(value: &Value, other: &Value) -> String {
 async fn fields_have_the_order_of_the_gateway() {
     let server = open(Options::default()).await;
     let path = "/cosmos/auth/v1beta1/accounts/mars1qpfeuun0k8fu7quw3vst0g9g9344w6phrxt99d";
-    let text = reqwest::get(format!("{}{path}", server.url)).await.unwrap().text().await.unwrap();
+    let text = http::get(format!("{}{path}", server.url)).await.unwrap().text().await.unwrap();
     let start = "{\"account\":{\"@type\":\"/cosmos.auth.v1beta1.BaseAccount\",\"address\":\"mars1qpfeuun0k8fu7quw3vs\
                  t0g9g9344w6phrxt99d\",\"pub_key\":{\"@type\":\"/cosmos.crypto.secp256k1.PubKey\",\"key\":\"";
     assert!(text.starts_with(start), "{text}");
@@ -195,7 +196,7 @@ async fn fields_have_the_order_of_the_gateway() {
 #[tokio::test(flavor = "multi_thread")]
 async fn headers_have_the_height_and_cors() {
     let server = open(Options::default()).await;
-    let client = reqwest::Client::new();
+    let client = http::client();
     let url = format!("{}/cosmos/bank/v1beta1/supply/by_denom?denom=umars", server.url);
     let asked = client.get(&url).header("x-cosmos-block-height", "30").header("origin", "http://app.local");
     let answer = asked.send().await.unwrap();
@@ -225,7 +226,7 @@ async fn headers_have_the_height_and_cors() {
 async fn missing_features_return_501() {
     let server = open(Options::default()).await;
     for path in ["/cosmos/epochs/v1beta1/epochs", "/ibc/core/client/v2/config/07-tendermint-0"] {
-        let answer = reqwest::get(format!("{}{path}", server.url)).await.unwrap();
+        let answer = http::get(format!("{}{path}", server.url)).await.unwrap();
         assert_eq!(answer.status(), 501, "{path}");
         let body: Value = serde_json::from_str(&answer.text().await.unwrap()).unwrap();
         assert_eq!((&body["code"], &body["details"]), (&json!(12), &json!([])), "{path}");
@@ -236,7 +237,7 @@ async fn missing_features_return_501() {
 #[tokio::test(flavor = "multi_thread")]
 async fn oversized_bodies_are_rejected() {
     let server = open(Options { body_bytes: 100, ..Options::default() }).await;
-    let client = reqwest::Client::new();
+    let client = http::client();
     let url = format!("{}/cosmos/tx/v1beta1/txs", server.url);
     for (length, status) in [(100, 400), (101, 400)] {
         let answer = client.post(&url).body(" ".repeat(length)).send().await.unwrap();
@@ -251,7 +252,7 @@ async fn oversized_bodies_are_rejected() {
 async fn a_closed_server_refuses_connections() {
     let server = open(Options::default()).await;
     let url = format!("{}/cosmos/bank/v1beta1/params", server.url);
-    assert_eq!(reqwest::get(&url).await.unwrap().status(), 200);
+    assert_eq!(http::get(&url).await.unwrap().status(), 200);
     server.close().await;
-    assert!(reqwest::get(&url).await.is_err());
+    assert!(http::get(&url).await.is_err());
 }

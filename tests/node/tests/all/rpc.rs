@@ -30,6 +30,9 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream};
 use tokio_util::sync::CancellationToken;
 
+use crate::hang::eventually;
+use crate::http;
+
 pub const CHAIN: &str = "mars-local-1";
 
 /// A node with its RPC server and a funded account.
@@ -99,7 +102,7 @@ impl Bench {
     }
 
     pub async fn post(&self, body: String) -> (u16, Value) {
-        answer(reqwest::Client::new().post(format!("http://{}/", self.address)).body(body)).await
+        answer(http::client().post(format!("http://{}/", self.address)).body(body)).await
     }
 
     pub async fn call(&self, method: &str, params: Value) -> Value {
@@ -108,7 +111,7 @@ impl Bench {
     }
 
     pub async fn get(&self, path: &str) -> (u16, Value) {
-        answer(reqwest::Client::new().get(format!("http://{}{path}", self.address))).await
+        answer(http::client().get(format!("http://{}{path}", self.address))).await
     }
 
     pub async fn socket(&self) -> Socket {
@@ -118,7 +121,7 @@ impl Bench {
     /// Stops the server, and checks that it has closed its listener. Any process may have the port by then.
     pub async fn stop(self) {
         self.stop.cancel();
-        tokio::time::timeout(Duration::from_secs(8), self.server).await.unwrap().unwrap().unwrap();
+        eventually(self.server).await.unwrap().unwrap();
         let (socket, descriptor) = self.listener_link;
         assert_ne!(fs::read_link(descriptor).ok(), Some(socket));
         self.node.stop();
@@ -154,7 +157,7 @@ impl Socket {
     /// The next message. `None` if the connection was closed.
     pub async fn next(&mut self) -> Option<Value> {
         loop {
-            let message = tokio::time::timeout(Duration::from_secs(20), self.0.next()).await.unwrap();
+            let message = eventually(self.0.next()).await;
             match message {
                 Some(Ok(Message::Text(text))) => return Some(serde_json::from_str(&text).unwrap()),
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => {}
@@ -302,7 +305,7 @@ async fn the_index_page_lists_all_methods_and_cors_works() {
     assert!(page.as_str().unwrap().contains(&link), "{page}");
     assert_eq!(bench.post(String::new()).await, (200, page));
 
-    let client = reqwest::Client::new();
+    let client = http::client();
     let url = format!("http://{}/", bench.address);
     let asked = client
         .request(reqwest::Method::OPTIONS, &url)

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
+use crate::hang::eventually;
 use crate::rpc::Bench;
 
 fn kind(message: &Value) -> &str {
@@ -74,7 +75,7 @@ async fn subscription_limits_match_cometbft() {
     drop(first);
     let mut fourth = bench.socket().await;
     let free = async { while fourth.subscribe(0, "a.b=0").await["error"].is_object() {} };
-    tokio::time::timeout(Duration::from_secs(10), free).await.unwrap();
+    eventually(free).await;
     bench.stop().await;
 }
 

@@ -5,6 +5,7 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
+use crate::hang::eventually;
 use crate::sender::{DENOM, Sender, contract_of, probe};
 
 pub const CHAIN: &str = "mars-local-1";
@@ -81,7 +82,7 @@ impl Servers {
     pub async fn close(mut self) {
         self.stop.cancel();
         for served in std::mem::take(&mut self.served) {
-            tokio::time::timeout(std::time::Duration::from_secs(8), served).await.unwrap().unwrap().unwrap();
+            eventually(served).await.unwrap().unwrap();
         }
     }
 }

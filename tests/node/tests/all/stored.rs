@@ -11,6 +11,7 @@ use mars_node::{
 };
 use serde_json::{Value, json};
 
+use crate::http;
 use crate::sender::{DENOM, RECEIVER, Sender};
 use crate::servers::{Limits, Servers};
 
@@ -82,7 +83,7 @@ fn answers(reader: &Reader, contract: &str, height: u64) -> Value {
 async fn use_chain(servers: &Servers, contract: &str) {
     let granter = Sender::new(CHAIN).address();
     let get = async |path: String| {
-        let answer = reqwest::get(format!("http://{}{path}", servers.rest)).await.unwrap();
+        let answer = http::get(format!("http://{}{path}", servers.rest)).await.unwrap();
         assert_eq!(answer.status(), 200, "{path}");
         answer.json::<Value>().await.unwrap()
     };

@@ -12,6 +12,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::task::JoinHandle;
 
+use crate::hang::eventually;
 use crate::servers::{Limits, Servers};
 
 const TIMEOUT: Duration = Duration::from_secs(2);
@@ -24,10 +25,6 @@ async fn servers() -> Servers {
         grpc: grpc::Options { read_timeout: TIMEOUT, ..Default::default() },
     };
     Servers::limited(Settings::default(), limits).await
-}
-
-async fn eventually<T>(future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(120), future).await.expect("the server is still waiting")
 }
 
 /// Sends the headers of a POST.
