@@ -1,7 +1,7 @@
 // A chain that was launched on stock wasmd, or with the previous release, moves to today's node, as docs/operate/upgrade.md says.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -11,11 +11,11 @@ import * as chain from "../../chain.ts";
 import { decide } from "../../dao.ts";
 import * as protocol from "../../protocol.ts";
 import { settled } from "../books.ts";
-import { file, get, height, home, marsRest, network, until } from "../control.ts";
+import { continues, file, get, height, home, marsRest, network, until, validatorRpc } from "../control.ts";
 import { asOperator, wasmd } from "../tools.ts";
 import { bond, CHANNEL, execute, ONE, usdcHere } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
-import { newcomer, relayed, supplyAddsUp } from "./orders.ts";
+import { newcomer, relayed, supplyAddsUp, type Visitor } from "./orders.ts";
 import * as gov from "./proposals.ts";
 
 function messages(template: string, planned: number): object[] {
@@ -45,7 +45,10 @@ const atRest = () =>
     protocol.config(),
   ]);
 
-/** Passes the proposal in a template, switches the nodes, and checks what any upgrade must keep and bring. */
+const sendDuringHalt = (user: Visitor) =>
+  user.transfer({ channel: CHANNEL, amount: 7n * ONE, denom: "uusdc", to: user.owner, memo: "" });
+
+/** Passes the proposal in a template, and switches all nodes at its height. */
 async function upgrade(template: string): Promise<void> {
   // A block takes at least a second.
   const planned = (await height()) + gov.VOTING + 15;
@@ -62,9 +65,37 @@ async function upgrade(template: string): Promise<void> {
 
   const hasStopped = (node: number) => existsSync(join(home, `mars-${node}/data/upgrade-info.json`));
   await until("the nodes to stop", 600, async () => gov.NODES.every(hasStopped));
-  await user.transfer({ channel: CHANNEL, amount: 7n * ONE, denom: "uusdc", to: user.owner, memo: "" });
+  await sendDuringHalt(user);
   await network("upgrade");
   await until("new blocks", 300, async () => (await height()) > planned + 2);
+  await assertWorks(before, user);
+}
+
+async function versionOf(node: number): Promise<string> {
+  type Info = { result: { response: { version: string } } };
+  return (await get<Info>(`${validatorRpc(node)}/abci_info`)).result.response.version;
+}
+
+/** Without a plan, both releases run side by side. A node that computes another result stops following the chain. */
+async function restartInTurn(): Promise<void> {
+  const [before, user, previous] = [await atRest(), await newcomer(), await versionOf(0)];
+  // From now on, scripts/network starts today's node.
+  rmSync(join(home, "previous-node"));
+  // The clients use the first node, so it comes last.
+  for (const node of gov.NODES.toReversed()) {
+    await execute("trader", bond, { claim: {} });
+    await relayed(await user.order(ONE, "uusdc", user.memo()));
+    await Promise.all(gov.NODES.map((each) => continues(each)));
+    await network("kill", `mars-${node}`);
+    if (node === 0) await sendDuringHalt(user);
+    await network("start", `mars-${node}`);
+    assert.notEqual(await versionOf(node), previous);
+  }
+  await assertWorks(before, user);
+}
+
+/** What any upgrade must keep and bring. */
+async function assertWorks(before: unknown, user: Visitor): Promise<void> {
   await network("kill", "relayer");
   await network("start", "relayer");
 
@@ -112,6 +143,7 @@ if (isStock)
 
 if (isPrevious)
   test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async () => {
+    if ((await versionOf(0)) !== "0.18.0") return restartInTurn();
     const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
     const before = await counter();
     await upgrade("limits.json");
