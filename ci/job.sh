@@ -31,8 +31,8 @@ lane() {
     set +m
 }
 
-# Waits for the lanes, prints their output, and fails if any of them or any check did.
-join_lanes() {
+# Waits for the lanes, and prints their output.
+wait_for_lanes() {
     local name
     for name in "${!lanes[@]}"; do
         say "waiting for the lane $name"
@@ -40,5 +40,10 @@ join_lanes() {
         unset "lanes[$name]"
         cat "$scratch/${name//\//-}.log"
     done
+}
+
+# Waits for the lanes, and fails if any of them or any check did.
+join_lanes() {
+    wait_for_lanes
     [ ! -e "$scratch/failed" ] || die "failed:"$'\n'"$(cat "$scratch/failed")"
 }

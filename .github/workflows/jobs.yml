@@ -29,7 +29,7 @@ jobs:
         run: |
           if [ "$REQUIRED" = true ]; then
             # Each job has its own machine here, so there is time for the long builds that .ci/run leaves out.
-            jobs=$(printf '%s\n' standard engine rebuild; cat ci/required)
+            jobs=$(printf '%s\n' standard engine rebuild tendermint; cat ci/required)
           else
             jobs=$(scripts/test --jobs)
           fi
@@ -44,7 +44,7 @@ jobs:
       fail-fast: false
       matrix:
         job: ${{ fromJSON(needs.list.outputs.jobs) }}
-    # The oldest system that a release supports. What a newer one links does not start there, or in our containers.
+    # The oldest system that a release supports. What a newer one links does not start there.
     runs-on: ubuntu-22.04
     timeout-minutes: 90
     steps:

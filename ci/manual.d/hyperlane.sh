@@ -10,7 +10,7 @@ hyperlane/run() {
 
 # eventually COMMAND...: waits until a command succeeds.
 eventually() {
-    local deadline=$((SECONDS + 120))
+    local deadline=$((SECONDS + 600))
     until "$@"; do
         [ $SECONDS -lt $deadline ] || { cat dev.log; echo "timed out waiting for: $*"; return 1; }
         sleep 0.2

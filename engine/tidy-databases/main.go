@@ -1,4 +1,4 @@
-// Command tidy-databases prepares the data folder of a stopped node for scripts/bench chain. Build it from engine/.
+// Command tidy-databases prepares the data folder of a stopped node for scripts/bench chain.
 //
 // Opening a database moves its journal into compressed tables, so that sizes do not depend on the write buffer. The
 // genesis is deleted, because CometBFT would keep it in memory; it reads genesis.json instead.
