@@ -16,7 +16,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tonic::transport::Channel;
 
-use crate::hang::eventually;
+use crate::hang::{before_read_timeout, eventually};
 use crate::http;
 use crate::sender::Sender;
 use crate::servers::{CHAIN, Limits, Servers};
@@ -394,7 +394,7 @@ async fn excess_connections_get_an_error_in_the_protocol_of_the_server() {
     // Idle connections time out.
     for mut stream in silent {
         let mut rest = Vec::new();
-        let _ = eventually(stream.read_to_end(&mut rest)).await;
+        let _ = before_read_timeout(stream.read_to_end(&mut rest)).await;
     }
     require_alive(&servers).await;
     servers.close().await;

@@ -30,7 +30,7 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream};
 use tokio_util::sync::CancellationToken;
 
-use crate::hang::eventually;
+use crate::hang::{before_read_timeout, eventually};
 use crate::http;
 
 pub const CHAIN: &str = "mars-local-1";
@@ -121,7 +121,7 @@ impl Bench {
     /// Stops the server, and checks that it has closed its listener. Any process may have the port by then.
     pub async fn stop(self) {
         self.stop.cancel();
-        eventually(self.server).await.unwrap().unwrap();
+        before_read_timeout(self.server).await.unwrap().unwrap();
         let (socket, descriptor) = self.listener_link;
         assert_ne!(fs::read_link(descriptor).ok(), Some(socket));
         self.node.stop();

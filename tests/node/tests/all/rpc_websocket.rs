@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-use crate::hang::eventually;
+use crate::hang::before_read_timeout;
 use crate::rpc::Bench;
 
 fn kind(message: &Value) -> &str {
@@ -75,7 +75,8 @@ async fn subscription_limits_match_cometbft() {
     drop(first);
     let mut fourth = bench.socket().await;
     let free = async { while fourth.subscribe(0, "a.b=0").await["error"].is_object() {} };
-    eventually(free).await;
+    // Before the server would drop a silent websocket anyway, after 30 seconds.
+    tokio::time::timeout(Duration::from_secs(25), free).await.unwrap();
     bench.stop().await;
 }
 
@@ -178,8 +179,7 @@ async fn slow_requests_time_out_and_make_room_for_others() {
     let (bench, streams) = besieged(Duration::from_secs(2)).await;
     for mut stream in streams {
         let mut rest = Vec::new();
-        // Less than the default timeout.
-        let _ = tokio::time::timeout(Duration::from_secs(9), stream.read_to_end(&mut rest)).await.unwrap();
+        let _ = before_read_timeout(stream.read_to_end(&mut rest)).await;
     }
     assert_eq!(bench.get("/health").await.0, 200);
     bench.stop().await;

@@ -5,7 +5,7 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::hang::eventually;
+use crate::hang::before_read_timeout;
 use crate::sender::{DENOM, Sender, contract_of, probe};
 
 pub const CHAIN: &str = "mars-local-1";
@@ -82,7 +82,7 @@ impl Servers {
     pub async fn close(mut self) {
         self.stop.cancel();
         for served in std::mem::take(&mut self.served) {
-            eventually(served).await.unwrap().unwrap();
+            before_read_timeout(served).await.unwrap().unwrap();
         }
     }
 }
