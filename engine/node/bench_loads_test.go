@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"cosmossdk.io/math"
 	"cosmossdk.io/x/feegrant"
 	"github.com/CosmWasm/wasmd/x/wasm/ioutils"
 	"github.com/CosmWasm/wasmd/x/wasm/keeper/testdata"
@@ -56,6 +55,7 @@ func (b *bench) mints() load {
 
 func (b *bench) accountLoads() []load {
 	operator := must(b.StakingKeeper.GetAllValidators(b.state()))[0].OperatorAddress
+	stake := sdk.NewInt64Coin(must(b.StakingKeeper.BondDenom(b.state())), 1e6)
 	proposal := must(b.GovKeeper.SubmitProposal(b.state(), nil, "", "a", "b", b.one, false))
 	require.NoError(b.t, b.GovKeeper.ActivateVotingPeriod(b.state(), proposal))
 	cheapest, tomorrow := distr.NewMsgSetWithdrawAddress(b.one, b.one), b.now.Add(24*time.Hour)
@@ -78,7 +78,7 @@ func (b *bench) accountLoads() []load {
 		{name: "small messages", messages: copies(1000, cheapest)},
 		{name: "small messages, nested", messages: copies(1, nested(b.one, 8, copies(80, cheapest)()...))},
 		{name: "votes", messages: copies(500, govv1.NewMsgVote(b.one, proposal.Id, govv1.OptionYes, ""))},
-		{name: "delegations", messages: copies(50, stakingtypes.NewMsgDelegate(b.one.String(), operator, dust.AddAmount(math.NewInt(1e6))))},
+		{name: "delegations", messages: copies(50, stakingtypes.NewMsgDelegate(b.one.String(), operator, stake))},
 		{name: "grants", messages: fresh(200, func() sdk.Msg {
 			return must(authz.NewMsgGrant(b.one, b.stranger(), authz.NewGenericAuthorization(sdk.MsgTypeURL(cheapest)), &tomorrow))
 		})},

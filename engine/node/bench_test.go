@@ -44,6 +44,7 @@ type load struct {
 	messages func() []sdk.Msg // of the next transaction; may prepare the state
 	fails    string           // the reason, if the transaction does its work and then fails
 	multisig bool             // whether seven keys sign, in Amino
+	feeDenom string           // instead of uxms
 }
 
 // BenchmarkBlocks is `scripts/bench blocks`. It runs on the data of a stopped Mars chain, and changes it.
@@ -78,7 +79,7 @@ func BenchmarkBlocks(t *testing.B) {
 
 type bench struct {
 	*node
-	t          *testing.B
+	t          testing.TB
 	index      *kv.TxIndex
 	now        time.Time
 	contracts  map[string]struct{ Address string }
@@ -149,7 +150,7 @@ func (b *bench) sign(l load, position, gas uint64) []byte {
 		mode, bytes := authtx.SignatureDataToModeInfoAndSig(signature)
 		info := txtypes.AuthInfo{
 			SignerInfos: []*txtypes.SignerInfo{{PublicKey: packed(public), ModeInfo: mode, Sequence: signer.Sequence}},
-			Fee:         &txtypes.Fee{GasLimit: gas, Amount: sdk.Coins{sdk.NewInt64Coin("uxms", int64(gas/10))}},
+			Fee:         &txtypes.Fee{GasLimit: gas, Amount: sdk.Coins{sdk.NewInt64Coin(cmp.Or(l.feeDenom, "uxms"), int64(gas/10))}},
 		}
 		return slices.Concat(field(1, must(body.Marshal())), field(2, must(info.Marshal())), field(3, bytes))
 	}

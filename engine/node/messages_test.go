@@ -102,6 +102,11 @@ func (c *chain) reflector(owner user) sdk.AccAddress {
 	return address
 }
 
+// instantiate creates another reflector, if that is the chain's first code.
+func instantiate(sender sdk.AccAddress) sdk.Msg {
+	return &wasmtypes.MsgInstantiateContract{Sender: sender.String(), CodeID: 1, Label: "a", Msg: []byte("{}")}
+}
+
 func execute(sender, contract sdk.AccAddress, message string, funds ...sdk.Coin) sdk.Msg {
 	return &wasmtypes.MsgExecuteContract{Sender: sender.String(), Contract: contract.String(), Msg: []byte(message), Funds: funds}
 }
