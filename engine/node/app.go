@@ -1,28 +1,23 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io"
 
 	"cosmossdk.io/log"
 	"cosmossdk.io/store/rootmulti"
-	wasmd "github.com/CosmWasm/wasmd/app"
 	wasmkeeper "github.com/CosmWasm/wasmd/x/wasm/keeper"
-	abci "github.com/cometbft/cometbft/abci/types"
 	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
 	dbm "github.com/cosmos/cosmos-db"
 	"github.com/cosmos/cosmos-sdk/baseapp"
-	"github.com/cosmos/cosmos-sdk/client"
+	"github.com/cosmos/cosmos-sdk/baseapp/oe"
 	"github.com/cosmos/cosmos-sdk/server"
-	"github.com/cosmos/cosmos-sdk/server/api"
-	serverconfig "github.com/cosmos/cosmos-sdk/server/config"
 	servertypes "github.com/cosmos/cosmos-sdk/server/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
-	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
-	"github.com/cosmos/cosmos-sdk/types/mempool"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cast"
+
+	"mars/engine/node/consensus"
 )
 
 // appName is what the RPC method abci_info reports, and how `marsd doctor` tells this node from stock wasmd.
@@ -31,11 +26,18 @@ const appName = "marschaind"
 // latest stands for the height of the last block.
 const latest = -1
 
-// node is wasmd's app, with the queue of waiting transactions and the gas price that results from it.
+// node is the chain's app, with this node's own policy.
 type node struct {
-	*wasmd.WasmApp
-	queue *queue
-	quote *quote
+	*consensus.App
+	queue      *queue
+	gasPrice   *gasPrice
+	readers    readers
+	hasGenesis bool // whether this process has imported it
+
+	// See execution.go.
+	execution    *oe.OptimisticExecution
+	proposalHash []byte
+	fill         func(sdk.Context) // during a trial run
 }
 
 // open builds the app, and loads its state at a height.
@@ -47,26 +49,35 @@ func open(
 	if err != nil {
 		return nil, err
 	}
-	// With any other, the setting mempool.max-txs would change which blocks this node accepts.
-	options = append(options, baseapp.SetMempool(mempool.NoOpMempool{}))
-	wasmOptions := []wasmkeeper.Option{wasmkeeper.WithMessageHandlerDecorator(weighMessages)}
+	var wasmOptions []wasmkeeper.Option
 	if cast.ToBool(settings.Get("telemetry.enabled")) {
 		wasmOptions = append(wasmOptions, wasmkeeper.WithVMCacheMetrics(prometheus.DefaultRegisterer))
 	}
-	// Loading seals the app, so it has to wait until our parts are in place.
-	app := wasmd.NewWasmApp(logger, db, trace, false, settings, wasmOptions, options...)
+	n := &node{gasPrice: &gasPrice{minPrices: queueSettings.minPrices}, readers: newReaders()}
+	options = append(options, baseapp.SetOptimisticExecution(func(e *oe.OptimisticExecution) { n.execution = e }))
+	app := consensus.NewApp(logger, db, trace, settings, wasmOptions, options...)
+	n.App = app
+
+	// These checks and their order are consensus. The two wrappers change no result in a block.
+	wasmdChecks := verifyingOnce(app.AccountKeeper, queueSettings.places, trustingRelayers(queueSettings.relayers, app.AnteHandler()))
+	n.queue = newQueue(queueSettings, app, inOrder(
+		app.CheckFee,
+		app.CheckLimits,
+		wasmdChecks, // which take the fee and verify the signatures
+		consensus.NewPlainJSONCheck(),
+		consensus.ChargeUploads,
+	))
+	app.SetAnteHandler(inOrder(
+		n.afterRestart,
+		n.weighAsSigned,
+		n.queue.admit, // which runs the checks above
+		n.gasPrice.noteFee,
+	))
+	app.SetPostHandler(completeEstimate)
+	app.SetPrepareProposal(n.propose)
+	app.SetBeginBlocker(n.beginBlock)
+	app.SetEndBlocker(n.endBlock)
 	app.SetName(appName)
-	rules := verifyingOnce(app.AccountKeeper, queueSettings.places, trustingRelayers(queueSettings.relayers, app.AnteHandler()))
-	rules = withFeeRule(app.BankKeeper, withLimits(withPlainJSON(rules)))
-	n := &node{app, newQueue(queueSettings, app, rules), &quote{minPrices: queueSettings.minPrices}}
-	app.SetTxDecoder(weighingFirst{app.TxConfig()}.TxDecoder())
-	app.SetAnteHandler(n.afterRestart(n.quote.watch(n.queue.admit)))
-	app.SetPostHandler(estimateWeight)
-	app.SetPrepareProposal(n.queue.propose)
-	app.SetProcessProposal(weighProposal)
-	expireGradually(app)
-	checkTransfers(app)
-	registerUpgrades(app)
 
 	if height != latest {
 		return n, app.LoadHeight(height)
@@ -78,68 +89,29 @@ func open(
 	return n, app.WasmKeeper.InitializePinnedCodes(app.NewUncachedContext(true, cmtproto.Header{}))
 }
 
+// inOrder runs steps until one fails.
+func inOrder(steps ...sdk.AnteHandler) sdk.AnteHandler {
+	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (_ sdk.Context, err error) {
+		for _, step := range steps {
+			if ctx, err = step(ctx, tx, simulate); err != nil {
+				break
+			}
+		}
+		return ctx, err
+	}
+}
+
 // afterRestart gives admission and simulations the height and time of the last block. Until a restarted node commits
 // one, the SDK assumes the genesis, where all account numbers are 0, so no pause could wait for that first block.
-func (n *node) afterRestart(next sdk.AnteHandler) sdk.AnteHandler {
-	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
-		if ctx.IsCheckTx() && ctx.BlockHeight() == 0 && n.LastBlockHeight() > 0 {
-			last, err := n.CommitMultiStore().(*rootmulti.Store).GetCommitInfo(n.LastBlockHeight())
-			if err != nil {
-				return ctx, err
-			}
-			ctx = ctx.WithBlockHeight(last.Version).WithBlockTime(last.Timestamp)
-		}
-		return next(ctx, tx, simulate)
+func (n *node) afterRestart(ctx sdk.Context, _ sdk.Tx, _ bool) (sdk.Context, error) {
+	if !ctx.IsCheckTx() || ctx.BlockHeight() != 0 || n.LastBlockHeight() == 0 {
+		return ctx, nil
 	}
-}
-
-func (n *node) CheckTx(request *abci.RequestCheckTx) (*abci.ResponseCheckTx, error) {
-	if request.Type == abci.CheckTxType_Recheck {
-		return n.queue.recheck(request.Tx), nil
-	}
-	return n.WasmApp.CheckTx(request)
-}
-
-func (n *node) FinalizeBlock(request *abci.RequestFinalizeBlock) (*abci.ResponseFinalizeBlock, error) {
-	n.queue.remove(request.Txs)
-	response, err := n.WasmApp.FinalizeBlock(request)
-	for _, result := range response.GetTxResults() {
-		result.Log = abridged(result.Log)
-	}
-	return response, err
-}
-
-func (n *node) Commit() (*abci.ResponseCommit, error) {
-	response, err := n.WasmApp.Commit()
+	last, err := n.CommitMultiStore().(*rootmulti.Store).GetCommitInfo(n.LastBlockHeight())
 	if err != nil {
-		return nil, err
+		return ctx, err
 	}
-	ctx := n.GetContextForCheckTx(nil)
-	n.quote.endBlock(blockGas(ctx), n.queue.hasBacklog())
-	n.queue.refresh(ctx)
-	return response, nil
-}
-
-// Query keeps the gas price out of the app's router, which transactions can reach, because it differs between nodes.
-func (n *node) Query(ctx context.Context, request *abci.RequestQuery) (*abci.ResponseQuery, error) {
-	if request.Path != gasPriceQuery && request.Path != gasPricesQuery {
-		return n.WasmApp.Query(ctx, request)
-	}
-	value, err := n.quote.answer(request.Path, request.Data)
-	if err != nil {
-		return sdkerrors.QueryResult(err, false), nil
-	}
-	return &abci.ResponseQuery{Height: n.LastBlockHeight(), Value: value}, nil
-}
-
-func (n *node) RegisterAPIRoutes(server *api.Server, settings serverconfig.APIConfig) {
-	n.quote.serve(server.Router)
-	n.WasmApp.RegisterAPIRoutes(server, settings)
-}
-
-// RegisterTxService protects the query that decodes a stranger's transaction.
-func (n *node) RegisterTxService(context client.Context) {
-	n.WasmApp.RegisterTxService(context.WithTxConfig(weighingFirst{context.TxConfig}))
+	return ctx.WithBlockHeight(last.Version).WithBlockTime(last.Timestamp), nil
 }
 
 // openLatest opens the app for the SDK's commands, whose interface has no room for an error.

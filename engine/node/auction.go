@@ -4,52 +4,43 @@ import (
 	"slices"
 	"time"
 
-	"cosmossdk.io/log"
 	abci "github.com/cometbft/cometbft/abci/types"
 	cmttypes "github.com/cometbft/cometbft/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
+
+	"mars/engine/node/consensus"
 )
 
-// propose fills a block in the order of arrival while everything fits. A crowded block goes to the best bids. After an
-// error or a panic, the SDK proposes CometBFT's choice: the oldest transactions.
-func (q *queue) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (*abci.ResponsePrepareProposal, error) {
-	if len(q.waiting) == 0 {
-		return &abci.ResponsePrepareProposal{}, nil
+// propose fills a block in the order of arrival while everything fits. A crowded block goes to the best bids.
+func (n *node) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (*abci.ResponsePrepareProposal, error) {
+	start, bids, proposal := time.Now(), n.queue.waiting, &abci.ResponsePrepareProposal{}
+	if len(bids) == 0 {
+		return proposal, nil
 	}
-	start := time.Now()
-	// The SDK discards this state.
-	stage := ctx.WithLogger(log.NewNopLogger())
-	// Staking rewards can decide whether a payment succeeds.
-	if _, err := q.app.BeginBlocker(stage); err != nil {
-		return nil, err
+	block := room{consensus.BlockGas(ctx), request.MaxTxBytes}
+	isCrowded := !block.fitsAll(bids)
+	if isCrowded {
+		bids = bestFirst(bids)
 	}
-	block := room{blockGas(ctx), request.MaxTxBytes}
-	if block.fitsAll(q.waiting) {
-		return &abci.ResponsePrepareProposal{Txs: q.fill(stage, block, q.waiting)}, nil
+	err := n.tryBlock(request, ctx.VoteInfos(), func(trial sdk.Context) { proposal.Txs = n.queue.fill(trial, block, bids) })
+	if isCrowded {
+		ctx.Logger().Warn("auctioned a crowded block", "height", request.Height, "waiting", len(bids),
+			"included", len(proposal.Txs), "rehearsal_ms", time.Since(start).Milliseconds())
 	}
-	txs := q.fill(stage, block, bestFirst(q.waiting))
-	ctx.Logger().Warn("auctioned a crowded block", "height", request.Height, "waiting", len(q.waiting),
-		"included", len(txs), "rehearsal_ms", time.Since(start).Milliseconds())
-	return &abci.ResponsePrepareProposal{Txs: txs}, nil
+	return proposal, err
 }
 
-// fill rehearses the block, and takes each bid that pays, and whose gas limit fits into what the earlier ones have left.
-// The rehearsal has the block's state, header and order, so every transaction will use exactly the same gas again. That
-// is why a proposer that runs out of time ends its block, instead of adding bids unseen.
-func (q *queue) fill(stage sdk.Context, left room, bids []*bid) (txs [][]byte) {
+// fill takes each bid that pays, and whose gas limit fits into what the earlier ones have left. The trial run has the
+// block's state, header and order, so every transaction will use exactly the same gas again. That is why a proposer that
+// runs out of time ends its block, instead of adding bids unseen.
+func (q *queue) fill(trial sdk.Context, left room, bids []*bid) (txs [][]byte) {
 	deadline := time.Now().Add(q.timeLimit)
-	heldUp := map[string]bool{} // signers whose earlier bid was left out
 	for _, b := range bids {
-		var used uint64
-		var paid bool
-		if left.fits(b) && !slices.ContainsFunc(b.turns, func(t turn) bool { return heldUp[t.signer] }) {
-			used, paid = q.rehearse(stage, b)
-		}
-		if paid {
-			txs = append(txs, b.bytes)
-			left.take(b, max(used, b.weight))
-		} else {
-			heldUp[b.turns[0].signer] = true
+		if left.fits(b) && q.isTurnOf(trial, b) && q.mayPay(trial, b) {
+			if used, paid := q.try(trial, b); paid {
+				txs = append(txs, b.bytes)
+				left.take(b, max(used, b.weight))
+			}
 		}
 		if time.Now().After(deadline) {
 			break
@@ -58,21 +49,26 @@ func (q *queue) fill(stage sdk.Context, left room, bids []*bid) (txs [][]byte) {
 	return txs
 }
 
-// rehearse runs a bid as the block will.
-func (q *queue) rehearse(stage sdk.Context, b *bid) (gasUsed uint64, paid bool) {
-	ctx, tx, paid := q.charge(stage, b)
-	if !paid {
+// try has the SDK execute a bid as the next transaction of the trial run. One that does not pay leaves no trace.
+func (q *queue) try(trial sdk.Context, b *bid) (gasUsed uint64, paid bool) {
+	meter := trial.BlockGasMeter()
+	before := meter.GasConsumed()
+	// Despite its name, this is no simulation: it calls what FinalizeBlock calls for each transaction.
+	_, _, _ = q.app.SimTxFinalizeBlock(func(sdk.Tx) ([]byte, error) { return b.bytes, nil }, nil)
+	gasUsed = meter.GasConsumed() - before
+	// The SDK takes the fee and the sequences together, whether or not the messages then succeed.
+	if q.isTurnOf(trial, b) {
+		meter.RefundGas(gasUsed, "left out")
 		return 0, false
 	}
-	atomically(ctx, func(branch sdk.Context) error {
-		for _, message := range tx.GetMsgs() {
-			if _, err := q.app.MsgServiceRouter().Handler(message)(branch, message); err != nil {
-				return err
-			}
-		}
-		return nil
+	return gasUsed, true
+}
+
+func (q *queue) isTurnOf(ctx sdk.Context, b *bid) bool {
+	return !slices.ContainsFunc(b.turns, func(t turn) bool {
+		sequence, err := q.app.AccountKeeper.GetSequence(ctx, sdk.AccAddress(t.signer))
+		return err != nil || sequence != t.sequence
 	})
-	return ctx.GasMeter().GasConsumedToLimit(), true
 }
 
 // room is what is left of a block.

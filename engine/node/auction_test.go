@@ -1,14 +1,13 @@
 package main
 
 import (
-	abci "github.com/cometbft/cometbft/abci/types"
-	stakingtypes "github.com/cosmos/cosmos-sdk/x/staking/types"
-	"math/rand"
 	"testing"
 	"time"
 
+	abci "github.com/cometbft/cometbft/abci/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
+	banktypes "github.com/cosmos/cosmos-sdk/x/bank/types"
 	"github.com/stretchr/testify/require"
 )
 
@@ -77,7 +76,7 @@ func TestAQuietBlockHasNothingUnpaid(t *testing.T) {
 
 func TestAProposerThatRunsOutOfTimeEndsItsBlock(t *testing.T) {
 	m := newMarket(t)
-	m.abci.(*node).queue.timeLimit = 0
+	m.node().queue.timeLimit = 0
 	m.send(offer{from: bob})
 	m.send(offer{from: alice, gas: fullBlock, times: 2})
 	m.proposes(m.send(offer{from: guardian}))
@@ -94,44 +93,42 @@ func TestACrowdedBlockIsFilledByUsedGas(t *testing.T) {
 	require.Greater(t, used, int64(fullBlock*0.9))
 }
 
-func TestEveryTransactionUsesTheGasOfItsRehearsal(t *testing.T) {
-	m, random := newMarket(t), rand.New(rand.NewSource(1))
-	q, sequences := m.abci.(*node).queue, map[user]uint64{}
-	contract := m.reflector(alice)
-	require.Equal(t, contract, m.peer.reflector(alice))
+// A new contract stores the gas that its block has used so far, so its own gas depends on that.
+func TestTheTrialRunHasTheBlocksGasToTheLastUnit(t *testing.T) {
+	const lent = funds - 30_000
+	run := func(gas uint64) []*abci.ExecTxResult {
+		m := newMarket(t)
+		require.Equal(t, m.reflector(alice), m.peer.reflector(alice))
+		m.commit()
+		loan := sdk.NewCoins(sdk.NewInt64Coin("uxms", lent))
+		m.send(offer{from: alice, messages: []sdk.Msg{banktypes.NewMsgSend(alice.address(), bob.address(), loan)}})
+		repay := banktypes.NewMsgSend(bob.address(), alice.address(), loan)
+		m.send(offer{from: bob, gas: gas, fee: "50000uxms", messages: []sdk.Msg{instantiate(bob.address()), repay}})
+		m.send(offer{from: alice, sequence: 1}) // needs the repayment for its fee
+		return m.commit(m.proposal()...)
+	}
+	needed := uint64(run(400_000)[1].GasUsed)
+	require.Len(t, run(needed), 3)
+	short := run(needed - 1)
+	require.Contains(t, short[1].Log, "out of gas")
+	require.Len(t, short, 2)
+}
+
+func TestABidThatFailsItsChecksLeavesNoTraceInTheTrialRun(t *testing.T) {
+	m := newMarket(t)
+	m.send(offer{from: alice, times: 2, memo: "too long from now on"})
+	whole := m.send(offer{from: bob, gas: fullBlock})
 	for _, c := range []*chain{m.chain, m.peer} {
-		require.NoError(t, c.BankKeeper.SendCoins(c.state(), holder, bob.address(), coins(t, "100000stake")))
+		params := c.AccountKeeper.GetParams(c.state())
+		params.MaxMemoCharacters = 1
+		require.NoError(t, c.AccountKeeper.Params.Set(c.state(), params))
 	}
-	m.commit()
-	var rehearsed []sdk.Context
-	rules := q.ante
-	q.ante = func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
-		ctx, err := rules(ctx, tx, simulate)
-		if ctx.ExecMode() == sdk.ExecModePrepareProposal {
-			rehearsed = append(rehearsed, ctx)
-		}
-		return ctx, err
-	}
-	for range 10 {
-		for range 8 {
-			offers := []offer{
-				{from: alice, messages: []sdk.Msg{reflected(alice.address(), contract, payOut(coins(t, "1junk")))}},
-				{from: bob, messages: []sdk.Msg{stakingtypes.NewMsgDelegate(bob.address().String(), validator.String(), sdk.NewInt64Coin("stake", 999))}},
-				{from: carol, messages: carol.burns(10_000 + random.Intn(400_000))},
-				{from: carol, messages: []sdk.Msg{carol.pays(funds)}},
-			}
-			o := offers[random.Intn(len(offers))]
-			o.sequence, o.gas, o.times = sequences[o.from], 300_000, 1+random.Float64()
-			m.send(o)
-			sequences[o.from]++
-		}
-		rehearsed = nil
-		results := m.commit(m.proposal()...)
-		require.Len(t, rehearsed, len(results))
-		for i, result := range results {
-			require.EqualValues(t, result.GasUsed, rehearsed[i].GasMeter().GasConsumed())
-		}
-	}
+	m.proposes(whole)
+}
+
+// The trial run tells from a bid's sequences whether it has paid.
+func TestEveryTransactionTakesASequence(t *testing.T) {
+	require.False(t, launch(t, ours).AccountKeeper.UnorderedTransactionsEnabled())
 }
 
 func TestATransactionThatMayNotFitItsBlockPaysNothing(t *testing.T) {

@@ -185,11 +185,11 @@ func (b *bench) fullBlock(l load) float64 {
 	// share checks a result, and returns the part of a block that its transaction takes.
 	share := func(tx []byte, result *abci.ExecTxResult) float64 {
 		require.True(b.t, result.IsOK() == (l.fails == "") && strings.Contains(result.Log, l.fails), "%s: %.500s", l.name, result.Log)
-		gas := max(must(weighTx(tx)).weight(), uint64(result.GasUsed))
+		gas := max(must(b.Weigh(tx)).Total(), uint64(result.GasUsed))
 		return max(float64(gas)/float64(limits.MaxGas), float64(len(tx))/float64(limits.MaxBytes))
 	}
 	sample := b.sign(l, 0, uint64(limits.MaxGas))
-	_, err := weighTx(sample)
+	_, err := b.Weigh(sample)
 	require.NoError(b.t, err, l.name)
 	b.run()
 	each := share(sample, b.run(sample)[0])

@@ -8,9 +8,11 @@ import (
 
 	"cosmossdk.io/log"
 	"cosmossdk.io/math"
+	"cosmossdk.io/store"
 	wasmd "github.com/CosmWasm/wasmd/app"
 	abci "github.com/cometbft/cometbft/abci/types"
 	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
+	cmttypes "github.com/cometbft/cometbft/types"
 	dbm "github.com/cosmos/cosmos-db"
 	"github.com/cosmos/cosmos-sdk/baseapp"
 	"github.com/cosmos/cosmos-sdk/crypto/keys/ed25519"
@@ -31,12 +33,12 @@ const (
 )
 
 var (
-	key       = secp256k1.GenPrivKeyFromSecret([]byte("holder"))
-	consensus = ed25519.GenPrivKeyFromSecret([]byte("validator")).PubKey()
+	key     = secp256k1.GenPrivKeyFromSecret([]byte("holder"))
+	voteKey = ed25519.GenPrivKeyFromSecret([]byte("validator")).PubKey()
 	// The holder has all coins, and operates the only validator.
 	holder    = sdk.AccAddress(key.PubKey().Address())
 	validator = sdk.ValAddress(holder)
-	vote      = abci.VoteInfo{Validator: abci.Validator{Address: consensus.Address(), Power: 7}, BlockIdFlag: cmtproto.BlockIDFlagCommit}
+	vote      = abci.VoteInfo{Validator: abci.Validator{Address: voteKey.Address(), Power: 7}, BlockIdFlag: cmtproto.BlockIDFlagCommit}
 )
 
 // chain is an app without consensus. Its blocks hold whatever a test proposes, as a dishonest validator's could.
@@ -56,8 +58,10 @@ func oursWith(settings sims.AppOptionsMap) program {
 	return func(t *testing.T, db dbm.DB) (*wasmd.WasmApp, servertypes.ABCI) {
 		settings["home"] = t.TempDir()
 		prices, _ := settings["minimum-gas-prices"].(string)
-		app, err := open(log.NewNopLogger(), db, nil, latest, settings, baseapp.SetChainID(chainID), baseapp.SetMinGasPrices(prices))
+		app, err := open(log.NewNopLogger(), db, nil, latest, settings, baseapp.SetChainID(chainID), baseapp.SetMinGasPrices(prices),
+			baseapp.SetInterBlockCache(store.NewCommitKVStoreCacheManager()))
 		require.NoError(t, err)
+		t.Cleanup(app.abortExecution)
 		return app.WasmApp, app
 	}
 }
@@ -75,6 +79,14 @@ func (c *chain) run(start program) {
 	c.WasmApp, c.abci = start(c.t, c.db)
 }
 
+func (c *chain) node() *node {
+	return c.abci.(*node)
+}
+
+func (c *chain) weight(tx []byte) uint64 {
+	return must(c.node().Weigh(tx)).Total()
+}
+
 func coins(t *testing.T, text string) sdk.Coins {
 	parsed, err := sdk.ParseCoinsNormalized(text)
 	require.NoError(t, err)
@@ -83,7 +95,11 @@ func coins(t *testing.T, text string) sdk.Coins {
 
 // launch starts a chain with these fee coins.
 func launch(t *testing.T, start program, listed ...string) *chain {
-	c := &chain{t: t, db: dbm.NewMemDB()}
+	return launchOn(t, dbm.NewMemDB(), start, listed...)
+}
+
+func launchOn(t *testing.T, db dbm.DB, start program, listed ...string) *chain {
+	c := &chain{t: t, db: db}
 	c.run(start)
 	codec, genesis := c.AppCodec(), c.DefaultGenesis()
 
@@ -102,7 +118,7 @@ func launch(t *testing.T, start program, listed ...string) *chain {
 		"goal_bonded": "0.67", "blocks_per_year": "1"}}`)
 
 	tenth := math.LegacyNewDecWithPrec(1, 1)
-	create, err := stakingtypes.NewMsgCreateValidator(validator.String(), consensus, sdk.NewInt64Coin("stake", 7_000_000),
+	create, err := stakingtypes.NewMsgCreateValidator(validator.String(), voteKey, sdk.NewInt64Coin("stake", 7_000_000),
 		stakingtypes.Description{Moniker: "only"}, stakingtypes.NewCommissionRates(tenth, tenth, tenth), math.OneInt())
 	require.NoError(t, err)
 	gentxs := genutiltypes.NewGenesisStateFromTx(c.TxConfig().TxJSONEncoder(), []sdk.Tx{c.signAt(0, nil, create)})
@@ -110,7 +126,7 @@ func launch(t *testing.T, start program, listed ...string) *chain {
 
 	state, err := json.Marshal(genesis)
 	require.NoError(t, err)
-	_, err = c.InitChain(&abci.RequestInitChain{ChainId: chainID, ConsensusParams: sims.DefaultConsensusParams, AppStateBytes: state})
+	_, err = c.abci.InitChain(&abci.RequestInitChain{ChainId: chainID, ConsensusParams: sims.DefaultConsensusParams, AppStateBytes: state})
 	require.NoError(t, err)
 	c.block()
 	return c
@@ -143,7 +159,8 @@ func (c *chain) payment(fee sdk.Coins) []byte {
 func (c *chain) finalize(txs ...[]byte) (*abci.ResponseFinalizeBlock, error) {
 	height := c.LastBlockHeight() + 1
 	return c.abci.FinalizeBlock(&abci.RequestFinalizeBlock{
-		Height: height, Time: time.Unix(height, 0), Txs: txs, DecidedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
+		Hash: cmttypes.ToTxs(txs).Hash(), Height: height, Time: time.Unix(height, 0), Txs: txs,
+		DecidedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
 	})
 }
 

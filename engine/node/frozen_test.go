@@ -19,6 +19,8 @@ import (
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"mars/engine/node/consensus"
 )
 
 // Each upgrade plan has a file with the rules that it brings. A released plan's file never changes.
@@ -34,7 +36,7 @@ func TestTheRulesAreThoseOfTheLastPlan(t *testing.T) {
 		[]string{"", "# Transactions: name | hash | weight | gas | result | hash of its data and events | app hash"}, c.runFixedTransactions(),
 	), "\n") + "\n"
 
-	file := frozenFile("limits")
+	file := frozenFile(consensus.LastPlan)
 	frozen, err := os.ReadFile(file)
 	if os.IsNotExist(err) {
 		require.NoError(t, os.WriteFile(file, []byte(rules), 0o644))
@@ -44,11 +46,19 @@ func TestTheRulesAreThoseOfTheLastPlan(t *testing.T) {
 	require.Equal(t, string(frozen), rules, "consensus has changed, which needs a new plan (docs/operate/node.md)")
 }
 
+func TestThePlanWeightsChangesOnlyAminoSignaturesAndForeignTypes(t *testing.T) {
+	before, after := string(must(os.ReadFile(frozenFile("limits")))), string(must(os.ReadFile(frozenFile("weights"))))
+	for line := range strings.Lines(before) {
+		isAffected := strings.Contains(line, "multisig") || strings.Contains(line, "foreign type")
+		require.Equal(t, isAffected, !strings.Contains(after, line), line)
+	}
+}
+
 // figures reads the rules' constants and tables from their source, so that a new one cannot be missed.
 func figures() (lines []string) {
-	for _, file := range strings.Fields("contracts.go grants.go limits.go packets.go takeover.go transfers.go upgrades.go weight.go") {
+	for _, file := range must(filepath.Glob("consensus/*.go")) {
 		ast.Inspect(must(parser.ParseFile(token.NewFileSet(), file, nil, 0)), func(node ast.Node) bool {
-			if spec, ok := node.(*ast.ValueSpec); ok && len(spec.Values) == 1 && spec.Names[0].Name != "maxLogBytes" {
+			if spec, ok := node.(*ast.ValueSpec); ok && len(spec.Values) == 1 {
 				name := spec.Names[0].Name
 				lines = append(lines, literals(strings.ToLower(name[:1])+name[1:], spec.Values[0])...)
 			}
@@ -112,19 +122,24 @@ func (c *chain) describeTypes() string {
 	return fmt.Sprintf("%d messages and fields, with the hash %.8x", len(found), hash.Sum(nil))
 }
 
+// bench signs the benchmark's loads for a test.
+func (c *chain) bench() *bench {
+	return &bench{node: c.node(), t: c.t, now: time.Unix(1_000, 0).UTC(), one: holder, seven: sdk.AccAddress(sevenKeys.Address())}
+}
+
 // runFixedTransactions executes one transaction of each load. wasmd's test contract stands in for ours, which can change
 // without a plan.
 func (c *chain) runFixedTransactions() (lines []string) {
-	b := &bench{node: c.abci.(*node), t: c.t, now: time.Unix(1_000, 0).UTC(), one: holder, seven: sdk.AccAddress(sevenKeys.Address())}
+	b := c.bench()
 	contract := must(newReflector(b.state(), &b.WasmKeeper, b.one))
 	b.contracts = map[string]struct{ Address string }{"usdm": {contract.String()}, "treasury": {contract.String()}}
-	for _, account := range []sdk.AccAddress{b.one, b.seven, contract} {
-		b.fund(account)
-	}
+	b.fund(b.one)
+	b.fund(b.seven)
+	b.fund(contract)
 	for _, l := range slices.Concat(b.accountLoads(), b.contractLoads(), b.ibcLoads(), b.ruleLoads(contract)) {
 		tx, weight := b.sign(l, 0, 20_000_000), "refused"
-		if weighed, err := weighTx(tx); err == nil {
-			weight = fmt.Sprint(weighed.weight())
+		if weighed, err := b.Weigh(tx); err == nil {
+			weight = fmt.Sprint(weighed.Total())
 		}
 		b.now = b.now.Add(time.Millisecond)
 		block := must(b.FinalizeBlock(&abci.RequestFinalizeBlock{Height: b.LastBlockHeight() + 1, Time: b.now, Txs: [][]byte{tx}}))

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -25,6 +26,16 @@ import (
 	ics23 "github.com/cosmos/ics23/go"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"mars/engine/node/consensus"
+)
+
+// The tests do not take these from the rules, which they check.
+const (
+	txWeight    = 10_000
+	maxEntries  = 2_000
+	maxExpiries = 50
+	compileGas  = 10
 )
 
 func TestEveryMessageTypeHasBeenExamined(t *testing.T) {
@@ -33,7 +44,7 @@ func TestEveryMessageTypeHasBeenExamined(t *testing.T) {
 		if words := strings.Fields(line); len(words) > 0 && words[0] != "#" {
 			for _, name := range words[2:] {
 				url := "/" + words[1] + ".Msg" + name
-				require.Equal(t, words[0] == "disabled", isDisabled(url), url)
+				require.Equal(t, words[0] == "disabled", consensus.IsDisabled(url), url)
 				examined = append(examined, url)
 			}
 		}
@@ -42,33 +53,12 @@ func TestEveryMessageTypeHasBeenExamined(t *testing.T) {
 	require.ElementsMatch(t, examined, known, "find what bounds a new message's work, and add it to testdata/messages.txt")
 }
 
-func TestTheScaleSeesEveryFieldThatTheAppDecodes(t *testing.T) {
-	seen := map[protoreflect.FullName]bool{}
-	var visit func(protoreflect.MessageDescriptor)
-	visit = func(message protoreflect.MessageDescriptor) {
-		if message == nil || seen[message.FullName()] {
-			return
-		}
-		require.False(t, message.IsPlaceholder(), message.FullName())
-		seen[message.FullName()] = true
-		for i := range message.Fields().Len() {
-			seen[message.Fields().Get(i).FullName()] = true
-			visit(message.Fields().Get(i).Message())
-		}
-	}
-	registry := launch(t, ours).InterfaceRegistry()
-	for _, kind := range registry.ListAllInterfaces() {
-		for _, url := range registry.ListImplementations(kind) {
-			found, err := proto.HybridResolver.FindDescriptorByName(protoreflect.FullName(url[1:]))
-			require.NoError(t, err, url)
-			visit(found.(protoreflect.MessageDescriptor))
-		}
-	}
-	for name := range extraWeights {
-		require.True(t, seen[name], name)
-	}
-	for name := range maxBytes {
-		require.True(t, seen[name], name)
+func TestTheRulesNameOnlyFieldsThatExist(t *testing.T) {
+	decoded := launch(t, ours).decodedTypes()
+	names := regexp.MustCompile(`"((?:cosmos|ibc|tendermint)\.[\w.]+)"`).FindAllSubmatch(must(os.ReadFile("consensus/weight.go")), -1)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		require.NotNil(t, decoded[protoreflect.FullName(name[1])], "%s", name[1])
 	}
 }
 
@@ -116,18 +106,18 @@ func TestTheLimitsHoldWhereverAMessageStands(t *testing.T) {
 	require.Contains(t, result.Log, "out of gas in location: weight")
 }
 
-func TestOnlyTheStructureOfJSONHasWeight(t *testing.T) {
-	require.EqualValues(t, jsonGroupWeight+3*jsonValueWeight, jsonWeight([]byte(` {"1e1,\"[":true,"\\":1.5}`)))
-	require.EqualValues(t, jsonGroupWeight+jsonValueWeight+exponentWeight, jsonWeight([]byte(`["\\",1E1]`)))
-	require.Zero(t, jsonWeight([]byte(`invoice 1e1, [2]`)))
-	require.NoError(t, checkMemo("[refund] "+strings.Repeat("1e", 100)))
+func TestATransferWeighsWhatItsEventWillStore(t *testing.T) {
+	c := launch(t, ours)
+	require.Greater(t, c.weight(c.sign(nil, &transfertypes.MsgTransfer{Memo: strings.Repeat("<", 1000)})), uint64(100_000))
 }
 
-func TestATransferWeighsWhatItsEventWillStore(t *testing.T) {
-	var s scale
-	transfer := packed(&transfertypes.MsgTransfer{Memo: strings.Repeat("<", 1000)})
-	require.NoError(t, s.addAny(transfer.TypeUrl, transfer.Value, 0))
-	require.Greater(t, s.weight(), uint64(100_000))
+func TestATypeOfAnotherLibraryWeighsLikeAnUnknownOne(t *testing.T) {
+	c := launch(t, ours)
+	weight := func(url string) uint64 {
+		return c.weight(field(1, field(1, field(1, []byte(url)), field(2, bytes.Repeat(field(1), 200)))))
+	}
+	must(proto.HybridResolver.FindDescriptorByName("google.rpc.DebugInfo"))
+	require.Equal(t, weight("/google.rpc.DebugInfx"), weight("/google.rpc.DebugInfo"))
 }
 
 func TestOrdinaryTransactionsUseMoreGasThanTheyWeigh(t *testing.T) {
@@ -137,7 +127,7 @@ func TestOrdinaryTransactionsUseMoreGasThanTheyWeigh(t *testing.T) {
 		tx := m.send(offer{from: alice, sequence: uint64(sequence), gas: fullBlock, messages: messages, mode: signing.SignMode_SIGN_MODE_LEGACY_AMINO_JSON})
 		result := m.proposes(tx)[0]
 		require.Zero(t, result.Code, result.Log)
-		require.Less(t, must(weighTx(tx)).weight(), uint64(result.GasUsed))
+		require.Less(t, m.weight(tx), uint64(result.GasUsed))
 	}
 }
 
@@ -161,7 +151,7 @@ func TestAHeavyTransactionPaysForItsWeightAndTakesThatRoom(t *testing.T) {
 func TestAnErrorThatQuotesItsMessageIsPaidForAndAbridged(t *testing.T) {
 	c := launch(t, ours)
 	tx := c.sign(nil, nested(holder, 8, execute(holder, holder, `"`+strings.Repeat("é", 5_000)+`"`)))
-	require.Greater(t, must(weighTx(tx)).weight(), uint64(800_000))
+	require.Greater(t, c.weight(tx), uint64(800_000))
 	log := c.block(tx)[0].Log
 	require.LessOrEqual(t, len(log), maxLogBytes+len("…"))
 	require.Regexp(t, "^failed to execute message.*….*no such contract", log)
@@ -178,7 +168,7 @@ func TestAnUploadPaysForItsUncompressedSize(t *testing.T) {
 	code := testdata.HackatomContractWasm()
 	upload := &wasmtypes.MsgStoreCode{Sender: holder.String(), WASMByteCode: must(ioutils.GzipIt(code))}
 	estimate := func(c *chain) uint64 {
-		gas, _, err := c.Simulate(c.sign(nil, upload))
+		gas, _, err := c.Simulate(c.sign(coins(t, "1uxms"), upload))
 		require.NoError(t, err)
 		return gas.GasUsed
 	}

@@ -1,8 +1,8 @@
 // Command marschaind is the node of the Mars chain, and the client of its validators and multisig signers.
 //
-// It runs wasmd's app, and adds rules of consensus for fees, signatures, transfers and the work of a block, the upgrade
-// plans that introduce them, and an auction of crowded blocks. engine/build sets the address prefix, the home folder
-// and the version when it links the program.
+// It runs wasmd's app with the rules of the package consensus. This package has what each node may decide for itself:
+// its mempool, how it fills and when it executes a block, the gas price and estimates. engine/build sets the address
+// prefix, the home folder and the version when it links the program.
 package main
 
 import (

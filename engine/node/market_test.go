@@ -10,6 +10,7 @@ import (
 	"time"
 
 	abci "github.com/cometbft/cometbft/abci/types"
+	cmttypes "github.com/cometbft/cometbft/types"
 	clienttx "github.com/cosmos/cosmos-sdk/client/tx"
 	"github.com/cosmos/cosmos-sdk/crypto/keys/secp256k1"
 	"github.com/cosmos/cosmos-sdk/testutil/sims"
@@ -135,19 +136,29 @@ func (m *market) send(o offer) []byte {
 	return tx
 }
 
+// proposal returns the node's next block, and has the node vote for it.
 func (m *market) proposal() [][]byte {
+	txs := m.prepare()
+	require.True(m.t, m.votesFor(txs...))
+	return txs
+}
+
+func (m *market) prepare() [][]byte {
 	height := m.LastBlockHeight() + 1
 	response, err := m.abci.PrepareProposal(&abci.RequestPrepareProposal{
 		Height: height, Time: time.Unix(height, 0), MaxTxBytes: 1 << 20,
 		LocalLastCommit: abci.ExtendedCommitInfo{Votes: []abci.ExtendedVoteInfo{{Validator: vote.Validator, BlockIdFlag: vote.BlockIdFlag}}},
 	})
 	require.NoError(m.t, err)
-	require.True(m.t, m.votesFor(response.Txs...))
 	return response.Txs
 }
 
 func (m *market) votesFor(txs ...[]byte) bool {
-	response, err := m.abci.ProcessProposal(&abci.RequestProcessProposal{Height: m.LastBlockHeight() + 1, Txs: txs})
+	height := m.LastBlockHeight() + 1
+	response, err := m.abci.ProcessProposal(&abci.RequestProcessProposal{
+		Hash: cmttypes.ToTxs(txs).Hash(), Height: height, Time: time.Unix(height, 0), Txs: txs,
+		ProposedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
+	})
 	require.NoError(m.t, err)
 	return response.IsAccepted()
 }
@@ -160,11 +171,14 @@ func (m *market) proposes(txs ...[]byte) []*abci.ExecTxResult {
 }
 
 func (m *market) commit(txs ...[]byte) []*abci.ExecTxResult {
-	results := m.block(txs...)
-	for i, expected := range m.peer.block(txs...) {
-		require.Equal(m.t, expected.Code, results[i].Code)
-		require.Equal(m.t, expected.GasUsed, results[i].GasUsed)
+	block, expected := must(m.finalize(txs...)), must(m.peer.finalize(txs...))
+	require.Len(m.t, block.TxResults, len(txs))
+	for i, result := range block.TxResults {
+		expected.TxResults[i].Log = result.Log // is not consensus
 	}
+	require.Equal(m.t, expected, block)
+	must(m.abci.Commit())
+	must(m.peer.abci.Commit())
 	require.Equal(m.t, m.peer.LastCommitID(), m.LastCommitID())
 	m.mempool = slices.DeleteFunc(m.mempool, func(tx []byte) bool {
 		if slices.ContainsFunc(txs, func(included []byte) bool { return bytes.Equal(tx, included) }) {
@@ -174,7 +188,7 @@ func (m *market) commit(txs ...[]byte) []*abci.ExecTxResult {
 		require.NoError(m.t, err)
 		return response.IsErr()
 	})
-	return results
+	return block.TxResults
 }
 
 // forged returns a transaction with a wrong signature.

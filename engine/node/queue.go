@@ -5,12 +5,13 @@ import (
 	"slices"
 	"time"
 
-	wasmd "github.com/CosmWasm/wasmd/app"
 	abci "github.com/cometbft/cometbft/abci/types"
 	cmttypes "github.com/cometbft/cometbft/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
 	"github.com/cosmos/cosmos-sdk/x/auth/signing"
+
+	"mars/engine/node/consensus"
 )
 
 // maxWait is how many blocks a transaction may wait. Until it is gone, it holds up its signers' later ones.
@@ -20,12 +21,12 @@ const maxWait = 10
 const placeWeight = 40_000
 
 // queue decides which transactions stay in CometBFT's mempool, and in which order. CometBFT itself would show a
-// proposer only the oldest. None of this is consensus.
+// proposer only the oldest.
 //
-// It needs no lock, because CometBFT makes one call at a time, and simulations leave it alone.
+// It needs no lock, because CometBFT makes one call at a time, and simulations and executing blocks leave it alone.
 type queue struct {
 	queueSettings
-	app  *wasmd.WasmApp
+	app  *consensus.App
 	ante sdk.AnteHandler // the chain's rules, without the queue
 
 	waiting []*bid // oldest first
@@ -35,11 +36,11 @@ type queue struct {
 	taken   int           // places in CometBFT's mempool, which keeps replaced bids until the next block
 }
 
-func newQueue(settings queueSettings, app *wasmd.WasmApp, ante sdk.AnteHandler) *queue {
+func newQueue(settings queueSettings, app *consensus.App, ante sdk.AnteHandler) *queue {
 	return &queue{queueSettings: settings, app: app, ante: ante, byKey: map[cmttypes.TxKey]*bid{}, byTurn: map[turn]*bid{}}
 }
 
-// admit is the app's ante handler. It queues the transactions that enter the mempool, and passes on all others.
+// admit applies the chain's rules to every transaction, and queues those that enter the mempool.
 func (q *queue) admit(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
 	signed, ok := tx.(signing.Tx)
 	if !ok || simulate || !ctx.IsCheckTx() {
@@ -58,7 +59,7 @@ func (q *queue) admit(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, e
 		return ctx, err
 	}
 	if q.ranking == nil {
-		q.ranking = newRanking(q.queueSettings, blockGas(ctx), nil)
+		q.ranking = newRanking(q.queueSettings, consensus.BlockGas(ctx), nil)
 	}
 	if err := q.checkRoom(b, q.ranking.next(b)); err != nil && !q.ranking.reserves(b) {
 		return ctx, err
@@ -73,11 +74,12 @@ func (q *queue) check(ctx sdk.Context, b *bid, tx signing.Tx) (sdk.Context, erro
 	if err != nil {
 		return ctx, err
 	}
-	b.payer, b.source, b.fee, b.weight = string(tx.FeePayer()), tx.FeeGranter(), tx.GetFee(), scaleOf(ctx).weight()
+	weight := consensus.WeightOf(ctx)
+	b.payer, b.source, b.fee, b.weight = string(tx.FeePayer()), tx.FeeGranter(), tx.GetFee(), weight.Total()
 	if b.source == nil {
 		b.source = tx.FeePayer()
 	}
-	b.places = 1 + max(len(b.bytes)/q.placeBytes, int(scaleOf(ctx).shape/placeWeight))
+	b.places = 1 + max(len(b.bytes)/q.placeBytes, int(weight.Decoding()/placeWeight))
 	return ctx, nil
 }
 
@@ -129,12 +131,12 @@ func (q *queue) refresh(ctx sdk.Context) {
 		if b.age >= maxWait || !b.reserved && (b.places > places || time.Now().After(deadline)) {
 			continue
 		}
-		if _, _, stays[b] = q.charge(ctx.WithIsReCheckTx(true), b); stays[b] && !b.reserved {
+		if stays[b] = q.mayPay(ctx, b) && q.charge(ctx, b); stays[b] && !b.reserved {
 			places -= b.places
 		}
 	}
 	before := q.waiting
-	q.waiting, q.taken, q.ranking = nil, 0, newRanking(q.queueSettings, blockGas(ctx), nil)
+	q.waiting, q.taken, q.ranking = nil, 0, newRanking(q.queueSettings, consensus.BlockGas(ctx), nil)
 	clear(q.byKey)
 	clear(q.byTurn)
 	for _, b := range before {
@@ -154,38 +156,26 @@ func (q *queue) recheck(tx cmttypes.Tx) *abci.ResponseCheckTx {
 	return sdkerrors.ResponseCheckTxWithEvents(err, 0, 0, nil, false)
 }
 
-// charge takes a bid's fee and sequences from a state, and returns the context for its messages.
-func (q *queue) charge(ctx sdk.Context, b *bid) (next sdk.Context, tx sdk.Tx, paid bool) {
-	// The rules would find this too, but only after decoding, which can take far longer.
+// mayPay finds what the chain's checks would, but without decoding, which can take far longer.
+func (q *queue) mayPay(ctx sdk.Context, b *bid) bool {
 	lacks := func(coin sdk.Coin) bool {
 		return !coin.IsNil() && coin.IsPositive() && !q.app.BankKeeper.HasBalance(ctx, b.source, coin)
 	}
-	if b.expiry.Unix() > 0 && b.expiry.Before(ctx.BlockTime()) || slices.ContainsFunc(b.fee, lacks) {
-		return ctx, nil, false
-	}
-	paid = atomically(ctx.WithTxBytes(b.bytes), func(branch sdk.Context) (err error) {
-		if tx, err = q.app.TxConfig().TxDecoder()(b.bytes); err == nil {
-			next, err = q.ante(branch, tx, false)
-		}
-		return err
-	})
-	return next.WithMultiStore(ctx.MultiStore()), tx, paid
+	hasExpired := b.expiry.Unix() > 0 && b.expiry.Before(ctx.BlockTime())
+	return !hasExpired && !slices.ContainsFunc(b.fee, lacks)
 }
 
-// atomically keeps the writes of a step, unless it fails or panics, as it does when it runs out of gas.
-func atomically(ctx sdk.Context, step func(sdk.Context) error) (succeeded bool) {
+// charge takes a bid's fee and sequences from the mempool's state, unless a check fails or panics.
+func (q *queue) charge(ctx sdk.Context, b *bid) (paid bool) {
 	defer func() { _ = recover() }()
-	branch := ctx.MultiStore().CacheMultiStore()
-	if step(ctx.WithMultiStore(branch).WithEventManager(sdk.NewEventManager())) != nil {
+	tx, err := q.app.TxConfig().TxDecoder()(b.bytes)
+	if err != nil {
 		return false
 	}
-	branch.Write()
-	return true
-}
-
-func blockGas(ctx sdk.Context) uint64 {
-	if block := ctx.ConsensusParams().Block; block != nil && block.MaxGas > 0 {
-		return uint64(block.MaxGas)
+	branch, write := ctx.WithIsReCheckTx(true).WithTxBytes(b.bytes).WithEventManager(sdk.NewEventManager()).CacheContext()
+	if _, err := q.ante(branch, tx, false); err != nil {
+		return false
 	}
-	return math.MaxInt64
+	write()
+	return true
 }

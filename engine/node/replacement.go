@@ -9,6 +9,8 @@ import (
 	"github.com/cosmos/cosmos-sdk/x/auth/signing"
 	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"mars/engine/node/consensus"
 )
 
 // minRaise is the 10% by which a replacement must raise the gas price, less what rounding can take.
@@ -35,10 +37,14 @@ type purpose [sha256.Size]byte
 
 func purposeOf(tx signing.Tx) purpose {
 	parts := protowire.AppendString(nil, tx.GetMemo())
-	for _, message := range tx.(interface{ GetProtoTx() *txtypes.Tx }).GetProtoTx().Body.Messages {
+	for _, message := range protoOf(tx).Body.Messages {
 		parts = protowire.AppendBytes(protowire.AppendString(parts, message.TypeUrl), message.Value)
 	}
 	return sha256.Sum256(parts)
+}
+
+func protoOf(tx sdk.Tx) *txtypes.Tx {
+	return tx.(interface{ GetProtoTx() *txtypes.Tx }).GetProtoTx()
 }
 
 // replace checks a bid as if the old one had never come, and puts it in its place. After an error, the SDK discards
@@ -62,13 +68,13 @@ func (q *queue) replace(ctx sdk.Context, old, b *bid, tx signing.Tx) (sdk.Contex
 	}
 
 	position := slices.Index(q.waiting, old)
-	rank := newRanking(q.queueSettings, blockGas(ctx), q.waiting[:position]).next(b)
+	rank := newRanking(q.queueSettings, consensus.BlockGas(ctx), q.waiting[:position]).next(b)
 	// A payer's share does not limit its replacements, so they get no reserved room.
 	if err := q.checkRoom(b, min(rank, b.price)); err != nil {
 		return checked, err
 	}
 	q.waiting[position] = b
-	q.ranking = newRanking(q.queueSettings, blockGas(ctx), q.waiting)
+	q.ranking = newRanking(q.queueSettings, consensus.BlockGas(ctx), q.waiting)
 	delete(q.byKey, old.key)
 	q.index(b)
 	return checked, nil

@@ -79,6 +79,8 @@ func cometDefaults() *cmtconfig.Config {
 	settings.Consensus.TimeoutCommit = time.Second
 	// Sixteen full blocks.
 	settings.Mempool.MaxTxsBytes = 64 << 20
+	// The size of the batches that CosmJS sends.
+	settings.RPC.MaxRequestBatchSize = 20
 	return settings
 }
 
@@ -100,7 +102,7 @@ type queueSettings struct {
 	places       int // in CometBFT's mempool
 	placeBytes   int // a longer transaction takes several places
 
-	timeLimit time.Duration // for a rehearsal or a recheck: half of what other validators wait for a proposal
+	timeLimit time.Duration // for a trial run or a recheck: half of what other validators wait for a proposal
 }
 
 func readQueueSettings(settings servertypes.AppOptions) (q queueSettings, err error) {

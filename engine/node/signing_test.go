@@ -9,7 +9,6 @@ import (
 	"github.com/cosmos/cosmos-sdk/x/authz"
 	gov "github.com/cosmos/cosmos-sdk/x/gov/types/v1"
 	"github.com/stretchr/testify/require"
-	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
 func (m *market) inAmino(message sdk.Msg) []byte {
@@ -39,27 +38,7 @@ func TestASignatureCoversWhoMayUpload(t *testing.T) {
 }
 
 func TestNoTypeHasFieldsThatAminoWouldOmit(t *testing.T) {
-	registry := launch(t, ours).InterfaceRegistry()
-	seen := map[protoreflect.MessageDescriptor]bool{}
-	var visit func(protoreflect.MessageDescriptor)
-	visit = func(message protoreflect.MessageDescriptor) {
-		if message == nil || seen[message] {
-			return
-		}
-		seen[message] = true
-		require.False(t, message.IsPlaceholder(), message.FullName())
-		for i := range message.Fields().Len() {
-			visit(message.Fields().Get(i).Message())
-		}
-	}
-	for _, name := range registry.ListAllInterfaces() {
-		for _, url := range registry.ListImplementations(name) {
-			descriptor, err := registry.FindDescriptorByName(protoreflect.FullName(url[1:]))
-			require.NoError(t, err, url)
-			visit(descriptor.(protoreflect.MessageDescriptor))
-		}
-	}
-	require.Greater(t, len(seen), 124)
+	require.Greater(t, len(launch(t, ours).decodedTypes()), 1_000)
 }
 
 func TestAContractMessageHasNothingThatAminoWouldOmit(t *testing.T) {

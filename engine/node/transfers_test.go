@@ -76,7 +76,7 @@ func TestAHeavyPacketIsRefundedAndDoesNotFailItsBatch(t *testing.T) {
 	} {
 		data.Amount, data.Sender, data.Receiver = cmp.Or(data.Amount, "1"), holder.String(), holder.String()
 		relay := &channeltypes.MsgRecvPacket{Packet: channeltypes.Packet{Data: data.GetBytes()}}
-		require.Less(t, must(weighTx(c.sign(nil, relay))).weight(), uint64(100_000))
+		require.Less(t, c.weight(c.sign(nil, relay)), uint64(100_000))
 		for _, receives := range []func(sdk.Context, []byte) bool{c.receives, c.receivesOverV2} {
 			ctx := c.state()
 			require.False(t, receives(ctx, data.GetBytes()))

@@ -3,6 +3,7 @@ package main
 import (
 	"testing"
 
+	"cosmossdk.io/math"
 	upgradetypes "cosmossdk.io/x/upgrade/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
@@ -10,6 +11,8 @@ import (
 	pooltypes "github.com/cosmos/cosmos-sdk/x/protocolpool/types"
 	stakingtypes "github.com/cosmos/cosmos-sdk/x/staking/types"
 	"github.com/stretchr/testify/require"
+
+	"mars/engine/node/consensus"
 )
 
 const pollutedFee = "1001junk,1001scrap,1001uusdm"
@@ -26,7 +29,7 @@ func polluted(t *testing.T) *chain {
 }
 
 func (c *chain) takeOver(listed ...string) {
-	c.upgrade("limits", listed...)
+	c.upgrade(consensus.LastPlan, listed...)
 }
 
 // upgrade does what the proposal does, and changes the program when stock wasmd stops.
@@ -111,18 +114,22 @@ func TestStockWasmdCannotContinueAfterTheTakeover(t *testing.T) {
 
 	c.run(stock)
 	_, err := c.finalize()
-	require.ErrorContains(t, err, "upgrade handler is missing for limits")
+	require.ErrorContains(t, err, "upgrade handler is missing for "+consensus.LastPlan)
 }
 
 func TestAChainIsTakenOverOnlyOnce(t *testing.T) {
-	moved, skipped := polluted(t), polluted(t)
+	escrowOffset := math.NewIntWithDecimal(1, 36)
+	moved, skipped, recent := polluted(t), polluted(t), polluted(t)
+	recent.upgrade("limits", "uusdm")
 	skipped.upgrade("signing", "uusdm")
 	moved.upgrade("fee-coins", "uusdm")
 	launched := launch(t, ours, "stake", "uusdm")
-	raiseEscrowCounters(launched.state(), launched.WasmApp) // as its genesis does
+	for _, denom := range []string{"stake", "uusdm"} {
+		launched.TransferKeeper.SetTotalEscrowForDenom(launched.state(), sdk.NewCoin(denom, escrowOffset)) // as its genesis does
+	}
 
-	for _, c := range []*chain{moved, skipped, launched} {
-		plan := upgradetypes.Plan{Name: "limits", Height: c.LastBlockHeight() + 1}
+	for _, c := range []*chain{moved, skipped, recent, launched} {
+		plan := upgradetypes.Plan{Name: consensus.LastPlan, Height: c.LastBlockHeight() + 1}
 		require.NoError(t, c.UpgradeKeeper.ScheduleUpgrade(c.state(), plan))
 		c.block()
 		applied, err := c.UpgradeKeeper.GetDoneHeight(c.state(), plan.Name)

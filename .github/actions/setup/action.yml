@@ -9,7 +9,7 @@ runs:
         node-version: 20
     - uses: actions/setup-go@v5
       with:
-        go-version: stable
+        go-version: "1.26"
         cache: false
     # With it, ci/bootstrap/tools downloads the test tools instead of compiling them.
     - uses: mamba-org/setup-micromamba@v2

@@ -1,4 +1,4 @@
-package main
+package consensus
 
 import (
 	"cmp"
@@ -14,33 +14,36 @@ const freeWeight = 8_000
 
 // weighingMessenger applies a transaction's limits to each message that a contract sends. The proposer cannot know
 // their weight in advance, so they pay it as gas.
-type weighingMessenger struct{ next wasmkeeper.Messenger }
+type weighingMessenger struct {
+	app  *App
+	next wasmkeeper.Messenger
+}
 
-func weighMessages(next wasmkeeper.Messenger) wasmkeeper.Messenger {
-	return weighingMessenger{next}
+func (a *App) weighMessages(next wasmkeeper.Messenger) wasmkeeper.Messenger {
+	return weighingMessenger{a, next}
 }
 
 func (m weighingMessenger) DispatchMsg(
 	ctx sdk.Context, contract sdk.AccAddress, port string, message wasmvm.CosmosMsg,
 ) ([]sdk.Event, [][]byte, [][]*codectypes.Any, error) {
-	var s scale
+	w := Weight{types: m.app.InterfaceRegistry()}
 	var err error
 	if message.Any != nil {
-		err = s.addAny(message.Any.TypeURL, message.Any.Value, 0)
+		err = w.addAny(message.Any.TypeURL, message.Any.Value, 0)
 	}
 	if ibc := message.IBC; ibc != nil && ibc.Transfer != nil {
-		s.addEscapes(ibc.Transfer.ToAddress)
-		err = cmp.Or(err, s.addMemo(ibc.Transfer.Memo))
+		w.addEscapes(ibc.Transfer.ToAddress)
+		err = cmp.Or(err, w.addMemo(ibc.Transfer.Memo))
 	}
 	for _, coin := range coinsOf(message) {
-		s.addCoin(coin.Denom)
-		s.addText(len(coin.Amount))
+		w.addCoin(coin.Denom)
+		w.addText(len(coin.Amount))
 	}
-	if err := cmp.Or(err, s.checkWeight(), s.checkEnabled()); err != nil {
+	if err := cmp.Or(err, w.checkWeight(), w.checkEnabled()); err != nil {
 		return nil, nil, nil, err
 	}
-	ctx.GasMeter().ConsumeGas(max(s.weight(), freeWeight)-freeWeight, "weight")
-	if err := chargeCompiling(ctx.GasMeter(), s.codes); err != nil {
+	ctx.GasMeter().ConsumeGas(max(w.Total(), freeWeight)-freeWeight, "weight")
+	if err := chargeCompiling(ctx.GasMeter(), w.codes); err != nil {
 		return nil, nil, nil, err
 	}
 	return m.next.DispatchMsg(ctx, contract, port, message)

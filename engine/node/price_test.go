@@ -22,13 +22,13 @@ func (m *market) usdmPrice() float64 {
 	return price.Amount.MustFloat64()
 }
 
-func TestTheQuoteIsWhatTheDearestOfFiveBlocksPaid(t *testing.T) {
+func TestThePriceIsWhatTheDearestOfFiveBlocksPaid(t *testing.T) {
 	m := newMarket(t)
 	paid := m.send(offer{from: alice, gas: fullBlock / 2, times: 6})
 	m.send(offer{from: bob, gas: fullBlock, times: 100})
 	m.proposal()
 	m.commit(m.signed(offer{from: carol, fee: "900000000uxms"}))
-	require.Equal(t, 0.02, m.usdmPrice(), "waiting, rehearsed and unpaid bids do not count")
+	require.Equal(t, 0.02, m.usdmPrice(), "waiting, tried and unpaid bids do not count")
 
 	m.commit(paid)
 	for range 5 {
@@ -38,7 +38,7 @@ func TestTheQuoteIsWhatTheDearestOfFiveBlocksPaid(t *testing.T) {
 	require.Equal(t, 0.02, m.usdmPrice())
 }
 
-func TestTheQuoteStaysWhileNobodyIsLeftOut(t *testing.T) {
+func TestThePriceStaysWhileNobodyIsLeftOut(t *testing.T) {
 	m := newMarket(t)
 	m.proposes(m.send(offer{from: alice, times: 1000}))
 	require.Equal(t, 0.02, m.usdmPrice(), "one high fee on an idle chain")
@@ -58,11 +58,12 @@ func TestPricesHaveTheFormatsOfFeemarket(t *testing.T) {
 	m := newMarket(t)
 	require.Equal(t, "\x0a\x1a\x0a\x05uusdm\x12\x1120000000000000000\x0a\x19\x0a\x04uxms\x12\x1180000000000000000",
 		string(m.ask(gasPricesQuery, "").Value))
+	require.Equal(t, m.ask(gasPriceQuery, "\x0a\x05uusdm"), m.ask(gasPricesQuery, "\x0a\x05uusdm"), "as CosmJS asks")
 	require.Contains(t, m.ask(gasPriceQuery, "\x0a\x04junk").Log, `no gas price in "junk"`)
 	require.Contains(t, m.ask(gasPriceQuery, "\x0a\x09").Log, "cannot parse")
 
 	router := mux.NewRouter()
-	(&quote{minPrices: sdk.NewDecCoins(sdk.NewInt64DecCoin("ibc/AB", 2))}).serve(router)
+	(&gasPrice{minPrices: sdk.NewDecCoins(sdk.NewInt64DecCoin("ibc/AB", 2))}).serve(router)
 	for path, expected := range map[string]string{
 		"gas_prices":       `{"prices":[{"denom":"ibc/AB","amount":"2.000000000000000000"}]}`,
 		"gas_price/ibc/AB": `{"price":{"denom":"ibc/AB","amount":"2.000000000000000000"}}`,
@@ -75,7 +76,7 @@ func TestPricesHaveTheFormatsOfFeemarket(t *testing.T) {
 	}
 }
 
-func TestUnusedGasDoesNotRaiseTheQuote(t *testing.T) {
+func TestUnusedGasDoesNotRaiseThePrice(t *testing.T) {
 	m := newMarket(t)
 	m.send(offer{from: bob, gas: fullBlock})
 	m.commit()

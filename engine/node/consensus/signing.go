@@ -1,4 +1,4 @@
-package main
+package consensus
 
 import (
 	"bytes"
@@ -27,9 +27,9 @@ func init() {
 	proto.HybridResolver = files
 }
 
-// withPlainJSON refuses contract messages with parts that their Amino signature does not cover: it has only the last
-// value of a repeated key, and no bytes that are not UTF-8.
-func withPlainJSON(next sdk.AnteHandler) sdk.AnteHandler {
+// NewPlainJSONCheck returns a check that refuses contract messages with parts that their Amino signature does not cover:
+// it has only the last value of a repeated key, and no bytes that are not UTF-8.
+func NewPlainJSONCheck() sdk.AnteHandler {
 	// The encoder finds every contract message, also in grants and proposals.
 	finder := aminojson.NewEncoder(aminojson.EncoderOptions{}).DefineFieldEncoding("inline_json",
 		func(_ *aminojson.Encoder, value protoreflect.Value, _ io.Writer) error {
@@ -37,9 +37,8 @@ func withPlainJSON(next sdk.AnteHandler) sdk.AnteHandler {
 			return checkPlainJSON(text)
 		})
 	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
-		ctx, err := next(ctx, tx, simulate)
-		if err != nil || simulate || ctx.IsReCheckTx() {
-			return ctx, err
+		if simulate || ctx.IsReCheckTx() {
+			return ctx, nil
 		}
 		signatures, err := tx.(authsigning.Tx).GetSignaturesV2()
 		if err != nil || !slices.ContainsFunc(signatures, func(s signing.SignatureV2) bool { return usesAmino(s.Data) }) {

@@ -1,4 +1,4 @@
-package main
+package consensus
 
 import (
 	"strings"
@@ -9,23 +9,18 @@ import (
 	bankkeeper "github.com/cosmos/cosmos-sdk/x/bank/keeper"
 )
 
-// withFeeRule refuses a transaction unless its fee is nothing, or one of the fee coins.
+// CheckFee refuses a transaction unless its fee is nothing, or one of the fee coins.
 //
 // Every coin paid as a fee becomes a staking reward, and a stake cannot leave without withdrawing all its rewards in
 // one transaction. A few thousand worthless coins would lock every stake. A node's minimum gas prices cannot keep
 // them out, because they do not apply to the blocks of other validators.
-func withFeeRule(bank bankkeeper.Keeper, next sdk.AnteHandler) sdk.AnteHandler {
-	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
-		if paying, ok := tx.(sdk.FeeTx); ok {
-			// The check is free, so a transaction uses the same gas as on stock wasmd.
-			free := ctx.WithGasMeter(storetypes.NewInfiniteGasMeter())
-			if err := checkFee(free, bank, paying.GetFee()); err != nil {
-				// The result reports this meter's limit as the gas wanted.
-				return ctx.WithGasMeter(storetypes.NewGasMeter(paying.GetGas())), err
-			}
-		}
-		return next(ctx, tx, simulate)
+func (a *App) CheckFee(ctx sdk.Context, tx sdk.Tx, _ bool) (sdk.Context, error) {
+	// The check is free, so a transaction uses the same gas as on stock wasmd.
+	free := ctx.WithGasMeter(storetypes.NewInfiniteGasMeter())
+	if err := checkFee(free, a.BankKeeper, tx.(sdk.FeeTx).GetFee()); err != nil {
+		return refuse(ctx, tx, err)
 	}
+	return ctx, nil
 }
 
 func checkFee(ctx sdk.Context, bank bankkeeper.Keeper, fee sdk.Coins) error {

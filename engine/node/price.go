@@ -22,10 +22,10 @@ const (
 	gasPricesQuery = "/feemarket.feemarket.v1.Query/GasPrices"
 )
 
-// quote is the gas price that the node recommends: the fees of the dearest recent block that left somebody out,
+// gasPrice is the price that the node recommends: the fees of the dearest recent block that left somebody out,
 // spread over a full block's gas. Keeping out a higher bid costs more than that block did. The fees of waiting bids do
 // not count, because they cost nothing.
-type quote struct {
+type gasPrice struct {
 	minPrices sdk.DecCoins
 	fees      []sdk.Coins // of the current block
 	asked     uint64      // the gas that they bought, which exceeds the block gas if much of it stays unused
@@ -35,55 +35,58 @@ type quote struct {
 	percent atomic.Int64 // the highest of those; REST requests read it at any time
 }
 
-// watch notes the fees that the transactions of a block pay.
-func (q *quote) watch(next sdk.AnteHandler) sdk.AnteHandler {
-	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
-		ctx, err := next(ctx, tx, simulate)
-		if paying, ok := tx.(sdk.FeeTx); ok && err == nil && ctx.ExecMode() == sdk.ExecModeFinalize {
-			q.fees = append(q.fees, paying.GetFee())
-			q.asked += paying.GetGas()
-		}
-		return ctx, err
+// beginBlock forgets the fees of the last execution, which may have been discarded.
+func (g *gasPrice) beginBlock() {
+	g.fees, g.asked = nil, 0
+}
+
+// noteFee notes what a transaction of the block has paid.
+func (g *gasPrice) noteFee(ctx sdk.Context, tx sdk.Tx, _ bool) (sdk.Context, error) {
+	if paying, ok := tx.(sdk.FeeTx); ok && ctx.ExecMode() == sdk.ExecModeFinalize {
+		g.fees = append(g.fees, paying.GetFee())
+		g.asked += paying.GetGas()
 	}
+	return ctx, nil
 }
 
 // endBlock ignores a block that had room for everybody. Otherwise, the margin that clients add would compound.
-func (q *quote) endBlock(blockGas uint64, crowded bool) {
+func (g *gasPrice) endBlock(blockGas uint64, crowded bool) {
 	if !crowded {
-		q.fees = nil
+		g.fees = nil
 	}
 	var gas float64
-	for _, fee := range q.fees {
-		gas += gasFor(fee, q.minPrices)
+	for _, fee := range g.fees {
+		gas += gasFor(fee, g.minPrices)
 	}
-	copy(q.recent[1:], q.recent[:])
-	q.recent[0], q.fees, q.asked = gas/float64(max(blockGas, q.asked)), nil, 0
-	q.percent.Store(int64(min(100*slices.Max(q.recent[:])+0.5, 1e12)))
+	copy(g.recent[1:], g.recent[:])
+	g.recent[0] = gas / float64(max(blockGas, g.asked))
+	g.percent.Store(int64(min(100*slices.Max(g.recent[:])+0.5, 1e12)))
 }
 
-func (q *quote) prices() sdk.DecCoins {
-	return q.minPrices.MulDec(math.LegacyNewDecWithPrec(max(100, q.percent.Load()), 2))
+func (g *gasPrice) prices() sdk.DecCoins {
+	return g.minPrices.MulDec(math.LegacyNewDecWithPrec(max(100, g.percent.Load()), 2))
 }
 
-func (q *quote) price(denom string) (sdk.DecCoin, error) {
-	for _, price := range q.prices() {
+func (g *gasPrice) price(denom string) (sdk.DecCoin, error) {
+	for _, price := range g.prices() {
 		if price.Denom == denom {
 			return price, nil
 		}
 	}
 	return sdk.DecCoin{}, sdkerrors.ErrInvalidRequest.Wrapf(
-		"this node has no gas price in %.128q; its minimum-gas-prices are %q", denom, q.minPrices)
+		"this node has no gas price in %.128q; its minimum-gas-prices are %q", denom, g.minPrices)
 }
 
 // answer encodes the response to either query. The denom of a request and the prices of a response are field 1.
-func (q *quote) answer(path string, request []byte) (response []byte, err error) {
-	prices := q.prices()
-	if path == gasPriceQuery {
-		var denom wrapperspb.StringValue
-		if err := proto.Unmarshal(request, &denom); err != nil {
-			return nil, sdkerrors.ErrInvalidRequest.Wrap(err.Error())
-		}
-		price, err := q.price(denom.Value)
+func (g *gasPrice) answer(path string, request []byte) (response []byte, err error) {
+	var denom wrapperspb.StringValue
+	if err := proto.Unmarshal(request, &denom); err != nil {
+		return nil, sdkerrors.ErrInvalidRequest.Wrap(err.Error())
+	}
+	prices := g.prices()
+	// CosmJS sends its denom to the query for all prices, and takes the last one.
+	if path == gasPriceQuery || denom.Value != "" {
+		price, err := g.price(denom.Value)
 		if err != nil {
 			return nil, err
 		}
@@ -100,7 +103,7 @@ func (q *quote) answer(path string, request []byte) (response []byte, err error)
 }
 
 // serve adds the REST paths of both queries.
-func (q *quote) serve(router *mux.Router) {
+func (g *gasPrice) serve(router *mux.Router) {
 	reply := func(out http.ResponseWriter, status int, body map[string]any) {
 		out.Header().Set("Content-Type", "application/json")
 		out.WriteHeader(status)
@@ -111,10 +114,10 @@ func (q *quote) serve(router *mux.Router) {
 		reply(out, http.StatusOK, map[string]any{"params": map[string]bool{"enabled": true}})
 	})
 	router.HandleFunc("/feemarket/v1/gas_prices", func(out http.ResponseWriter, _ *http.Request) {
-		reply(out, http.StatusOK, map[string]any{"prices": append(sdk.DecCoins{}, q.prices()...)})
+		reply(out, http.StatusOK, map[string]any{"prices": append(sdk.DecCoins{}, g.prices()...)})
 	})
 	router.HandleFunc("/feemarket/v1/gas_price/{denom:.+}", func(out http.ResponseWriter, request *http.Request) {
-		if price, err := q.price(mux.Vars(request)["denom"]); err != nil {
+		if price, err := g.price(mux.Vars(request)["denom"]); err != nil {
 			reply(out, http.StatusBadRequest, map[string]any{"code": codes.InvalidArgument, "message": err.Error()})
 		} else {
 			reply(out, http.StatusOK, map[string]any{"price": price})

@@ -1,20 +1,18 @@
-package main
+package consensus
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"strings"
 
+	codectypes "github.com/cosmos/cosmos-sdk/codec/types"
 	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
 	"github.com/cosmos/cosmos-sdk/types/tx/signing"
-	"github.com/cosmos/gogoproto/proto"
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
 // The SDK's gas counts bytes and storage. Weight counts the rest, in the same unit: decoding, validating and verifying.
-// These figures are consensus. `scripts/bench blocks` shows whether they are high enough.
+// `scripts/bench blocks` shows whether these figures are high enough.
 const (
 	txWeight        = 10_000
 	anyWeight       = 1_500 // a message, or another value that names its type
@@ -30,7 +28,7 @@ const (
 	coinWeight      = 20      // for each denom, because adding a coin sorts all the others
 	lengthDivisor   = 4_096   // any text may be parsed as a number, in a time that grows with the square of its length
 
-	maxWeight    = 10_000_000
+	MaxWeight    = 10_000_000
 	maxDepth     = 32
 	maxEntries   = 2_000 // of a list
 	maxTypeBytes = 256   // looking up a type tries each part of its name
@@ -59,10 +57,14 @@ var maxBytes = map[protoreflect.FullName]int{
 	"tendermint.types.Header.app_hash":                                      1_024,
 }
 
-// scale weighs encoded messages. It does not decode them, because that is part of the work.
-type scale struct {
+// Weight is the weight of a transaction, or of a contract's message. Weighing does not decode them, because that is part
+// of the work.
+type Weight struct {
+	types codectypes.InterfaceRegistry
+
 	size            uint64 // in bytes
-	shape           uint64 // the weight of decoding, which each Amino signature adds again
+	shape           uint64 // the weight of decoding
+	signed          uint64 // the size and shape of the body and the fee, which each Amino signature encodes again
 	rest            uint64
 	signatures      uint64
 	aminoSignatures uint64
@@ -73,45 +75,56 @@ type scale struct {
 	disabled string   // the type of a disabled message, if there is one
 }
 
-func weighTx(tx []byte) (*scale, error) {
-	s := &scale{size: uint64(len(tx)), rest: txWeight}
-	return s, s.addNamed("cosmos.tx.v1beta1.Tx", tx, 0)
+// Weigh fails if a transaction is beyond a limit, and then returns the weight up to there.
+func (a *App) Weigh(tx []byte) (*Weight, error) {
+	w := &Weight{types: a.InterfaceRegistry(), size: uint64(len(tx)), rest: txWeight}
+	return w, w.addNamed("cosmos.tx.v1beta1.Tx", tx, 0)
 }
 
-func (s *scale) weight() uint64 {
-	return s.shape + s.rest + coinWeight*s.coins*uint64(len(s.denoms)) +
-		s.signatures*(signatureWeight+s.size/8) + s.aminoSignatures*(s.shape+s.size)
+// Total returns the weight in units of gas.
+func (w *Weight) Total() uint64 {
+	return w.shape + w.rest + coinWeight*w.coins*uint64(len(w.denoms)) +
+		w.signatures*(signatureWeight+w.size/8) + w.aminoSignatures*w.signed
 }
 
-func (s *scale) checkWeight() error {
-	if weight := s.weight(); weight > maxWeight {
-		return sdkerrors.ErrTxTooLarge.Wrapf("the weight is at least %d, but the max is %d", weight, maxWeight)
+// Decoding returns the part of the weight that is for decoding once.
+func (w *Weight) Decoding() uint64 {
+	return w.shape
+}
+
+func (w *Weight) checkWeight() error {
+	if weight := w.Total(); weight > MaxWeight {
+		return sdkerrors.ErrTxTooLarge.Wrapf("the weight is at least %d, but the max is %d", weight, MaxWeight)
 	}
 	return nil
 }
 
-// addNamed ignores an unknown type, which the SDK refuses without decoding it.
-func (s *scale) addNamed(name protoreflect.FullName, encoded []byte, depth int) error {
-	found, _ := proto.HybridResolver.FindDescriptorByName(name)
+func (w *Weight) addNamed(name protoreflect.FullName, encoded []byte, depth int) error {
+	found, _ := w.types.FindDescriptorByName(name)
 	if message, ok := found.(protoreflect.MessageDescriptor); ok {
-		return s.addMessage(message, encoded, depth)
+		return w.addMessage(message, encoded, depth)
 	}
 	return nil
 }
 
-func (s *scale) addAny(typeURL string, encoded []byte, depth int) error {
+func (w *Weight) addAny(typeURL string, encoded []byte, depth int) error {
 	if len(typeURL) > maxTypeBytes {
 		return sdkerrors.ErrTxTooLarge.Wrapf("a type's name has %d bytes, but the max is %d", len(typeURL), maxTypeBytes)
 	}
-	name := protoreflect.FullName(strings.TrimPrefix(typeURL, "/"))
-	if isDisabled(typeURL) {
-		s.disabled = typeURL
+	if IsDisabled(typeURL) {
+		w.disabled = typeURL
 	}
-	outside := s.shape
-	s.shape += anyWeight
-	err := s.addNamed(name, encoded, depth)
+	outside := w.shape
+	w.shape += anyWeight
+	// The SDK refuses other types without decoding them. Which of those the program contains depends on its libraries.
+	var err error
+	if _, unknown := w.types.Resolve(typeURL); unknown == nil {
+		name := protoreflect.FullName(strings.TrimPrefix(typeURL, "/"))
+		err = w.addNamed(name, encoded, depth)
+		w.rest += extraWeights[name]
+	}
 	// To find a message's signer, the SDK encodes and decodes it again, at each level of nesting.
-	s.rest += extraWeights[name] + (s.shape-outside)/2 + uint64(len(encoded))/4
+	w.rest += (w.shape-outside)/2 + uint64(len(encoded))/4
 	return err
 }
 
@@ -121,7 +134,7 @@ type tally struct {
 	last           []byte
 }
 
-func (s *scale) addMessage(message protoreflect.MessageDescriptor, encoded []byte, depth int) error {
+func (w *Weight) addMessage(message protoreflect.MessageDescriptor, encoded []byte, depth int) error {
 	if depth > maxDepth {
 		return sdkerrors.ErrTxTooLarge.Wrapf("%s is nested more than %d levels deep", message.FullName(), maxDepth)
 	}
@@ -133,19 +146,19 @@ func (s *scale) addMessage(message protoreflect.MessageDescriptor, encoded []byt
 			return sdkerrors.ErrTxDecode.Wrapf("%s is not valid Protobuf", message.FullName())
 		}
 		encoded = encoded[length:]
-		s.shape += fieldWeight
+		w.shape += fieldWeight
 		var err error
 		if field := message.Fields().ByNumber(number); field != nil {
 			if err = tallies[field.Index()].add(field, value); err == nil && !isAny {
-				err = s.addField(field, value, depth)
+				err = w.addField(field, value, depth)
 			}
 		}
-		if err := cmp.Or(err, s.checkWeight()); err != nil {
+		if err := cmp.Or(err, w.checkWeight()); err != nil {
 			return err
 		}
 	}
 	if isAny {
-		return s.addAny(string(tallies[0].last), tallies[1].last, depth+1)
+		return w.addAny(string(tallies[0].last), tallies[1].last, depth+1)
 	}
 	return nil
 }
@@ -180,91 +193,72 @@ func (t *tally) add(field protoreflect.FieldDescriptor, value []byte) error {
 	return nil
 }
 
-func (s *scale) addField(field protoreflect.FieldDescriptor, value []byte, depth int) error {
-	s.rest += extraWeights[field.FullName()]
+func (w *Weight) addField(field protoreflect.FieldDescriptor, value []byte, depth int) error {
+	w.rest += extraWeights[field.FullName()]
 	switch field.FullName() {
+	case "cosmos.tx.v1beta1.Tx.body", "cosmos.tx.v1beta1.AuthInfo.fee":
+		outside := w.shape
+		err := w.addMessage(field.Message(), value, depth+1)
+		w.signed += uint64(len(value)) + w.shape - outside
+		return err
 	case "cosmos.authz.v1beta1.MsgExec.msgs":
-		outside := s.shape
-		err := s.addMessage(field.Message(), value, depth+1)
+		outside := w.shape
+		err := w.addMessage(field.Message(), value, depth+1)
 		// A grant's filters each parse the message again.
-		s.rest += authzWeight*uint64(len(value)) + 2*(s.shape-outside)
+		w.rest += authzWeight*uint64(len(value)) + 2*(w.shape-outside)
 		return err
 	case "cosmos.base.v1beta1.Coin.denom":
-		s.addCoin(string(value))
+		w.addCoin(string(value))
 	case "ibc.applications.transfer.v1.MsgTransfer.receiver":
-		s.addEscapes(string(value))
+		w.addEscapes(string(value))
 	case "ibc.applications.transfer.v1.MsgTransfer.memo":
-		return s.addMemo(string(value))
+		return w.addMemo(string(value))
 	case "ibc.core.channel.v1.Packet.data", "ibc.core.channel.v2.Payload.value":
 		// One heavy packet must not fail a relayer's whole batch, so packets.go limits it instead.
 		return nil
 	case "cosmos.tx.v1beta1.ModeInfo.single":
-		s.signatures++
+		w.signatures++
 	case "cosmos.tx.v1beta1.ModeInfo.Single.mode":
 		if mode, _ := protowire.ConsumeVarint(value); signing.SignMode(mode) == signing.SignMode_SIGN_MODE_LEGACY_AMINO_JSON {
-			s.aminoSignatures++
+			w.aminoSignatures++
 		}
 	}
 	switch {
 	case field.Message() != nil:
-		return s.addMessage(field.Message(), value, depth+1)
+		return w.addMessage(field.Message(), value, depth+1)
 	case field.IsPacked():
-		s.shape += fieldWeight * uint64(len(value))
+		w.shape += fieldWeight * uint64(len(value))
 	case field.Name() == "wasm_byte_code":
-		s.codes = append(s.codes, value)
-		s.rest += codeWeight
+		w.codes = append(w.codes, value)
+		w.rest += codeWeight
 	case field.ParentFile().Package() == "cosmwasm.wasm.v1" && (field.Name() == "msg" || field.Name() == "messages"):
-		s.shape += jsonWeight(value)
+		w.shape += jsonWeight(value)
 	case strings.HasPrefix(string(field.Name()), "proof_"):
-		s.rest += proofWeight * uint64(len(value))
+		w.rest += proofWeight * uint64(len(value))
 	default:
-		s.addText(len(value))
+		w.addText(len(value))
 	}
 	return nil
 }
 
-func (s *scale) addCoin(denom string) {
-	if s.denoms == nil {
-		s.denoms = map[string]bool{}
+func (w *Weight) addCoin(denom string) {
+	if w.denoms == nil {
+		w.denoms = map[string]bool{}
 	}
-	s.denoms[denom] = true
-	s.coins++
+	w.denoms[denom] = true
+	w.coins++
 }
 
-func (s *scale) addText(length int) {
-	s.shape += uint64(length) * uint64(length) / lengthDivisor
+func (w *Weight) addText(length int) {
+	w.shape += uint64(length) * uint64(length) / lengthDivisor
 }
 
 // addEscapes pays for the bytes that a packet's JSON adds to a text, and that its event stores in hexadecimal.
-func (s *scale) addEscapes(text string) {
-	escaped, _ := json.Marshal(text) // cannot fail for a string
-	s.rest += escapeWeight * uint64(len(escaped)-len(text))
+func (w *Weight) addEscapes(text string) {
+	w.rest += escapeWeight * escapedBytes(text)
 }
 
-func (s *scale) addMemo(memo string) error {
-	s.addEscapes(memo)
+func (w *Weight) addMemo(memo string) error {
+	w.addEscapes(memo)
 	return checkMemo(memo)
-}
-
-// jsonWeight counts the keys and values of a text that starts like an object or an array.
-func jsonWeight(text []byte) (weight uint64) {
-	if text = bytes.TrimLeft(text, " \t\r\n"); len(text) == 0 || text[0] != '{' && text[0] != '[' {
-		return 0
-	}
-	for i, quoted := 0, false; i < len(text); i++ {
-		switch c := text[i]; {
-		case c == '"':
-			quoted = !quoted
-		case quoted && c == '\\':
-			i++
-		case quoted:
-		case c == '{' || c == '[':
-			weight += jsonGroupWeight
-		case c == ':' || c == ',':
-			weight += jsonValueWeight
-		case (c == 'e' || c == 'E') && '0' <= text[i-1] && text[i-1] <= '9':
-			weight += exponentWeight
-		}
-	}
-	return weight
 }

@@ -1,4 +1,4 @@
-package main
+package consensus
 
 import (
 	"context"
@@ -10,6 +10,9 @@ import (
 	"github.com/cosmos/cosmos-sdk/types/module"
 )
 
+// LastPlan is the upgrade that brings the rules of this package. ../testdata/plans has a record of them.
+const LastPlan = "weights"
+
 // plans are the upgrades that this node can apply, by name, each with its change to the state. Never remove one: a
 // node refuses to run without the last plan that its chain has applied. `marsd doctor` has these names too.
 var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
@@ -18,6 +21,8 @@ var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
 	"signing": takeOverIfStock,
 	// Nor do those of limits.go, contracts.go, packets.go and grants.go.
 	"limits": takeOverIfStock,
+	// Nor do the weights of Amino signatures and of unknown types.
+	LastPlan: takeOverIfStock,
 }
 
 // A node halts as soon as the chain schedules a plan that it already knows, so it must not know wasmd's own.
