@@ -146,7 +146,8 @@ pub fn known_plans(app: &str, version: &str) -> &'static [&'static str] {
     match app {
         NODE if version.starts_with("0.17.") => &["fee-coins"],
         NODE if version.starts_with("0.18.") => &["fee-coins", "signing"],
-        NODE => &["fee-coins", "signing", "limits"],
+        NODE if version.starts_with("0.19.") => &["fee-coins", "signing", "limits"],
+        NODE => &["fee-coins", "signing", "limits", "weights"],
         _ => &["v0.60"],
     }
 }

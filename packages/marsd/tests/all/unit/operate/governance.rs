@@ -11,7 +11,8 @@ const DAY: u64 = 86_400;
 
 #[test]
 fn a_plan_halts_only_nodes_that_have_it() {
-    assert!(known_plans(NODE, "0.19.0").contains(&"limits"));
+    assert!(known_plans(NODE, "0.20.0").contains(&"weights"));
+    assert_eq!(known_plans(NODE, "0.19.0"), ["fee-coins", "signing", "limits"]);
     assert_eq!(known_plans(NODE, "0.18.0"), ["fee-coins", "signing"]);
     assert_eq!(known_plans(NODE, "0.17.0"), ["fee-coins"]);
     assert_eq!(known_plans("WasmApp", "0.61.15"), ["v0.60"]);
