@@ -398,7 +398,9 @@ impl Chain {
 
     /// Discards the changes of checked transactions that are not in a block.
     pub fn clear_checks(&self) {
-        *self.shared.check.write().unwrap_or_else(PoisonError::into_inner) =
-            Working::new(self.uncommitted.state.clone());
+        // The storage thread halts before it takes this lock, so lost blocks cannot come back here.
+        let mut check = self.shared.check.write().unwrap_or_else(PoisonError::into_inner);
+        let tip = self.committer.halted().map_or_else(|| self.uncommitted.clone(), |_| self.shared.tip());
+        *check = Working::new(tip.state.clone());
     }
 }

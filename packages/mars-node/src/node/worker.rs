@@ -292,6 +292,8 @@ impl Worker {
             );
         }
         let check = self.chain.check_tx(&bytes);
+        // If storing failed meanwhile, the check may have missed the lost blocks, and would blame the sender.
+        self.chain.require_running()?;
         let mut included = None;
         if check.is_ok() {
             self.pending.push(hash, bytes);
