@@ -100,6 +100,8 @@ configure() {
     # Also the maximum time for any answer. Storing a contract takes long on a busy machine.
     set_line "$config" '^timeout_broadcast_tx_commit = .*' 'timeout_broadcast_tx_commit = "60s"'
     set_line "$config" '^cors_allowed_origins = .*' 'cors_allowed_origins = ["*"]'
+    # The size of CosmJS's batches.
+    set_line "$config" '^max_request_batch_size = .*' 'max_request_batch_size = 20'
     set_line "$config" '^pprof_laddr = .*' 'pprof_laddr = ""'
     set_line "$app" '^minimum-gas-prices = .*' "minimum-gas-prices = \"$gas_price\""
     set_line "$app" '^enabled-unsafe-cors = .*' 'enabled-unsafe-cors = true'

@@ -9,7 +9,8 @@ import { type ExecuteResult, instantiate2Address, type SigningCosmWasmClient } f
 import { sha256 } from "@cosmjs/crypto";
 import { fromHex, fromUtf8, toHex, toUtf8 } from "@cosmjs/encoding";
 import { coin, type EncodeObject } from "@cosmjs/proto-signing";
-import { BroadcastTxError, calculateFee, type DeliverTxResponse } from "@cosmjs/stargate";
+import { BroadcastTxError, calculateFee, type DeliverTxResponse, StargateClient } from "@cosmjs/stargate";
+import { Comet38Client, HttpBatchClient } from "@cosmjs/tendermint-rpc";
 import { TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
 
@@ -63,6 +64,14 @@ async function failed(
   assert.deepEqual({ codespace: outcome.codespace, code: outcome.code }, { codespace, code });
   return outcome.log;
 }
+
+// The client never notices that a batch was refused, so a failure is a timeout.
+test("CosmJS's batch client gets all its answers", { timeout: WAIT_LIMIT }, async (context) => {
+  const client = StargateClient.create(Comet38Client.create(new HttpBatchClient(chain.rpc)));
+  context.after(() => client.disconnect());
+  const accounts = await Promise.all(Array.from({ length: 50 }, () => client.getAccount(trader)));
+  for (const account of accounts) assert.equal(account?.address, trader);
+});
 
 for (const mode of chain.signModes) {
   describe(`CosmJS, sign mode ${mode}`, () => {

@@ -264,7 +264,7 @@ async fn huge_and_deeply_nested_requests_are_rejected() {
     // A batch of 10,000 requests.
     let batch = vec![r#"{"id":1,"method":"status"}"#; 10_000].join(",");
     let (status, answer) = post(rpc.clone(), format!("[{batch}]").into_bytes()).await;
-    let text = "batch request exceeds maximum (10) allowed number of requests";
+    let text = "batch request exceeds maximum (20) allowed number of requests";
     assert_eq!((status, &answer["error"]["data"]), (200, &json!(text)));
 
     // Huge page sizes are limited.

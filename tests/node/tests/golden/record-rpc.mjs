@@ -3,8 +3,8 @@
 //
 // usage: record-rpc URL HASH
 //
-// URL is the RPC of a wasmd node, such as http://127.0.0.1:26657, and HASH the hash of a bank send, which must be the
-// only transaction of its chain.
+// URL is the RPC of scripts/localnet, such as http://127.0.0.1:26657, and HASH the hash of a bank send, which must be
+// the only transaction of its chain.
 // In requests, {HASH} is that hash, {TX} the transaction, {HEIGHT} and {BLOCK} its block; …64 are in base64.
 import { readFileSync, writeFileSync } from "node:fs";
 

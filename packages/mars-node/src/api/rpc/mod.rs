@@ -59,7 +59,8 @@ impl Default for Options {
     fn default() -> Self {
         Self {
             body_bytes: 16 * 1024 * 1024,
-            batch: 10,
+            // The size of CosmJS's batches. CometBFT's default is 10.
+            batch: 20,
             connections: 900,
             subscription_clients: 100,
             subscriptions_per_client: 5,

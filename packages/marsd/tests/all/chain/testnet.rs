@@ -56,6 +56,7 @@ fn each_role_gets_its_peers_and_the_registry_the_public_ones() {
     for (flags, line) in [
         (vec![], format!("p2p.seeds = \"{seed},{sentry}\"")),
         (vec![], format!("mars.relayers = [\"{}\"]", account(1))),
+        (vec![], "rpc.max_request_batch_size = 20".into()),
         (vec!["--seed"], "p2p.seed_mode = true".into()),
         (vec!["--sentry", &validator], format!("p2p.private_peer_ids = \"{validator}\"")),
         (vec!["--behind", &sentry], format!("p2p.persistent_peers = \"{sentry}\"")),
