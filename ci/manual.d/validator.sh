@@ -3,7 +3,7 @@
 # shellcheck source=ci/manual.d/wasmd.sh
 source "$root/ci/manual.d/wasmd.sh"
 engine/build --node
-PATH=$root/engine/bin:$PATH KEYRING=test
+PATH=$root/engine/bin:$PATH KEYRING=test metrics=127.0.0.1:$((26670 + PORT_OFFSET))
 
 draft_genesis() {
     local name
@@ -39,10 +39,17 @@ become_bob() {
     marschaind init $moniker --chain-id "$chain_id" --home "$node"
     use_ports "$node" 10
     set_config p2p.persistent_peers "$peers"
+    set_config instrumentation.prometheus true
+    set_config instrumentation.prometheus_listen_addr "$metrics"
     pubkey=$(marschaind comet show-validator --home "$node")
 }
 
 has_caught_up() { [[ $(curl --silent "http://127.0.0.1:$((26667 + PORT_OFFSET))/status") = *'"catching_up":false'* ]]; }
+
+# has_metric SUFFIX: whether Bob's node has the metric of the alert rules whose name ends like this.
+has_metric() {
+    curl --silent "http://$metrics/metrics" | grep "^$(grep --only-matching --max-count 1 "\w*$1" launch/services/node-alerts.yml){"
+}
 
 wait_for_validator() {
     local validator
@@ -77,13 +84,11 @@ sign_a_block() {
 }
 
 sign_only_from_state() {
-    local first metrics=127.0.0.1:$((26670 + PORT_OFFSET))
+    local first
     first=$(jq --raw-output .height "$node/data/priv_validator_state.json")
-    set_config instrumentation.prometheus true
-    set_config instrumentation.prometheus_listen_addr "$metrics"
     serve "marschaind start --home ${node@Q}" has_caught_up
     wait_for_signature
     # The alert's metric exists only once a validator has missed a block.
-    curl --silent "http://$metrics/metrics" | grep "^$(grep --only-matching '\w*missed_blocks' launch/services/node-alerts.yml){"
+    has_metric missed_blocks
     [ "$(has_signed "$first")" = false ] || { echo "the node signed a block below $first"; return 1; }
 }

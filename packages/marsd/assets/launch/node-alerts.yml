@@ -11,11 +11,34 @@ groups:
           summary: The node {{ $labels.instance }} does not respond.
 
       - alert: MarsNodeStalled
-        expr: up{job="mars-node"} == 1 unless on (job, instance) changes(cometbft_consensus_latest_block_height[3m]) > 0
+        expr: >-
+          up{job="mars-node"} == 1
+          unless on (job, instance) changes(cometbft_consensus_latest_block_height[3m]) > 0
+          unless on (job, instance) changes(cometbft_blocksync_latest_block_height[3m]) > 0
+          unless on (job, instance) cometbft_statesync_syncing == 1
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: The node {{ $labels.instance }} gets no new blocks. Compare its height with other nodes.
+
+      - alert: MarsNodeStillSyncing
+        expr: cometbft_blocksync_syncing{job="mars-node"} == 1 or cometbft_statesync_syncing{job="mars-node"} == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.instance }} has been syncing for an hour. Check that it is catching up.
+
+      # A node counts missed blocks only while its key is in the validator set.
+      - alert: MarsValidatorNotSigning
+        expr: >-
+          changes(cometbft_consensus_latest_block_height{job="mars-node"}[3m]) > 0
+          and on (job, instance)
+          (up{role="validator"} or count_over_time(cometbft_consensus_validator_last_signed_height[1d]))
+          unless on (job, instance) changes(cometbft_consensus_validator_last_signed_height[3m]) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: The validator {{ $labels.instance }} signs no blocks. Check its consensus key, and whether it is jailed.
 
       - alert: MarsValidatorMissesBlocks
         expr: increase(cometbft_consensus_validator_missed_blocks{job="mars-node"}[5m]) > 30
