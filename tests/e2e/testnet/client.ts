@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type IncomingHttpHeaders, type IncomingMessage, request } from "node:http";
 import { connect } from "node:http2";
-import { createConnection } from "node:net";
+import { createConnection, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 
 export const SIMULATE = "/cosmos.tx.v1beta1.Service/Simulate";
@@ -53,6 +53,17 @@ export class Client {
     const { sent, answer } = this.open(method, path, headers);
     sent.end(body);
     return answer;
+  }
+
+  /** Opens a websocket, which the caller must destroy, or returns the refusal. */
+  websocket(): Promise<Socket | Answer> {
+    const { sent, answer } = this.open("GET", "/websocket", {
+      connection: "upgrade",
+      upgrade: "websocket",
+      "sec-websocket-version": "13",
+      "sec-websocket-key": Buffer.alloc(16).toString("base64"),
+    });
+    return Promise.race([answer, once(sent.end(), "upgrade").then(([, socket]) => socket)]);
   }
 
   /** Calls a gRPC method with an empty message. */
