@@ -50,6 +50,17 @@ export default defineConfig({
           ...limits,
         },
       },
+      {
+        test: {
+          name: "testnet",
+          include: ["e2e/testnet/*.test.ts"],
+          // The files share the deployer's account, and nginx's limits for one client.
+          fileParallelism: false,
+          // Node.js 20 has no WebSocket without it.
+          execArgv: ["--experimental-websocket"],
+          ...limits,
+        },
+      },
       inBrowser("release", "e2e/release.ts"),
     ],
   },

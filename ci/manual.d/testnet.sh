@@ -1,4 +1,4 @@
-# The network around the testnet's guide: a validator behind a sentry, a seed, and a client that exceeds the limits.
+# The network around the testnet's guide: a validator behind a sentry, a seed, and the clients.
 # shellcheck shell=bash disable=SC2034,SC2154 # root, and the variables of the page
 # shellcheck source=ci/manual.d/wasmd.sh
 source "$root/ci/manual.d/wasmd.sh"
@@ -63,6 +63,8 @@ EOF
         move_to_loopback $name
         serve "marschaind start --home ~/$name" "curl --fail http://$(endpoint $name 26657)/health"
     done
+    # The public node must have blocks to catch up on, or it lacks the metrics of a sync.
+    until has_block "$(endpoint sentry 26657)" 5; do sleep 0.5; done
 }
 
 # Runs the generated settings, changed only in their ports. Without TLS, gRPC needs a port of its own.
@@ -75,7 +77,7 @@ start_nginx() {
 daemon off;
 pid nginx.pid;
 error_log error.log;
-events {}
+events { worker_connections 1000; }
 http {
     access_log off;
     $(for kind in client_body proxy fastcgi scgi uwsgi; do echo "${kind}_temp_path $kind;"; done)
@@ -108,7 +110,9 @@ check_limits() {
     local zone
     PROXY=$url GRPC_PROXY=http://$(endpoint public 8081) node --test-reporter=spec "$root/tests/e2e/build/testnet/limits.js"
     # A status of 429 does not name the limit.
-    for zone in requests connections simulations credits; do grep --max-count 1 "by zone \"mars_$zone\"" nginx/error.log; done
+    for zone in requests connections simulations credits websockets all_websockets; do
+        grep --max-count 1 "by zone \"mars_$zone\"" nginx/error.log
+    done
 }
 
 start_flood() { serve "PROXY=$url node ${root@Q}/tests/e2e/build/testnet/flood.js >flood.log" 'grep 429 flood.log'; }
@@ -122,13 +126,42 @@ check_mint() {
     stop_background
 }
 
+check_clients() { HOME=$REAL_HOME "$root/ci/app" --testnet; }
+
+signers() { marschaind "$@" --keyring-backend test --home ~/signers; }
+
+# as_multisig NAME SIGNATURES COMMAND...: sends `marsd tx COMMAND` as docs/operate/multisig.md describes.
+as_multisig() {
+    local member parts=() chain=(--node "$url" --chain-id practice-1)
+    marsd tx "${@:3}" --from "$(signers keys show "$1" --address)" --generate-only >tx.json
+    for member in $(seq --format member%g "$2"); do
+        signers tx sign tx.json --multisig "$1" --from "$member" --sign-mode amino-json "${chain[@]}" >"$member.json"
+        parts+=("$member.json")
+    done
+    signers tx multisign tx.json "$1" "${parts[@]}" "${chain[@]}" >signed.json
+    marsd tx broadcast signed.json
+}
+
+# marsd's estimate suffices for a multisig's first transaction, when the chain does not know its keys, and for later ones.
+check_multisigs() {
+    local member needed
+    for member in member{1..7}; do signers keys add "$member" --no-backup; done
+    for needed in 4 7; do
+        signers keys add $needed-of-7 --multisig "$(seq --separator , --format member%g 7)" --multisig-threshold $needed
+        marsd tx bank send "$(signers keys show $needed-of-7 --address)" 10USDC --from deployer --yes
+        as_multisig $needed-of-7 $needed authz grant-pause keeper
+        as_multisig $needed-of-7 $needed authz grant-pause feeder1
+        as_multisig $needed-of-7 $needed bank send keeper 1USDC
+    done
+}
+
 check_nodes() {
     local metric
     curl --silent "http://$(endpoint validator 26657)/net_info" |
         jq --exit-status '[.result.peers[].node_info.moniker] | debug == ["sentry"]'
-    curl --silent --fail "http://$(endpoint validator 26660)/metrics" >metrics
-    # The only validator cannot miss a block, so validator.sh checks that metric.
+    curl --silent --fail "http://$(endpoint validator 26660)/metrics" "http://$(endpoint public 26660)/metrics" >metrics
+    # Here no validator misses a block, and no node joins by state sync, so validator.sh checks those metrics.
     while read -r metric; do
         grep "^$metric{" metrics || { echo "the node has no metric $metric"; return 1; }
-    done < <(grep --only-matching 'cometbft_\w*' launch/services/node-alerts.yml | grep --invert-match missed_blocks)
+    done < <(grep --only-matching 'cometbft_\w*' launch/services/node-alerts.yml | grep --invert-match 'missed_blocks\|statesync')
 }

@@ -52,6 +52,8 @@ export type Extension = {
   provider: Keplr;
   /** One entry for each approval, such as "mars-1 direct". */
   signatures: string[];
+  /** What Keplr has announced on the desktop. */
+  notifications: string[];
   /** The balance that Keplr shows, in base units. */
   shows(chainId: string, denom: string): Promise<bigint>;
   /** Gives a page this wallet as `window.keplr`, and makes the app connect to it. */
@@ -63,6 +65,9 @@ export async function openKeplr(mnemonic: string, { index = 0, ledger = false } 
     Mnemonic.generateWalletFromMnemonic(mnemonic, `m/44'/118'/0'/0/${index}`),
   );
   const signatures: string[] = [];
+  const notifications: string[] = [];
+  const create = ({ title, message }: { title: string; message: string }) =>
+    notifications.push(`${title}: ${message}`);
   const router: InProcess = new InProcess((sender) => ({
     sender,
     isInternalMsg: sender.url === EXTENSION,
@@ -73,10 +78,10 @@ export async function openKeplr(mnemonic: string, { index = 0, ledger = false } 
   }));
 
   let chains: background.ChainsService;
-  // biome-ignore format: no built-in chains, privileged origins, chain registry, notifications or update loop
+  // biome-ignore format: no built-in chains, privileged origins, chain registry or update loop
   const { initFn, keyRingService, phishingListService } = background.init(
     router, (prefix) => new MemoryKVStore(prefix), { sendMessage: nothing }, undefined, [], [], [], [], {}, [],
-    { organizationName: "", repoName: "", branchName: "", alternativeURL: "none:" }, { create: nothing }, nothing, "",
+    { organizationName: "", repoName: "", branchName: "", alternativeURL: "none:" }, { create }, nothing, "",
     { commonCrypto: { scrypt: nothing }, getDisabledChainIdentifiers: async () => [] },
     { platform: "test", mobileOS: "" }, true, "", (service) => { chains = service; },
   );
@@ -123,6 +128,7 @@ export async function openKeplr(mnemonic: string, { index = 0, ledger = false } 
   return {
     provider,
     signatures,
+    notifications,
     shows: async (chainId, denom) =>
       shownBalance(
         chains.getChainInfoOrThrow(chainId),
