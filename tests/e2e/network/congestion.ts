@@ -14,6 +14,7 @@ import type { Coin } from "@cosmjs/stargate";
 import * as chain from "../chain.ts";
 import { result } from "../marsd.ts";
 import * as protocol from "../protocol.ts";
+import { assertAgreement, fromGenesis, fromSnapshot } from "./agreement.ts";
 import { Blocks, type Included } from "./blocks.ts";
 import { get, height, home, marsRest, until } from "./control.ts";
 import { ballast, crowd, execute, mint, Sender, swap } from "./crowd.ts";
@@ -87,6 +88,7 @@ async function weighBallast([sender]: Sender[], blocks: Blocks): Promise<number>
   return Math.ceil(1.03 * included.gasUsed);
 }
 
+const synced = await fromSnapshot();
 after(chain.disconnect);
 
 test("prices, pauses and exits get through full blocks", async (t) => {
@@ -192,3 +194,6 @@ test("prices, pauses and exits get through full blocks", async (t) => {
   assert.ok(Math.max(...defaults) <= 20, "an exit with marsd's defaults takes at most 20 blocks");
   assert.deepEqual(await protocol.brokenInvariants(), []);
 });
+
+test("the validators, a replay and a state sync agree on those blocks", (t) =>
+  assertAgreement(t, fromGenesis(), synced));

@@ -11,11 +11,13 @@ import * as chain from "../chain.ts";
 
 export const run = promisify(execFile);
 export const file = (path: string) => fileURLToPath(new URL(path, chain.repository));
+export const setting = (name: string) => process.env[name] ?? assert.fail(`${name} is not set`);
 export const home = process.env["NETWORK_HOME"] ?? assert.fail("NETWORK_HOME is not set: run ci/network");
 const offset = process.env["NETWORK_OFFSET"] ?? "0";
 const port = (number: number) => `127.0.0.1:${27000 + Number(offset) + number}`;
 
 export const validatorRpc = (node: number) => `http://${port(node)}`;
+export const peerAddress = (node: number) => port(10 + node);
 export const validatorRest = (node: number) => `http://${port(30 + node)}`;
 export const marsRest = validatorRest(0);
 export const orbitRpc = `http://${port(50)}`;
@@ -33,12 +35,17 @@ export async function get<T>(url: string): Promise<T> {
 }
 
 /** Waits until a condition holds. Queries may fail in between, because nodes are down. Returns the time in seconds. */
-export async function until(what: string, limit: number, holds: () => Promise<boolean>): Promise<string> {
+export async function until(
+  what: string,
+  limit: number,
+  holds: () => Promise<boolean>,
+  pauseMs = 200,
+): Promise<string> {
   const start = Date.now();
   const elapsed = () => (Date.now() - start) / 1000;
   while (!(await holds().catch(() => false))) {
     assert.ok(elapsed() < limit, `timed out after ${limit} s waiting for ${what}`);
-    await sleep(200);
+    await sleep(pauseMs);
   }
   return elapsed().toFixed(1);
 }

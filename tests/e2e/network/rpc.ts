@@ -13,6 +13,7 @@ export interface Checked {
 
 /** The result of `block_results`. */
 export interface BlockResults {
+  app_hash: string | null;
   txs_results: (Checked & { gas_wanted: string; gas_used: string })[] | null;
 }
 

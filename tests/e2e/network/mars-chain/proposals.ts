@@ -15,8 +15,9 @@ import { execute, ONE } from "./accounts.ts";
 
 export const NODES = [0, 1, 2, 3];
 export const XMS_GAS_PRICE = "0.08uxms";
-/** Seconds of a regular vote on a devnet. */
+/** Seconds of the votes on a devnet. */
 export const VOTING = 120;
+export const EXPEDITED_VOTING = 45;
 const DEPOSIT = 5_000_000n * ONE;
 const proposals = `${marsRest}/cosmos/gov/v1/proposals`;
 

@@ -1,7 +1,7 @@
 // A chain that was launched on stock wasmd, or with the previous release, moves to today's node, as docs/operate/upgrade.md says.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -10,13 +10,17 @@ import type { Coin } from "@cosmjs/stargate";
 import * as chain from "../../chain.ts";
 import { decide } from "../../dao.ts";
 import * as protocol from "../../protocol.ts";
+import { assertAgreement, fromGenesis, fromSnapshot } from "../agreement.ts";
 import { settled } from "../books.ts";
-import { continues, file, get, height, home, marsRest, network, until, validatorRpc } from "../control.ts";
+import { file, get, height, home, marsRest, network, until, validatorRpc } from "../control.ts";
 import { asOperator, wasmd } from "../tools.ts";
 import { bond, CHANNEL, execute, ONE, usdcHere } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
+import { crossHalt } from "./halt.ts";
 import { newcomer, relayed, supplyAddsUp, type Visitor } from "./orders.ts";
 import * as gov from "./proposals.ts";
+
+const PLAN = "weights";
 
 function messages(template: string, planned: number): object[] {
   const values: Record<string, string> = {
@@ -48,8 +52,8 @@ const atRest = () =>
 const sendDuringHalt = (user: Visitor) =>
   user.transfer({ channel: CHANNEL, amount: 7n * ONE, denom: "uusdc", to: user.owner, memo: "" });
 
-/** Passes the proposal in a template, and switches all nodes at its height. */
-async function upgrade(template: string): Promise<void> {
+/** Passes the proposal in a template, and switches all nodes at its height. Returns the arguments of `assertWorks`. */
+async function upgrade(template: string): Promise<[unknown, Visitor]> {
   // A block takes at least a second.
   const planned = (await height()) + gov.VOTING + 15;
   const id = await gov.submit("regular", "Upgrade", ...messages(template, planned));
@@ -63,35 +67,22 @@ async function upgrade(template: string): Promise<void> {
   const [before, user] = [await atRest(), await newcomer()];
   await gov.endsAs(id, "PASSED");
 
-  const hasStopped = (node: number) => existsSync(join(home, `mars-${node}/data/upgrade-info.json`));
-  await until("the nodes to stop", 600, async () => gov.NODES.every(hasStopped));
-  await sendDuringHalt(user);
-  await network("upgrade");
-  await until("new blocks", 300, async () => (await height()) > planned + 2);
-  await assertWorks(before, user);
+  let transfer: Promise<unknown> | undefined;
+  await crossHalt({ name: PLAN, height: planned }, async (node) => {
+    transfer ??= sendDuringHalt(user);
+    // The other two cannot continue the chain alone.
+    if (node >= 2) await transfer;
+    await network("upgrade", `mars-${node}`);
+  });
+  assert.deepEqual(await get(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/${PLAN}`), {
+    height: String(planned),
+  });
+  return [before, user];
 }
 
 async function versionOf(node: number): Promise<string> {
   type Info = { result: { response: { version: string } } };
   return (await get<Info>(`${validatorRpc(node)}/abci_info`)).result.response.version;
-}
-
-/** Without a plan, both releases run side by side. A node that computes another result stops following the chain. */
-async function restartInTurn(): Promise<void> {
-  const [before, user, previous] = [await atRest(), await newcomer(), await versionOf(0)];
-  // From now on, scripts/network starts today's node.
-  rmSync(join(home, "previous-node"));
-  // The clients use the first node, so it comes last.
-  for (const node of gov.NODES.toReversed()) {
-    await execute("trader", bond, { claim: {} });
-    await relayed(await user.order(ONE, "uusdc", user.memo()));
-    await Promise.all(gov.NODES.map((each) => continues(each)));
-    await network("kill", `mars-${node}`);
-    if (node === 0) await sendDuringHalt(user);
-    await network("start", `mars-${node}`);
-    assert.notEqual(await versionOf(node), previous);
-  }
-  await assertWorks(before, user);
 }
 
 /** What any upgrade must keep and bring. */
@@ -137,15 +128,43 @@ if (isStock)
     await asOperator(1, `0.01sats,${gov.XMS_GAS_PRICE}`, "bank", "send", "validator", gov.proposer, "1uxms");
     await until("a foreign reward", 60, async () => (await rewardCoins()).includes("sats"));
 
-    await upgrade("fee-coins.json");
+    await assertWorks(...(await upgrade("fee-coins.json")));
     assert.deepEqual(await rewardCoins(), [usdcHere, "uusdm", "uxms"]);
   });
 
-if (isPrevious)
-  test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async () => {
-    if ((await versionOf(0)) !== "0.18.0") return restartInTurn();
+if (isPrevious) {
+  test("the upgrade from the previous release keeps balances, contracts, the bond and the channel", async (t) => {
+    const previous = readFileSync(join(home, "previous-node"), "utf8").trim();
     const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
     const before = await counter();
-    await upgrade("limits.json");
+    const upgraded = await upgrade((await versionOf(0)) === "0.18.0" ? "limits.json" : "weights.json");
+    const synced = await fromSnapshot();
+    await assertWorks(...upgraded);
     assert.deepEqual(await counter(), before, "the plan does not take the chain for one of stock wasmd");
+
+    const replay = fromGenesis();
+    await replay.runUntilPlan(previous, PLAN);
+    await assertAgreement(t, replay, synced);
   });
+
+  // Today's node executes a block during its votes, so it could reach a plan too early.
+  test("after the upgrade from the previous release, nodes stop for the next plan only once its block is decided", async (t) => {
+    // Without the bond's vote, the validators decide.
+    await network("kill", "keeper");
+    t.after(() => network("start", "keeper"));
+    const plan = { name: "next", height: (await height()) + gov.EXPEDITED_VOTING + 15 };
+    const id = await gov.submit("expedited", "Upgrade again", {
+      "@type": "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade",
+      authority: gov.authority,
+      plan,
+    });
+    await gov.validatorsVote(id, "yes");
+    await gov.endsAs(id, "PASSED");
+    await crossHalt(plan, async (node) => {
+      await network("kill", `mars-${node}`);
+      // No program knows this plan, so one that skips it takes the place of the next release.
+      await network("start", `mars-${node}`, `--unsafe-skip-upgrades=${plan.height}`);
+    });
+    await assertAgreement(t);
+  });
+}

@@ -1,7 +1,7 @@
 // What docs/operate/validator.md tells an operator to do after an outage.
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
 
@@ -10,6 +10,7 @@ import { CosmWasmClient } from "@cosmjs/cosmwasm";
 import * as chain from "../../chain.ts";
 import * as protocol from "../../protocol.ts";
 import { get, height, home, marsRest, network, until, validatorRest, validatorRpc } from "../control.ts";
+import { enableStateSync } from "../full-node.ts";
 import { asOperator, wasmd } from "../tools.ts";
 import { backing, execute } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
@@ -31,19 +32,6 @@ function eraseData(): void {
   const data = readdirSync(join(folder, "data")).filter((name) => name !== "priv_validator_state.json");
   for (const path of ["wasm", ...data.map((name) => join("data", name))])
     rmSync(join(folder, path), { recursive: true });
-}
-
-async function enableStateSync(): Promise<void> {
-  const { id, header } = await chain.reader.getBlock();
-  const file = join(folder, "config/config.toml");
-  writeFileSync(
-    file,
-    readFileSync(file, "utf8")
-      .replace(/(\[statesync\][\s\S]*?^enable = )\w+/m, "$1true")
-      .replace(/^rpc_servers = .*/m, `rpc_servers = "${validatorRpc(0)},${validatorRpc(1)}"`)
-      .replace(/^trust_height = .*/m, `trust_height = ${header.height}`)
-      .replace(/^trust_hash = .*/m, `trust_hash = "${id}"`),
-  );
 }
 
 /** Leaves the jail as soon as its time is over. */
@@ -82,13 +70,13 @@ describe("a validator", () => {
   test("joins by state sync, with all codes and pins", async () => {
     // The node cannot start from a snapshot that is older than its upgrade.
     const upgrade = Number(
-      (await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/signing`)).height,
+      (await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/weights`)).height,
     );
     const snapshot = (Math.floor(upgrade / SNAPSHOT_INTERVAL) + 1) * SNAPSHOT_INTERVAL;
     await until("a snapshot", 600, async () => (await height()) > snapshot + 20);
     await network("kill", "mars-3");
     eraseData();
-    await enableStateSync();
+    await enableStateSync(3);
     // This waits until its state is that of another node.
     await start();
 
