@@ -7,7 +7,8 @@ HOME=$REAL_HOME "$root/tests/e2e/prepare"
 nginx=$("$root/ci/bootstrap/nginx")
 npm() { HOME=$REAL_HOME command npm "$@"; }
 
-PATH=$root/engine/bin:$PATH node=~/public url=http://127.0.0.1:$((8080 + PORT_OFFSET))
+# With the default offset, 8080 would become 10080, a port that browsers refuse.
+PATH=$root/engine/bin:$PATH node=~/public url=http://127.0.0.1:$((8082 + PORT_OFFSET))
 export FAUCET_PORT=$((8000 + PORT_OFFSET))
 declare -gA offsets=([public]=0 [validator]=10 [sentry]=20 [seed]=30)
 
