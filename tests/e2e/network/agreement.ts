@@ -2,6 +2,7 @@
 // Nodes that get only the decided blocks must have the same results. Consensus itself never compares events.
 
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import type { TestContext } from "node:test";
 
 import { height, network, until } from "./control.ts";
@@ -46,17 +47,22 @@ async function results(node: number, block: number): Promise<BlockResults> {
   return found;
 }
 
+const digest = (value: object) => createHash("sha256").update(JSON.stringify(value)).digest("hex");
+
 /** Compares the hash, gas and events of all blocks so far, on the validators and on these nodes. */
 export async function assertAgreement(t: TestContext, ...others: FullNode[]): Promise<void> {
   const last = await height();
+  // A node takes long to encode the events of a full block, so the first one does it only once.
+  const expected: string[] = [];
   async function compare(node: number): Promise<void> {
     await until(`block ${last}`, 300, async () => Math.min(await height(), await height(node)) > last);
     const first = await firstBlock(node);
     let count = 0;
     for (let block = first; block <= last; block++) {
-      const [found, expected] = await Promise.all([results(node, block), results(0, block)]);
+      const found = await results(node, block);
+      expected[block] ??= digest(await results(0, block));
       try {
-        assert.deepEqual(found, expected);
+        if (digest(found) !== expected[block]) assert.deepEqual(found, await results(0, block));
       } catch (cause) {
         throw new Error(`mars-${node} and mars-0 disagree on block ${block}`, { cause });
       }
