@@ -1,5 +1,4 @@
-// A node that scripts/bench chain measures. It is suspended except during its own turns, so it can neither slow the other
-// node, nor do work that is not counted.
+// A node that scripts/bench chain measures.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -10,12 +9,12 @@ import { marsd } from "../marsd.ts";
 import { home } from "./control.ts";
 import { type BlockResults, batch, type Checked, rpc } from "./rpc.ts";
 
-/** The most calls that a node takes in one request. */
+/** The most calls that stock wasmd takes in one request. */
 const BATCH = 10;
 /** A node that uses less than this share of a core only makes empty blocks. */
 const IDLE = 0.3;
 
-async function poll(what: string, holds: () => Promise<unknown>): Promise<void> {
+export async function poll(what: string, holds: () => Promise<unknown>): Promise<void> {
   for (const end = Date.now() + 120_000; !(await holds()); await sleep(20)) {
     assert.ok(Date.now() < end, `timed out waiting for ${what}`);
   }
@@ -32,14 +31,17 @@ export class Contender {
     this.name = name;
     this.#node = node;
     this.#process = Number.parseInt(readFileSync(join(home, name, "run/mars-0"), "utf8"), 10);
+  }
+
+  suspend(): void {
     process.kill(this.#process, "SIGSTOP");
   }
 
-  /** Lets the node run during a task. */
+  /** Lets a suspended node run during a task. */
   async awake<T>(task: () => Promise<T>): Promise<T> {
     process.kill(this.#process, "SIGCONT");
     const result = await task();
-    process.kill(this.#process, "SIGSTOP");
+    this.suspend();
     return result;
   }
 
@@ -50,61 +52,69 @@ export class Contender {
   }
 
   /** Reports prices if they are due. A running keeper's watcher would take a tenth of the node's time. */
-  feed(): Promise<void> {
+  async feed(): Promise<void> {
     const client = join(home, this.name, "client");
     const env = { MARSD_HOME: client, MARSD_NETWORK: join(client, "network.json") };
-    return this.awake(async () => {
-      const { status, stderr } = await marsd(["keeper", "once", "feed"], undefined, env);
-      assert.equal(status, 0, stderr);
-    });
+    const { status, stderr } = await marsd(["keeper", "once", "feed"], undefined, env);
+    assert.equal(status, 0, stderr);
   }
 
-  /** Sends all lists at once, each in its order. Returns the milliseconds until they are indexed. */
-  run(lists: string[][]): Promise<number> {
-    return this.awake(async () => {
-      this.#unread ??= (await this.#height()) + 1;
-      const start = performance.now();
-      const hashes = await Promise.all(lists.map((txs) => this.#send(txs)));
-      await poll(
-        `an empty mempool of ${this.name}`,
-        async () => (await rpc<{ total: string }>(this.#node, "num_unconfirmed_txs")).total === "0",
-      );
-      const last = hashes.map((hash) => ({ hash }));
-      await poll(`the last transactions on ${this.name}`, () =>
-        batch(this.#node, "tx", last).catch(() => false),
-      );
-      return performance.now() - start;
-    });
+  /** Sends all lists at once, each in its order. Returns the last hash of each. */
+  send(lists: string[][]): Promise<string[]> {
+    return Promise.all(lists.map((txs) => this.#send(txs)));
+  }
+
+  /** The number of transactions in the mempool. */
+  async waiting(): Promise<number> {
+    return Number((await rpc<{ total: string }>(this.#node, "num_unconfirmed_txs")).total);
+  }
+
+  /** Waits until the mempool is empty, and these transactions are indexed. */
+  async indexed(hashes: string[]): Promise<void> {
+    await poll(`an empty mempool of ${this.name}`, async () => (await this.waiting()) === 0);
+    const last = hashes.map((hash) => ({ hash }));
+    await poll(`the last transactions on ${this.name}`, () =>
+      batch(this.#node, "tx", last).catch(() => false),
+    );
+  }
+
+  /** Keeps the blocks from now on for `results`. */
+  async record(): Promise<void> {
+    this.#unread ??= (await this.height()) + 1;
+  }
+
+  /** Sends the lists, and returns the milliseconds until they are indexed. */
+  async run(lists: string[][]): Promise<number> {
+    await this.record();
+    const start = performance.now();
+    await this.indexed(await this.send(lists));
+    return performance.now() - start;
   }
 
   /** Lets the node finish its background work, such as compaction. Returns its processor time at that point. */
-  settle(): Promise<number> {
-    return this.awake(async () => {
-      let used = 0;
-      await poll(`${this.name} to become idle`, async () => {
-        used = this.processor();
-        await sleep(1000);
-        return this.processor() - used < 1000 * IDLE;
-      });
-      return used;
+  async settle(): Promise<number> {
+    let used = 0;
+    await poll(`${this.name} to become idle`, async () => {
+      used = this.processor();
+      await sleep(1000);
+      return this.processor() - used < 1000 * IDLE;
     });
+    return used;
   }
 
-  /** The results of each block since the first round after the last call. */
-  results(): Promise<BlockResults[]> {
-    return this.awake(async () => {
-      const blocks = [];
-      // The latest block may have no results yet. After `settle`, it is empty.
-      const latest = await this.#height();
-      for (let height = this.#unread ?? latest; height < latest; height++) {
-        blocks.push(await rpc<BlockResults>(this.#node, "block_results", { height: String(height) }));
-      }
-      this.#unread = undefined;
-      return blocks;
-    });
+  /** Returns the results of the recorded blocks, and ends the recording. */
+  async results(): Promise<BlockResults[]> {
+    const blocks = [];
+    // The latest block may have no results yet. After `settle`, it is empty.
+    const latest = await this.height();
+    for (let height = this.#unread ?? latest; height < latest; height++) {
+      blocks.push(await rpc<BlockResults>(this.#node, "block_results", { height: String(height) }));
+    }
+    this.#unread = undefined;
+    return blocks;
   }
 
-  async #height(): Promise<number> {
+  async height(): Promise<number> {
     const { sync_info } = await rpc<{ sync_info: { latest_block_height: string } }>(this.#node, "status");
     return Number(sync_info.latest_block_height);
   }

@@ -133,6 +133,14 @@ export async function crowd(size: number, validators: number): Promise<Sender[]>
       );
     }),
   );
+  // A benchmark uses the same accounts in each of its rounds.
+  if (!(await chain.reader.getAccount(senders.at(-1)?.address ?? minter))) await fund(senders);
+  for (const sender of senders) await sender.load();
+  return senders;
+}
+
+async function fund(senders: Sender[]): Promise<void> {
+  const size = senders.length;
   const client = await chain.connect("minter");
   assertIsDeliverTxSuccess(
     await client.signAndBroadcast(
@@ -151,6 +159,4 @@ export async function crowd(size: number, validators: number): Promise<Sender[]>
     const addresses = senders.slice(first, first + 300).map(({ address }) => address);
     await chain.fund(addresses, [coin(1e9, "uusdc"), coin(1e6, "uusdm"), coin(1e9, "uxms")]);
   }
-  for (const sender of senders) await sender.load();
-  return senders;
 }
