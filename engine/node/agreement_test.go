@@ -32,7 +32,7 @@ func checkAgreement(t *testing.T, peer program, seed int64) {
 		}
 	}
 	m.commit()
-	stop := m.readConstantly(m.sign(nil, instantiate(holder), banktypes.NewMsgSend(holder, alice.address(), sdk.Coins{dust})))
+	stop := m.simulateConstantly(m.sign(nil, instantiate(holder), banktypes.NewMsgSend(holder, alice.address(), sdk.Coins{dust})))
 	defer stop()
 
 	var succeeded, failed int
@@ -94,9 +94,9 @@ func (m *market) admitSome(random *rand.Rand, contract sdk.AccAddress) {
 }
 
 func (m *market) upgradeAfterLostRounds(random *rand.Rand, contract sdk.AccAddress) {
-	readmit := m.node().readers.exclude()
+	m.node().simulations.close()
 	migrations := m.planNext("next")
-	readmit()
+	m.node().simulations.open()
 	m.peer.planNext("next")
 	for range 3 {
 		m.admitSome(random, contract)
@@ -106,14 +106,14 @@ func (m *market) upgradeAfterLostRounds(random *rand.Rand, contract sdk.AccAddre
 	require.Equal(m.t, 1, *migrations)
 }
 
-// readConstantly simulates and queries over gRPC until its result is called.
-func (m *market) readConstantly(tx []byte) (stop func()) {
+// simulateConstantly simulates over gRPC until its result is called.
+func (m *market) simulateConstantly(tx []byte) (stop func()) {
 	var clients sync.WaitGroup
 	var isOver atomic.Bool
-	for name, read := range m.reads(tx, alice.address(), "uxms") {
+	for name, simulate := range m.simulators(tx) {
 		clients.Go(func() {
 			for isLast := false; !isLast; isLast = isOver.Load() {
-				if err := read(context.Background()); err != nil {
+				if err := simulate(context.Background()); err != nil {
 					m.t.Errorf("%s: %v", name, err)
 					return
 				}

@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"io"
+	"runtime"
+	"sync"
 
 	"cosmossdk.io/log"
 	"cosmossdk.io/store/rootmulti"
@@ -29,10 +31,11 @@ const latest = -1
 // node is the chain's app, with this node's own policy.
 type node struct {
 	*consensus.App
-	queue      *queue
-	gasPrice   *gasPrice
-	readers    readers
-	hasGenesis bool // whether this process has imported it
+	queue       *queue
+	gasPrice    *gasPrice
+	simulations *lane
+	committing  sync.RWMutex // see queries.go
+	hasState    bool         // see checkReady
 
 	// See execution.go.
 	execution    *oe.OptimisticExecution
@@ -53,7 +56,7 @@ func open(
 	if cast.ToBool(settings.Get("telemetry.enabled")) {
 		wasmOptions = append(wasmOptions, wasmkeeper.WithVMCacheMetrics(prometheus.DefaultRegisterer))
 	}
-	n := &node{gasPrice: &gasPrice{minPrices: queueSettings.minPrices}, readers: newReaders()}
+	n := &node{gasPrice: &gasPrice{minPrices: queueSettings.minPrices}, simulations: newLane(int64(max(1, runtime.GOMAXPROCS(0)/2)))}
 	options = append(options, baseapp.SetOptimisticExecution(func(e *oe.OptimisticExecution) { n.execution = e }))
 	app := consensus.NewApp(logger, db, trace, settings, wasmOptions, options...)
 	n.App = app
@@ -77,6 +80,7 @@ func open(
 	app.SetPrepareProposal(n.propose)
 	app.SetBeginBlocker(n.beginBlock)
 	app.SetEndBlocker(n.endBlock)
+	app.SetQueryMultiStore(queryStores{app.CommitMultiStore().(*rootmulti.Store), &n.committing})
 	app.SetName(appName)
 
 	if height != latest {

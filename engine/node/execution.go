@@ -64,7 +64,8 @@ func (n *node) ProcessProposal(request *abci.RequestProcessProposal) (*abci.Resp
 	// that execution's result, and could commit it without them.
 	n.execution.Reset()
 	n.proposalHash = request.Hash
-	defer n.readers.exclude()()
+	n.simulations.close()
+	defer n.simulations.open()
 	return n.App.ProcessProposal(request)
 }
 
@@ -81,7 +82,8 @@ func (n *node) finalize(request *abci.RequestFinalizeBlock) (*abci.ResponseFinal
 		n.abortExecution()
 	}
 	defer n.execution.Reset()
-	defer n.readers.exclude()()
+	n.simulations.close()
+	defer n.simulations.open()
 	return n.App.FinalizeBlock(request)
 }
 

@@ -39,6 +39,20 @@ func TestAProposalExecutesOnceAndDuringTheVotes(t *testing.T) {
 	require.Equal(t, 1, runs)
 }
 
+// Votes decide the staking rewards, from which a later fee may be paid.
+func TestATrialRunHasTheHeaderAndTheVotesOfItsBlock(t *testing.T) {
+	m := newMarket(t)
+	tx := m.send(offer{from: alice})
+	var seen [][]any
+	m.node().queue.ante = inOrder(m.node().queue.ante, func(ctx sdk.Context, _ sdk.Tx, _ bool) (sdk.Context, error) {
+		seen = append(seen, []any{ctx.BlockHeader(), ctx.VoteInfos(), ctx.ExecMode()})
+		return ctx, nil
+	})
+	m.proposes(tx)
+	require.Len(t, seen, 2)
+	require.Equal(t, seen[1], seen[0])
+}
+
 func TestABlockIsDecidedAfterAnotherWasRejected(t *testing.T) {
 	m := newMarket(t)
 	tx := m.signed(offer{from: alice})

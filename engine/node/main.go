@@ -8,6 +8,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"runtime/debug"
 
 	wasmd "github.com/CosmWasm/wasmd/app"
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
@@ -26,6 +27,10 @@ func init() {
 }
 
 func main() {
+	// Half as many collections as Go's default, for half as much heap again.
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(200)
+	}
 	root, err := rootCommand()
 	if err == nil {
 		err = servercmd.Execute(root, "", wasmd.DefaultNodeHome)

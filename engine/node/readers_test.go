@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -46,8 +47,8 @@ func (c *chain) serve() *grpc.ClientConn {
 	return connection
 }
 
-// reads returns each way to read the state over gRPC.
-func (c *chain) reads(tx []byte, account sdk.AccAddress, denom string) map[string]func(context.Context) error {
+// simulators returns each way to simulate over gRPC.
+func (c *chain) simulators(tx []byte) map[string]func(context.Context) error {
 	connection := c.serve()
 	return map[string]func(context.Context) error{
 		"Simulate": func(ctx context.Context) error {
@@ -61,18 +62,18 @@ func (c *chain) reads(tx []byte, account sdk.AccAddress, denom string) map[strin
 			}
 			return err
 		},
-		"Balance": func(ctx context.Context) error {
-			_, err := banktypes.NewQueryClient(connection).Balance(ctx, banktypes.NewQueryBalanceRequest(account, denom))
-			return err
-		},
 	}
 }
 
-// watchedDB reports the reads and writes of keys that contain an address.
+// watchedDB reports when the node reads a key that contains an address, and when it is about to delete one.
 type watchedDB struct {
 	dbm.DB
-	address         sdk.AccAddress
-	onRead, onWrite func()
+	address          sdk.AccAddress
+	onRead, onDelete func()
+}
+
+func watch(address sdk.AccAddress) *watchedDB {
+	return &watchedDB{dbm.NewMemDB(), address, func() {}, func() {}}
 }
 
 func (w *watchedDB) Get(key []byte) ([]byte, error) {
@@ -91,55 +92,89 @@ type watchedBatch struct {
 	db *watchedDB
 }
 
-func (w watchedBatch) Set(key, value []byte) error {
+func (w watchedBatch) Delete(key []byte) error {
 	if bytes.Contains(key, w.db.address) {
-		w.db.onWrite()
+		w.db.onDelete()
 	}
-	return w.Batch.Set(key, value)
+	return w.Batch.Delete(key)
 }
 
-func TestReadsAndCommitsExcludeEachOther(t *testing.T) {
-	for _, method := range []string{"Simulate", "ABCIQuery", "Balance"} {
-		db := &watchedDB{DB: dbm.NewMemDB(), address: bob.address()}
+func TestSimulationsRunInTheirLane(t *testing.T) {
+	for _, method := range []string{"Simulate", "ABCIQuery"} {
+		db := watch(bob.address())
 		c := launchOn(t, db, ours)
-		lanes := []*lane{c.node().readers.simulations, c.node().readers.queries}
-		var reads, writes atomic.Int32
+		var reads atomic.Int32
 		db.onRead = func() {
-			for _, l := range lanes {
-				if l.state.TryAcquire(l.width) {
-					l.open()
-				} else {
-					reads.Add(1)
-				}
-			}
-		}
-		db.onWrite = func() {
-			writes.Add(1)
-			for _, l := range lanes {
-				require.False(t, l.state.TryAcquire(1), "a request could start during the commit")
-			}
+			reads.Add(1)
+			l := c.node().simulations
+			assert.False(t, l.state.TryAcquire(l.width), "a block could be written during %s", method)
 		}
 		tx := c.sign(nil, banktypes.NewMsgSend(holder, bob.address(), sdk.Coins{dust}))
-		require.NoError(t, c.reads(tx, bob.address(), dust.Denom)[method](t.Context()))
-		require.NotZero(t, reads.Load(), "a commit could start during %s", method)
-		c.succeed(tx)
-		require.NotZero(t, writes.Load())
+		require.NoError(t, c.simulators(tx)[method](t.Context()))
+		require.NotZero(t, reads.Load())
+	}
+	for path, expected := range map[string]bool{"/store/bank/key": true, "/app/simulate/subspace": true, "store/bank/subspace": false} {
+		require.Equal(t, expected, needsLane(&cmtservice.ABCIQueryRequest{Path: path}), path)
 	}
 }
 
-func TestAFloodOfSimulationsTakesATenthOfTheNodesTime(t *testing.T) {
+func TestEachStepOfABlockWaitsForARunningSimulation(t *testing.T) {
+	m := newMarket(t)
+	for i, step := range []func(){func() { m.votesFor() }, func() { must(m.finalize()) }, func() { must(m.abci.Commit()) }} {
+		l := newLane(2)
+		m.node().simulations = l
+		require.True(t, l.enter(t.Context()))
+		var block sync.WaitGroup
+		var hasEnded atomic.Bool
+		block.Go(func() { step(); hasEnded.Store(true) })
+		// The second place is free until the block waits.
+		for l.state.TryAcquire(1) {
+			l.state.Release(1)
+			require.False(t, hasEnded.Load(), "step %d did not wait", i)
+			runtime.Gosched()
+		}
+		l.leave()
+		block.Wait()
+	}
+}
+
+func TestACommitExcludesALookupButNotAWholeQuery(t *testing.T) {
+	db := watch(holder)
+	c := launchOn(t, db, ours)
+	query, lock := must(c.CreateQueryContext(0, false)), &c.node().committing
+	var reads, deletions int
+	db.onRead = func() {
+		reads++
+		require.False(t, lock.TryLock(), "a commit could start during the lookup")
+	}
+	branch, _ := query.CacheContext() // as a contract's query has
+	require.False(t, branch.KVStore(c.GetKey(banktypes.StoreKey)).Has(holder))
+	require.NotZero(t, reads)
+
+	db.onRead, db.onDelete = func() {}, func() {
+		deletions++
+		require.False(t, lock.TryRLock(), "a lookup could start during the commit")
+	}
+	all := coins(t, "1000000000junk")
+	c.succeed(c.sign(nil, banktypes.NewMsgSend(holder, bob.address(), all)))
+	require.NotZero(t, deletions)
+	require.Equal(t, all[0], c.BankKeeper.GetBalance(query, holder, "junk"))
+	require.True(t, c.BankKeeper.GetBalance(c.state(), holder, "junk").IsZero())
+}
+
+func TestAFloodOfSimulationsTakesAFifthOfTheNodesTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const simulation, blockTime, blocks = 2500 * time.Millisecond, time.Second, 1_000
-		r := newReaders()
+		l := newLane(2)
 		ctx, stop := context.WithCancel(t.Context())
 		var clients sync.WaitGroup
 		var served atomic.Int32
 		for range 200 {
 			clients.Go(func() {
-				for ctx.Err() == nil && r.simulations.enter(ctx) {
+				for ctx.Err() == nil && l.enter(ctx) {
 					time.Sleep(simulation)
 					served.Add(1)
-					r.simulations.leave()
+					l.leave()
 				}
 			})
 		}
@@ -147,15 +182,11 @@ func TestAFloodOfSimulationsTakesATenthOfTheNodesTime(t *testing.T) {
 		for range blocks {
 			time.Sleep(blockTime)
 			due := time.Now()
-			r.exclude()()
+			l.close()
+			l.open()
 			assert.LessOrEqual(t, time.Since(due), simulation)
-
-			asked := time.Now()
-			assert.True(t, r.queries.enter(ctx))
-			r.queries.leave()
-			assert.Zero(t, time.Since(asked), "a query has waited for simulations")
 		}
-		assert.LessOrEqual(t, time.Since(start)-blocks*blockTime, time.Since(start)/10+simulation)
+		assert.LessOrEqual(t, time.Since(start)-blocks*blockTime, time.Since(start)/5+simulation)
 		assert.Greater(t, served.Load(), int32(40))
 		stop()
 		clients.Wait()
@@ -166,7 +197,7 @@ func TestAFloodOfSimulationsTakesATenthOfTheNodesTime(t *testing.T) {
 func TestRequestsThatCallCometBFTDoNotHoldUpACommit(t *testing.T) {
 	c := launch(t, ours)
 	transactions := txtypes.NewServiceClient(c.serve())
-	defer c.node().readers.exclude()()
+	c.node().simulations.close()
 	_, err := transactions.BroadcastTx(t.Context(), &txtypes.BroadcastTxRequest{TxBytes: []byte{1}, Mode: txtypes.BroadcastMode_BROADCAST_MODE_SYNC})
 	require.ErrorContains(t, err, "no RPC client is defined")
 }
@@ -177,8 +208,8 @@ func TestRequestsDuringAStateSyncHideNothingOfTheSnapshot(t *testing.T) {
 	tx := source.payment(nil)
 	admission := must(joining.abci.CheckTx(&abci.RequestCheckTx{Tx: tx}))
 	simulation := must(joining.abci.Query(t.Context(), &abci.RequestQuery{Path: "/app/simulate", Data: tx}))
-	for name, read := range joining.reads(tx, holder, "uxms") {
-		require.ErrorContains(t, read(t.Context()), "is not ready", name)
+	for name, simulate := range joining.simulators(tx) {
+		require.ErrorContains(t, simulate(t.Context()), "is not ready", name)
 	}
 
 	files := must(snapshots.NewStore(dbm.NewMemDB(), t.TempDir()))

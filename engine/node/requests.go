@@ -20,14 +20,14 @@ import (
 const maxLogBytes = 4_096
 
 func (n *node) InitChain(request *abci.RequestInitChain) (*abci.ResponseInitChain, error) {
-	n.hasGenesis = true
+	n.hasState = true
 	return n.App.InitChain(request)
 }
 
 // checkReady fails while the node waits for a snapshot. The SDK's cache would remember every key that was read as
 // missing, and hide the snapshot's value from later blocks. The gRPC server makes this check itself.
 func (n *node) checkReady() error {
-	if !n.hasGenesis && n.LastBlockHeight() == 0 {
+	if n.hasState = n.hasState || n.LastBlockHeight() > 0; !n.hasState {
 		return sdkerrors.ErrInvalidHeight.Wrapf("%s is not ready; please wait for first block", appName)
 	}
 	return nil
@@ -62,8 +62,9 @@ func abridged(log string) string {
 
 func (n *node) Commit() (*abci.ResponseCommit, error) {
 	// Until the queue is refreshed, a simulation would also miss the sequences of waiting transactions.
-	defer n.readers.exclude()()
-	response, err := n.App.Commit()
+	n.simulations.close()
+	defer n.simulations.open()
+	response, err := n.commit()
 	if err != nil {
 		return nil, err
 	}
@@ -71,6 +72,12 @@ func (n *node) Commit() (*abci.ResponseCommit, error) {
 	n.gasPrice.endBlock(consensus.BlockGas(ctx), n.queue.hasBacklog())
 	n.queue.refresh(ctx)
 	return response, nil
+}
+
+func (n *node) commit() (*abci.ResponseCommit, error) {
+	n.committing.Lock()
+	defer n.committing.Unlock()
+	return n.App.Commit()
 }
 
 // Query keeps the gas price out of the app's router, which transactions can reach, because it differs between nodes.
@@ -90,7 +97,7 @@ func (n *node) Query(ctx context.Context, request *abci.RequestQuery) (*abci.Res
 }
 
 func (n *node) RegisterGRPCServerWithSkipCheckHeader(server gogogrpc.Server, skip bool) {
-	n.App.RegisterGRPCServerWithSkipCheckHeader(serverWithLanes{server, n.readers}, skip)
+	n.App.RegisterGRPCServerWithSkipCheckHeader(serverWithLane{server, n.simulations}, skip)
 }
 
 func (n *node) RegisterAPIRoutes(server *api.Server, settings serverconfig.APIConfig) {

@@ -2,50 +2,24 @@ package main
 
 import (
 	"context"
-	"runtime"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/cosmos/cosmos-sdk/client/grpc/cmtservice"
+	txtypes "github.com/cosmos/cosmos-sdk/types/tx"
 	gogogrpc "github.com/cosmos/gogoproto/grpc"
 	"golang.org/x/sync/semaphore"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/status"
 )
 
-// restFactor is how much longer a lane rests than it has held up a block. So it takes at most a tenth of the node's time.
-const restFactor = 9
+// A simulation reads the live stores. While a block is written, it could leave an outdated value in their caches, which
+// later blocks use. So simulations over gRPC and REST go through a lane that the node closes for each write. Those over
+// RPC need none, because CometBFT makes one call at a time.
 
-// readers keeps the requests of gRPC and REST out while a block is written. A read at that moment could leave an
-// outdated value in the caches of the SDK or of IAVL, which later blocks use. Requests over RPC need none of this,
-// because CometBFT makes one call at a time.
-//
-// Simulations have a lane of their own, so that queries do not queue behind a flood of them.
-type readers struct{ simulations, queries *lane }
-
-func newReaders() readers {
-	return readers{newLane(), newLane()}
-}
-
-// exclude waits for the running requests, and holds back all others until its result is called.
-func (r readers) exclude() (readmit func()) {
-	r.simulations.close()
-	r.queries.close()
-	return func() {
-		r.queries.open()
-		r.simulations.open()
-	}
-}
-
-// laneOf returns nil for the methods that read no state. They call CometBFT, which may itself be waiting in exclude.
-func (r readers) laneOf(service, method string) *lane {
-	switch {
-	case service != "cosmos.tx.v1beta1.Service" && service != "cosmos.base.tendermint.v1beta1.Service":
-		return r.queries
-	case method == "Simulate" || method == "ABCIQuery": // which can simulate too
-		return r.simulations
-	}
-	return nil
-}
+// restFactor is how much longer the lane rests than it has held up a block. So it takes at most a fifth of the node's time.
+const restFactor = 4
 
 // lane runs few requests at a time, so that a block never waits for more than those.
 type lane struct {
@@ -55,11 +29,11 @@ type lane struct {
 	resume time.Time           // when requests may start again
 }
 
-func newLane() *lane {
-	width := int64(max(1, runtime.GOMAXPROCS(0)/2))
+func newLane(width int64) *lane {
 	return &lane{width: width, queue: semaphore.NewWeighted(width), state: semaphore.NewWeighted(width)}
 }
 
+// close waits for the running requests, and holds back all others until open.
 func (l *lane) close() {
 	if l.state.TryAcquire(l.width) {
 		return
@@ -97,6 +71,19 @@ func (l *lane) leave() {
 	l.queue.Release(1)
 }
 
+// needsLane must be false for requests that call CometBFT, which may itself be waiting for the lane to close.
+func needsLane(request any) bool {
+	switch request := request.(type) {
+	case *txtypes.SimulateRequest:
+		return true
+	case *cmtservice.ABCIQueryRequest:
+		// These can simulate, or read a store directly. Listing a range caches no values, and no gas bounds its time.
+		isRange := strings.HasPrefix(strings.TrimPrefix(request.Path, "/"), "store/") && strings.HasSuffix(request.Path, "/subspace")
+		return !isRange
+	}
+	return false
+}
+
 // guard lets a method enter the lane after its first step, which is to decode the request. No gas bounds that step.
 func (l *lane) guard(method grpc.MethodHandler) grpc.MethodHandler {
 	return func(service any, ctx context.Context, decode func(any) error, next grpc.UnaryServerInterceptor) (any, error) {
@@ -107,7 +94,7 @@ func (l *lane) guard(method grpc.MethodHandler) grpc.MethodHandler {
 			}
 		}()
 		return method(service, ctx, func(request any) error {
-			if err := decode(request); err != nil {
+			if err := decode(request); err != nil || !needsLane(request) {
 				return err
 			}
 			hasEntered = l.enter(ctx)
@@ -116,19 +103,17 @@ func (l *lane) guard(method grpc.MethodHandler) grpc.MethodHandler {
 	}
 }
 
-// serverWithLanes sends each request through its lane. REST forwards to this server, or to RPC if gRPC is off.
-type serverWithLanes struct {
+// serverWithLane guards all methods of the gRPC server. REST forwards to that server, or to RPC if gRPC is off.
+type serverWithLane struct {
 	gogogrpc.Server
-	readers readers
+	lane *lane
 }
 
-func (s serverWithLanes) RegisterService(service *grpc.ServiceDesc, implementation any) {
+func (s serverWithLane) RegisterService(service *grpc.ServiceDesc, implementation any) {
 	guarded := *service
 	guarded.Methods = slices.Clone(service.Methods)
 	for i, method := range service.Methods {
-		if lane := s.readers.laneOf(service.ServiceName, method.MethodName); lane != nil {
-			guarded.Methods[i].Handler = lane.guard(method.Handler)
-		}
+		guarded.Methods[i].Handler = s.lane.guard(method.Handler)
 	}
 	s.Server.RegisterService(&guarded, implementation)
 }
