@@ -118,6 +118,14 @@ func TestSimulationsRunInTheirLane(t *testing.T) {
 	}
 }
 
+func TestARequestBeyondTheLargestTransactionNeverEntersTheLane(t *testing.T) {
+	c := launch(t, ours)
+	c.node().simulations.close()
+	for name, simulate := range c.simulators(make([]byte, 2_000_000)) {
+		require.ErrorContains(t, simulate(t.Context()), "bytes, but the max is 1049600", name)
+	}
+}
+
 func TestEachStepOfABlockWaitsForARunningSimulation(t *testing.T) {
 	m := newMarket(t)
 	for i, step := range []func(){func() { m.votesFor() }, func() { must(m.finalize()) }, func() { must(m.abci.Commit()) }} {

@@ -97,7 +97,8 @@ func (n *node) Query(ctx context.Context, request *abci.RequestQuery) (*abci.Res
 }
 
 func (n *node) RegisterGRPCServerWithSkipCheckHeader(server gogogrpc.Server, skip bool) {
-	n.App.RegisterGRPCServerWithSkipCheckHeader(serverWithLane{server, n.simulations}, skip)
+	const envelopeBytes = 1_024 // what a request has besides its transaction
+	n.App.RegisterGRPCServerWithSkipCheckHeader(serverWithLane{server, n.simulations, n.queue.maxTxBytes + envelopeBytes}, skip)
 }
 
 func (n *node) RegisterAPIRoutes(server *api.Server, settings serverconfig.APIConfig) {

@@ -101,6 +101,7 @@ type queueSettings struct {
 	relayers     []string
 	places       int // in CometBFT's mempool
 	placeBytes   int // a longer transaction takes several places
+	maxTxBytes   int
 
 	timeLimit time.Duration // for a trial run or a recheck: half of what other validators wait for a proposal
 }
@@ -112,6 +113,7 @@ func readQueueSettings(settings servertypes.AppOptions) (q queueSettings, err er
 	defaults := cometDefaults()
 	q.timeLimit = cmp.Or(cast.ToDuration(settings.Get("consensus.timeout_propose")), defaults.Consensus.TimeoutPropose) / 2
 	q.places = cmp.Or(cast.ToInt(settings.Get("mempool.size")), defaults.Mempool.Size)
+	q.maxTxBytes = cmp.Or(cast.ToInt(settings.Get("mempool.max_tx_bytes")), defaults.Mempool.MaxTxBytes)
 	q.placeBytes = max(1, cmp.Or(cast.ToInt(settings.Get("mempool.max_txs_bytes")), int(defaults.Mempool.MaxTxsBytes))/q.places)
 
 	if q.urgentPayers, err = readAddresses(settings, "mars.urgent-payers"); err != nil {

@@ -11,6 +11,7 @@ import (
 	gogogrpc "github.com/cosmos/gogoproto/grpc"
 	"golang.org/x/sync/semaphore"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
 
@@ -84,36 +85,41 @@ func needsLane(request any) bool {
 	return false
 }
 
-// guard lets a method enter the lane after its first step, which is to decode the request. No gas bounds that step.
-func (l *lane) guard(method grpc.MethodHandler) grpc.MethodHandler {
-	return func(service any, ctx context.Context, decode func(any) error, next grpc.UnaryServerInterceptor) (any, error) {
-		var hasEntered bool
-		defer func() {
-			if hasEntered {
-				l.leave()
-			}
-		}()
-		return method(service, ctx, func(request any) error {
-			if err := decode(request); err != nil || !needsLane(request) {
-				return err
-			}
-			hasEntered = l.enter(ctx)
-			return status.FromContextError(ctx.Err()).Err()
-		}, next)
-	}
-}
-
 // serverWithLane guards all methods of the gRPC server. REST forwards to that server, or to RPC if gRPC is off.
 type serverWithLane struct {
 	gogogrpc.Server
-	lane *lane
+	lane     *lane
+	maxBytes int // of a request in the lane
 }
 
 func (s serverWithLane) RegisterService(service *grpc.ServiceDesc, implementation any) {
 	guarded := *service
 	guarded.Methods = slices.Clone(service.Methods)
 	for i, method := range service.Methods {
-		guarded.Methods[i].Handler = s.lane.guard(method.Handler)
+		guarded.Methods[i].Handler = s.guard(method.Handler)
 	}
 	s.Server.RegisterService(&guarded, implementation)
+}
+
+// guard lets a method enter the lane after its first step, which is to decode the request. No gas bounds that step.
+func (s serverWithLane) guard(method grpc.MethodHandler) grpc.MethodHandler {
+	return func(service any, ctx context.Context, decode func(any) error, next grpc.UnaryServerInterceptor) (any, error) {
+		var hasEntered bool
+		defer func() {
+			if hasEntered {
+				s.lane.leave()
+			}
+		}()
+		return method(service, ctx, func(request any) error {
+			if err := decode(request); err != nil || !needsLane(request) {
+				return err
+			}
+			// Nor does gas bound the SDK's work on the request's bytes, such as formatting them for its log.
+			if size := request.(interface{ Size() int }).Size(); size > s.maxBytes {
+				return status.Errorf(codes.InvalidArgument, "the request has %d bytes, but the max is %d", size, s.maxBytes)
+			}
+			hasEntered = s.lane.enter(ctx)
+			return status.FromContextError(ctx.Err()).Err()
+		}, next)
+	}
 }
