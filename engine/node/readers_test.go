@@ -126,6 +126,28 @@ func TestARequestBeyondTheLargestTransactionNeverEntersTheLane(t *testing.T) {
 	}
 }
 
+func TestATransactionInsideARequestIsWeighedBeforeItIsDecoded(t *testing.T) {
+	const simulate, encode = "/cosmos.tx.v1beta1.Service/Simulate", "/cosmos.tx.v1beta1.Service/TxEncode"
+	m := newMarket(t)
+	connection, honest := m.serve(), m.payment(nil)
+	// A decoder would complain of the broken field at the bottom.
+	mode := []byte{0xff}
+	for range 40 {
+		mode = field(2, mode)
+	}
+	deep := field(2, field(1, mode))
+	overGRPC := func(tx []byte) error {
+		return connection.Invoke(t.Context(), simulate, &rawRequest{BodyBytes: tx}, &txtypes.SimulateResponse{})
+	}
+	require.NoError(t, overGRPC(honest))
+	require.ErrorContains(t, overGRPC(deep), "more than 32 levels deep")
+	require.Empty(t, m.ask(simulate, string(field(2, honest))).Log)
+	for _, path := range []string{simulate, encode} {
+		require.Contains(t, m.ask(path, string(field(1, deep))).Log, "more than 32 levels deep")
+		require.Empty(t, m.ask(path, string(field(1, deep))+string(field(1, honest))).Log)
+	}
+}
+
 func TestEachStepOfABlockWaitsForARunningSimulation(t *testing.T) {
 	m := newMarket(t)
 	for i, step := range []func(){func() { m.votesFor() }, func() { must(m.finalize()) }, func() { must(m.abci.Commit()) }} {

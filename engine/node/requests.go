@@ -93,6 +93,9 @@ func (n *node) Query(ctx context.Context, request *abci.RequestQuery) (*abci.Res
 	if err := n.checkReady(); err != nil && !strings.HasPrefix(request.Path, "/p2p/") {
 		return sdkerrors.QueryResult(err, false), nil
 	}
+	if err := n.weighEmbeddedTx(request); err != nil {
+		return sdkerrors.QueryResult(err, false), nil
+	}
 	return n.App.Query(ctx, request)
 }
 

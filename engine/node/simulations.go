@@ -111,7 +111,7 @@ func (s serverWithLane) guard(method grpc.MethodHandler) grpc.MethodHandler {
 			}
 		}()
 		return method(service, ctx, func(request any) error {
-			if err := decode(request); err != nil || !needsLane(request) {
+			if err := decodeRequest(decode, request); err != nil || !needsLane(request) {
 				return err
 			}
 			// Nor does gas bound the SDK's work on the request's bytes, such as formatting them for its log.
