@@ -8,7 +8,7 @@ use mars_types::swap::{self, Hop, SwapReceipt};
 use mars_types::{events, Asset, AssetAmount, ListError, Simulation};
 
 use crate::error::ContractError;
-use crate::state::{Config, Payment, CONFIG, FEE, PAID, PAYMENTS, TOTALS};
+use crate::state::{Config, Payment, PaymentRecord, Signed, CONFIG, FEE, PAID, PAYMENTS, TOTALS};
 use crate::{merchant, signature};
 
 /// A signed invoice and the funds sent to pay it.
@@ -26,8 +26,8 @@ pub fn execute(
     refund_to: Addr,
     offer: Offer,
 ) -> Result<Response, ContractError> {
-    let PayReceipt { cost, change, fee, net, payout } = validate_payment(deps.as_ref(), env, &offer)?;
-    let Offer { invoice: Invoice { merchant, id: invoice, usdm, .. }, paid, route, .. } = offer;
+    let (PayReceipt { cost, change, fee, net, payout }, key) = validate_payment(deps.as_ref(), env, &offer)?;
+    let Offer { invoice: Invoice { merchant, id: invoice, usdm, expiry }, paid, route, .. } = offer;
     let mut totals = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
     totals.payments = totals.payments.saturating_add(1);
     totals.paid = plus(totals.paid, usdm.u128())?;
@@ -43,8 +43,9 @@ pub fn execute(
         amount: cost.u128(),
         time: env.block.time.seconds(),
     };
+    let signed = Some(Signed { key: key.into(), expiry });
     TOTALS.save(deps.storage, merchant, &totals)?;
-    PAYMENTS.save(deps.storage, (merchant, totals.payments), &payment)?;
+    PAYMENTS.save(deps.storage, (merchant, totals.payments), &PaymentRecord { payment, signed })?;
     PAID.save(deps.storage, (merchant, &invoice), &totals.payments)?;
 
     let config = CONFIG.load(deps.storage)?;
@@ -68,10 +69,11 @@ pub fn execute(
 
 /// Simulates an invoice payment without changing state.
 pub fn simulate(deps: Deps, env: &Env, offer: &Offer) -> Simulation<PayReceipt> {
-    Simulation::of(validate_payment(deps, env, offer))
+    Simulation::of(validate_payment(deps, env, offer).map(|(receipt, _)| receipt))
 }
 
-fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, ContractError> {
+/// Returns the receipt, and the key that signed the invoice.
+fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<(PayReceipt, HexBinary), ContractError> {
     let Offer { invoice, signature, paid, route } = offer;
     invoice.check()?;
     assert_not_paused(deps.storage, env, &Switch::Pay.to_string())?;
@@ -83,16 +85,17 @@ fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, 
     if PAID.has(deps.storage, (invoice.merchant, &invoice.id)) {
         return Err(ListError::duplicate("a payment for this invoice", &invoice.id).into());
     }
-    signature::verify(deps, env, &merchant, invoice, signature)?;
+    let key = signature::verify(deps, env, &merchant, invoice, signature)?;
     let cost = quote_cost(deps, invoice.usdm, paid, route)?;
     let fee = bps_of_ceil(invoice.usdm.u128(), FEE.load(deps.storage)?.u128())?;
-    Ok(PayReceipt {
+    let receipt = PayReceipt {
         cost: cost.into(),
         change: minus(paid.amount.u128(), cost)?.into(),
         fee: fee.into(),
         net: minus(invoice.usdm.u128(), fee)?.into(),
         payout: merchant.payout,
-    })
+    };
+    Ok((receipt, key))
 }
 
 /// Cost of `usdm` in the payment asset. The quote is exact, because the swap executes immediately afterward.

@@ -8,7 +8,8 @@ use mars_types::{Invariant, InvariantsResponse, ListError};
 use crate::error::ContractError;
 use crate::merchant;
 use crate::state::{
-    Payment, Refund, Totals, CONFIG, COUNT, FEE, PAID, PAYMENTS, PROPOSED_OWNERS, REFUNDS, TOTALS,
+    Payment, PaymentRecord, Refund, Totals, CONFIG, COUNT, FEE, PAID, PAYMENTS, PROPOSED_OWNERS, REFUNDS,
+    TOTALS,
 };
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
@@ -71,7 +72,7 @@ pub fn payments(
 }
 
 fn load_payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<PaymentResponse>> {
-    let to_response = |payment: Payment| PaymentResponse {
+    let to_response = |PaymentRecord { payment, signed }| PaymentResponse {
         payment: number,
         invoice: payment.invoice,
         payer: payment.payer,
@@ -82,8 +83,10 @@ fn load_payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<Paym
         asset: payment.asset,
         amount: payment.amount.into(),
         time: payment.time,
+        expiry: signed.as_ref().map(|signed| signed.expiry),
+        key: signed.map(|signed| signed.key.into()),
     };
-    Ok(PAYMENTS.may_load(deps.storage, (merchant, number))?.map(to_response))
+    Ok(PaymentRecord::may_load(deps.storage, merchant, number)?.map(to_response))
 }
 
 pub fn refunds(
@@ -103,7 +106,7 @@ fn load_refund(deps: Deps, merchant: u32, refund: u64) -> Result<RefundResponse,
     let Refund { payment, usdm, refunded, time } =
         REFUNDS.may_load(deps.storage, (merchant, refund))?.ok_or_else(not_found)?;
     let Payment { invoice, refund_to, .. } =
-        PAYMENTS.may_load(deps.storage, (merchant, payment))?.ok_or_else(not_found)?;
+        PaymentRecord::may_load(deps.storage, merchant, payment)?.ok_or_else(not_found)?.payment;
     let [usdm, refunded] = [usdm, refunded].map(Into::into);
     Ok(RefundResponse { refund, payment, invoice, refund_to, usdm, refunded, time })
 }

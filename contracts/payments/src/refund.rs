@@ -6,12 +6,12 @@ use mars_types::{events, ListError};
 
 use crate::error::ContractError;
 use crate::merchant;
-use crate::state::{Payment, Refund, CONFIG, PAID, PAYMENTS, REFUNDS, TOTALS};
+use crate::state::{PaymentRecord, Refund, CONFIG, PAID, PAYMENTS, REFUNDS, TOTALS};
 
 /// State after a refund.
 struct RefundResult {
     number: u64,
-    payment: Payment,
+    record: PaymentRecord,
     receipt: RefundReceipt,
 }
 
@@ -24,11 +24,11 @@ pub fn execute(
     merchant: u32,
     invoice: String,
 ) -> Result<Response, ContractError> {
-    let RefundResult { number, payment, receipt } =
+    let RefundResult { number, record, receipt } =
         compute_refund(deps.as_ref(), sender, usdm, merchant, &invoice)?;
-    PAYMENTS.save(deps.storage, (merchant, number), &payment)?;
+    PAYMENTS.save(deps.storage, (merchant, number), &record)?;
     let time = env.block.time.seconds();
-    let refund = Refund { payment: number, usdm: usdm.u128(), refunded: payment.refunded, time };
+    let refund = Refund { payment: number, usdm: usdm.u128(), refunded: record.payment.refunded, time };
     let previous = REFUNDS.last_key_under(deps.storage, merchant)?.unwrap_or_default();
     REFUNDS.save(deps.storage, (merchant, previous.saturating_add(1)), &refund)?;
     let mut totals = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
@@ -67,7 +67,8 @@ fn compute_refund(
     }
     let not_found = || ListError::not_found("payment", invoice);
     let number = PAID.may_load(deps.storage, (merchant, invoice))?.ok_or_else(not_found)?;
-    let mut payment = PAYMENTS.may_load(deps.storage, (merchant, number))?.ok_or_else(not_found)?;
+    let mut record = PaymentRecord::may_load(deps.storage, merchant, number)?.ok_or_else(not_found)?;
+    let payment = &mut record.payment;
     assert_nonzero(usdm)?;
     payment.refunded = plus(payment.refunded, usdm.u128())?;
     if payment.refunded > payment.usdm {
@@ -79,5 +80,5 @@ fn compute_refund(
         refunded: payment.refunded.into(),
         left: minus(payment.usdm, payment.refunded)?.into(),
     };
-    Ok(RefundResult { number, payment, receipt })
+    Ok(RefundResult { number, record, receipt })
 }

@@ -1,5 +1,5 @@
 use cosmwasm_schema::cw_serde;
-use cosmwasm_std::Addr;
+use cosmwasm_std::{Addr, StdResult, Storage};
 use cw_storage_plus::{Item, Map};
 use mars_storage::PackedMap;
 use mars_types::payments::Merchant;
@@ -41,6 +41,32 @@ pub struct Payment {
     pub time: u64,
 }
 
+/// What tells a paid invoice from others with the same id and amount.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Signed {
+    pub key: Vec<u8>,
+    pub expiry: u64,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct PaymentRecord {
+    pub payment: Payment,
+    pub signed: Option<Signed>,
+}
+
+/// Versions before 0.20.0 stored only the payment.
+impl From<Payment> for PaymentRecord {
+    fn from(payment: Payment) -> Self {
+        Self { payment, signed: None }
+    }
+}
+
+impl PaymentRecord {
+    pub fn may_load(storage: &dyn Storage, merchant: u32, number: u64) -> StdResult<Option<Self>> {
+        PAYMENTS.may_load_since::<Payment>(storage, (merchant, number))
+    }
+}
+
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Refund {
     /// Number of the refunded payment.
@@ -60,8 +86,8 @@ pub const MERCHANTS: Map<u32, Merchant> = Map::new("merchant");
 /// Pending owners, by merchant id.
 pub const PROPOSED_OWNERS: Map<u32, Addr> = Map::new("proposed_owner");
 pub const TOTALS: PackedMap<u32, Totals> = PackedMap::new("totals");
-/// Payments, by merchant id and payment number (starting at 1).
-pub const PAYMENTS: PackedMap<(u32, u64), Payment> = PackedMap::new("payment");
+/// Payments, by merchant id and payment number (starting at 1). Read them with [`PaymentRecord::may_load`].
+pub const PAYMENTS: PackedMap<(u32, u64), PaymentRecord> = PackedMap::new("payment");
 /// Payment numbers, by merchant id and invoice id.
 pub const PAID: PackedMap<(u32, &str), u64> = PackedMap::new("paid");
 /// Refunds, by merchant id and refund number (starting at 1).

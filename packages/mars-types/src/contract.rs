@@ -16,8 +16,8 @@ pub struct ContractInfo {
     pub role: Option<Role>,
     /// Messages allowed in a light (standard-quorum) proposal. All others need the heavy quorum:
     /// unknown messages, and those that move assets, call outside the protocol, pause indefinitely,
-    /// unpause the treasury or a price, or change owners, admins, guardians, code, price sources, the
-    /// support ratio or registries.
+    /// unpause the treasury or a price, raise a debt cap, or change owners, admins, guardians, code, price
+    /// sources, the support ratio or registries.
     pub light: &'static [&'static str],
 }
 
@@ -150,7 +150,7 @@ contracts! {
         name: "mars:fixed-income",
         wasm: "mars_fixed_income.wasm",
         role: Some(Role::FixedIncome),
-        light: &["update_params", "update_collateral", "lower_cap", "pause", "unpause"],
+        light: &["update_params", "lower_cap", "pause", "unpause"],
     }
     Membership {
         key: "membership",

@@ -218,8 +218,8 @@ pub enum QueryMsg {
     /// Merchants in order of registration. `limit` defaults to 30 and is capped at 100.
     #[returns(MerchantsResponse)]
     Merchants { start_after: Option<u32>, limit: Option<u32> },
-    /// The payment for an invoice id, or null if it is unpaid. Check its `usdm` against the amount you
-    /// invoiced, because any of the merchant's keys can sign any id.
+    /// The payment for an invoice id, or null if it is unpaid. Check its `usdm`, `key` and `expiry` against
+    /// your invoice, because any of the merchant's keys can sign any id.
     #[returns(InvoiceResponse)]
     Invoice { merchant: u32, id: String },
     /// A merchant's payments, oldest first. `limit` defaults to 30 and is capped at 100.
@@ -302,6 +302,12 @@ pub struct PaymentResponse {
     pub amount: Uint128,
     /// Time of payment, in Unix seconds.
     pub time: u64,
+    /// Public key that signed the invoice. Absent from payments made before version 0.20.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<HexBinary>,
+    /// The invoice's payment deadline, in Unix seconds. Absent from payments made before version 0.20.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expiry: Option<u64>,
 }
 
 #[cw_serde]
