@@ -47,6 +47,8 @@ const UNIT_NAMES = {
   "of:asset": "base units",
   "of:token": "base units",
   Decimal: "USD",
+  whole_usd: "USD",
+  whole_xms: "XMS",
   AssetBase: "asset",
   HexBinary: "hex",
   boolean: "true or false",

@@ -4,7 +4,7 @@ import type { AssetId, Network } from "mars-sdk";
 
 import table from "../../../packages/mars-types/meanings/units.json";
 import { t } from "../i18n";
-import { formatCount, formatExact, inDollars, percent } from "../money/amount";
+import { formatCount, formatExact, inDollars, parseDecimal, percent } from "../money/amount";
 import { formatExactDuration, formatExactTime } from "../money/time";
 import type { EntryUnit } from "./entry";
 import { DURATIONS } from "./entry";
@@ -39,6 +39,9 @@ function unitAt({ contract, path }: Place): string | undefined {
   }
   return undefined;
 }
+
+/** The symbol of a decimal that counts whole tokens or dollars. */
+const wholeUnit = (place: Place) => /^whole_(\w+)/.exec(unitAt(place) ?? "")?.[1]?.toUpperCase();
 
 export const formatAsset = (network: Network, id: AssetId) =>
   network.knownAsset(id)?.symbol ??
@@ -140,5 +143,7 @@ export function formatValue(value: unknown, shape: Shape, place: Place): string 
     return fits ? formatNumber(BigInt(text), shape, place) : undefined;
   }
   if (PATTERNS[type]?.test(text) === false) return undefined;
-  return type === "Decimal" ? text : formatText(place.network, text);
+  if (type !== "Decimal") return formatText(place.network, text);
+  const unit = wholeUnit(place);
+  return unit ? `${formatExact(parseDecimal(text), 18)} ${unit}` : text;
 }
