@@ -22,6 +22,7 @@ use cosmrs::proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
 use cosmrs::proto::cosmos::vesting::v1beta1 as vesting;
 use cosmrs::proto::cosmwasm::wasm::v1 as wasm;
 use cosmrs::tendermint::Time;
+use mars_types::RefusalCode;
 use prost::{Message, Name};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -31,6 +32,7 @@ use tokio::time::{Instant, sleep};
 use self::delivery::Pending;
 pub(crate) use self::delivery::Validity;
 use self::fee_market::Discovery;
+use crate::debts::Debtors;
 use crate::error::Refused;
 use crate::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
 pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
@@ -64,6 +66,7 @@ struct Shared {
     /// The latest broadcasts.
     sent: Mutex<VecDeque<Pending>>,
     fee_market: Mutex<Discovery>,
+    debtors: Debtors,
 }
 
 /// The status of a node.
@@ -149,7 +152,12 @@ impl Chain {
     /// those with an invalid address or another chain than `chain_id` are not used.
     pub fn with_nodes(nodes: &[&str], chain_id: Option<&str>) -> Result<Self> {
         let transport = Transport::new(nodes, chain_id)?;
-        let shared = Shared { transport, sent: Mutex::default(), fee_market: Mutex::default() };
+        let shared = Shared {
+            transport,
+            sent: Mutex::default(),
+            fee_market: Mutex::default(),
+            debtors: Mutex::default(),
+        };
         Ok(Self { shared: Arc::new(shared), height: None, is_impatient: false })
     }
 
@@ -362,6 +370,30 @@ impl Chain {
         Ok(coins)
     }
 
+    /// Anyone can send an account thousands of coins. This returns one page of them, and any others among `denoms`, which
+    /// it calls only if there are more.
+    pub async fn balances_including(
+        &self,
+        address: &str,
+        denoms: impl FnOnce() -> Vec<String>,
+    ) -> Result<Vec<Coin>> {
+        let request = bank::QueryAllBalancesRequest {
+            address: address.into(),
+            pagination: first_page(),
+            resolve_denom: false,
+        };
+        let bank::QueryAllBalancesResponse { mut balances, pagination } =
+            self.query("/cosmos.bank.v1beta1.Query/AllBalances", &request).await?;
+        for denom in next_page(pagination).map(|_| denoms()).unwrap_or_default() {
+            if balances.iter().all(|coin| coin.denom != denom) {
+                balances.push(self.balance(address, &denom).await?);
+            }
+        }
+        balances.retain(|coin| coin.amount != "0");
+        balances.sort_by(|left, right| left.denom.cmp(&right.denom));
+        Ok(balances)
+    }
+
     /// Queries the supply of every coin.
     pub async fn supply(&self) -> Result<Vec<Coin>> {
         let mut coins = Vec::new();
@@ -384,6 +416,26 @@ impl Chain {
             self.query("/cosmwasm.wasm.v1.Query/SmartContractState", &request).await?;
         serde_json::from_slice(&response.data)
             .map_err(|e| self.protocol(format!("unexpected response of contract {contract}: {e}")))
+    }
+
+    /// Like [`Chain::smart`], but returns none if the contract has no such entry.
+    pub(crate) async fn smart_if_found<T: DeserializeOwned>(
+        &self,
+        contract: &str,
+        query: &impl Serialize,
+    ) -> Result<Option<T>> {
+        match self.smart(contract, query).await {
+            Err(Error::Rejected(refused))
+                if refused.refusal().is_some_and(|it| it.code == RefusalCode::NotFound) =>
+            {
+                Ok(None)
+            }
+            response => response.map(Some),
+        }
+    }
+
+    pub(crate) fn debtors(&self) -> &Debtors {
+        &self.shared.debtors
     }
 
     /// Reads a key of a contract's storage. Empty if it does not exist.

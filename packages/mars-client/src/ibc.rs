@@ -331,6 +331,16 @@ impl Chain {
         found.ok_or_else(|| Error::NotFound(format!("there is no coin {denom} on this chain")))
     }
 
+    /// Whether a port has this channel.
+    pub async fn has_ibc_channel(&self, port: &str, channel: &str) -> Result<bool> {
+        let request = Hop { port_id: port.into(), channel_id: channel.into() };
+        match self.query("/ibc.core.channel.v1.Query/Channel", &request).await {
+            Ok(()) => Ok(true),
+            Err(Error::NotFound(_)) => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+
     /// Lists the channels of all ports.
     pub async fn ibc_channels(&self) -> Result<Vec<Channel>> {
         let mut channels = Vec::new();

@@ -3,41 +3,64 @@
 //! Genesis, the sale, membership and payments have more records than one query can read. They check a page of
 //! records, which only shows that the page's sum is within the total. The pages are added up here.
 
-use mars_types::raise::{DepositResponse, DepositsResponse};
 use mars_types::{Contract, Invariant, InvariantsResponse};
 use serde_json::{Value, json};
 
-use crate::Result;
 use crate::chain::Chain;
-use crate::list::{self, PAGE};
+use crate::list::PAGE;
 use crate::network::Network;
+use crate::{Result, pools};
 
 /// Records per query, the maximum of the contracts.
 const RECORDS: usize = 100;
 
 /// Queries the invariants of the contract `name` in the network file, over all of its records.
 pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<InvariantsResponse> {
+    Ok(up_to(chain, network, name, usize::MAX).await?.invariants.into())
+}
+
+pub struct Checked {
+    pub invariants: Vec<Invariant>,
+    /// What they cover, unless that is everything.
+    pub scope: Option<String>,
+}
+
+/// Like [`query`], for routine checks, which strangers must not be able to prolong.
+pub async fn bounded(chain: &Chain, network: &Network, name: &str) -> Result<Checked> {
+    match Contract::from_key(name) {
+        Some(Contract::Swap) => pools::invariants::check(chain, network).await,
+        // A merchant costs only gas, and the contract holds no money for it.
+        Some(Contract::Payments) => up_to(chain, network, name, 300).await,
+        _ => up_to(chain, network, name, 10_000).await,
+    }
+}
+
+/// Checks at most `max` records, which must be whole pages.
+async fn up_to(chain: &Chain, network: &Network, name: &str, max: usize) -> Result<Checked> {
+    let whole = |response: InvariantsResponse| Checked { invariants: response.invariants, scope: None };
     let address = &network.contract(name)?.address;
     let Some(records) = Records::of(name) else {
-        return chain.smart(address, &json!({"invariants": {}})).await;
+        return chain.smart(address, &json!({"invariants": {}})).await.map(whole);
     };
     // Pages of different blocks would not add up.
     let chain = chain.pinned().await?;
-    let keys = records.keys(&chain, address).await?;
+    let keys = records.keys(&chain, address, max.saturating_add(1)).await?;
+    let is_complete = keys.len() <= max;
     let page = async |start_after: Option<&Value>, limit: usize| {
         let query = json!({"invariants": {"start_after": start_after, "limit": limit}});
         chain.smart::<InvariantsResponse>(address, &query).await
     };
     let first = page(None, RECORDS).await?;
     if keys.len() < RECORDS {
-        return Ok(first);
+        return Ok(whole(first));
     }
     let mut pages = vec![first];
-    for last in keys.chunks_exact(RECORDS).filter_map(<[Value]>::last) {
+    for last in keys.chunks_exact(RECORDS).filter_map(<[Value]>::last).take(max / RECORDS - 1) {
         pages.push(page(Some(last), RECORDS).await?);
     }
-    add_up(page(None, 0).await?, pages)
-        .ok_or_else(|| chain.protocol(format!("the invariant pages of {name} are inconsistent")))
+    let all = add_up(page(None, 0).await?, pages, is_complete)
+        .ok_or_else(|| chain.protocol(format!("the invariant pages of {name} are inconsistent")))?;
+    Ok(Checked { scope: (!is_complete).then(|| format!("the first {max} records")), ..whole(all) })
 }
 
 /// The kinds of records that contracts check page by page.
@@ -58,27 +81,30 @@ impl Records {
         }
     }
 
-    /// The `start_after` of every record, in order.
-    async fn keys(self, chain: &Chain, address: &str) -> Result<Vec<Value>> {
-        Ok(match self {
-            Self::Deposits => {
-                let after = |last: Option<&Value>| json!({"accounts": {"start_after": last, "limit": PAGE}});
-                let key = |account: DepositResponse| Value::from(account.address.into_string());
-                let keys = |page: DepositsResponse| page.accounts.into_iter().map(key).collect();
-                chain.list(address, after, keys).await?
-            }
-            Self::Tokens => list::tokens(chain, address, None).await?.into_iter().map(Value::from).collect(),
-            Self::Merchants => {
-                list::merchants(chain, address).await?.into_iter().map(|one| one.merchant.into()).collect()
-            }
-        })
+    /// The `start_after` of the first `count` records, in order.
+    async fn keys(self, chain: &Chain, address: &str, count: usize) -> Result<Vec<Value>> {
+        let (query, field, key) = match self {
+            Self::Deposits => ("accounts", "accounts", "/address"),
+            Self::Tokens => ("all_tokens", "tokens", ""),
+            Self::Merchants => ("merchants", "merchants", "/merchant"),
+        };
+        let after = |last: Option<&Value>| json!({query: {"start_after": last, "limit": PAGE}});
+        let keys = |page: Value| {
+            let records = page.get(field).and_then(Value::as_array).into_iter().flatten();
+            records.filter_map(|record| record.pointer(key).cloned()).collect()
+        };
+        chain.list_up_to(address, after, keys, count).await
     }
 }
 
 /// Combines the pages. `empty` is the page without records. It has the invariants that every page begins with,
 /// and their left sides are the part that does not come from records. What follows on a page is about single
 /// records.
-fn add_up(empty: InvariantsResponse, pages: Vec<InvariantsResponse>) -> Option<InvariantsResponse> {
+fn add_up(
+    empty: InvariantsResponse,
+    pages: Vec<InvariantsResponse>,
+    is_complete: bool,
+) -> Option<InvariantsResponse> {
     let number = |text: &str| text.parse::<u128>().ok();
     let mut all = Vec::new();
     for (index, Invariant { name, left, relation, right, .. }) in empty.invariants.iter().enumerate() {
@@ -88,7 +114,9 @@ fn add_up(empty: InvariantsResponse, pages: Vec<InvariantsResponse>) -> Option<I
             sum.checked_add(number(&own.left)?.checked_sub(base)?)
         })?;
         all.push(match number(right) {
-            Some(right) => Invariant::sum(name, left, right, relation == "=" || is_total(name)),
+            Some(right) => {
+                Invariant::sum(name, left, right, relation == "=" || (is_complete && is_total(name)))
+            }
             None => Invariant::at_most_unknown(name, left, right),
         });
     }
@@ -114,7 +142,7 @@ mod tests {
     }
 
     fn sides(pages: Vec<InvariantsResponse>) -> Vec<String> {
-        let all = add_up(sale(0, 0), pages).unwrap();
+        let all = add_up(sale(0, 0), pages, true).unwrap();
         let text = |one: &Invariant| format!("{} {} {}: {}", one.left, one.relation, one.right, one.holds);
         all.invariants.iter().map(text).collect()
     }
@@ -132,10 +160,16 @@ mod tests {
     }
 
     #[test]
+    fn a_part_of_the_records_need_not_reach_the_total() {
+        let holds = |deposits| add_up(sale(0, 0), vec![sale(40, 0), sale(deposits, 0)], false).unwrap().hold;
+        assert_eq!([29, 31].map(holds), [true, false]);
+    }
+
+    #[test]
     fn a_violation_on_a_later_page_is_found() {
         let merchant =
             |name: &str, refunded| InvariantsResponse::from(vec![Invariant::at_most(name, refunded, 9)]);
-        let all = add_up(vec![].into(), vec![merchant("first", 9), merchant("second", 10)]).unwrap();
+        let all = add_up(vec![].into(), vec![merchant("first", 9), merchant("second", 10)], true).unwrap();
         assert!(!all.hold);
         assert_eq!(all.invariants.iter().map(|one| one.holds).collect::<Vec<_>>(), [true, false]);
     }
@@ -143,11 +177,11 @@ mod tests {
     #[test]
     fn an_unknown_balance_stays_a_violation() {
         let page = |left| InvariantsResponse::from(vec![Invariant::at_most_unknown("held", left, "unknown")]);
-        assert_eq!(add_up(page(1), vec![page(3), page(4)]), Some(page(6)));
+        assert_eq!(add_up(page(1), vec![page(3), page(4)], true), Some(page(6)));
     }
 
     #[test]
     fn pages_with_other_invariants_are_refused() {
-        assert_eq!(add_up(sale(0, 0), vec![vec![].into()]), None);
+        assert_eq!(add_up(sale(0, 0), vec![vec![].into()], true), None);
     }
 }

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmrs::proto::cosmos::bank::v1beta1::{QueryDenomMetadataRequest, QueryDenomMetadataResponse};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_types::swap::{Native, NativesResponse};
+use mars_types::swap::{Native, NativesResponse, PoolResponse};
 use mars_types::{AssetUnchecked, swap, treasury};
 
 use crate::chain::Chain;
 use crate::list::{self, PAGE};
 use crate::network::{Asset, Network};
-use crate::{Error, Result};
+use crate::{Error, Result, pools};
 
 /// Units that clients print, but that are not assets.
 const RESERVED: [&str; 2] = ["LP", "USD"];
@@ -26,6 +26,28 @@ struct Listing {
 /// Queries the assets of the treasury, the coins of Mars Swap and its LP tokens, except those in the network file.
 /// An asset whose symbol could be mistaken for another's is [unnamed](Asset::unnamed).
 pub async fn missing(chain: &Chain, network: &Network) -> Result<Vec<Asset>> {
+    match network.contract("swap") {
+        Ok(swap) => with_pools(chain, network, list::pools(chain, &swap.address).await?).await,
+        Err(_) => with_pools(chain, network, vec![]).await,
+    }
+}
+
+/// Like [`missing`], with only the LP tokens of [`pools::shown`].
+pub async fn bounded(chain: &Chain, network: &Network) -> Result<Vec<Asset>> {
+    let pools =
+        if network.contract("swap").is_ok() { pools::shown(chain, network, None).await? } else { vec![] };
+    with_pools(chain, network, pools).await
+}
+
+/// The LP token with a unit like `MLP-7` or `umlp-7`, if its pool exists.
+pub async fn lp_token(chain: &Chain, network: &Network, unit: &str) -> Result<Option<Asset>> {
+    let id = unit.to_lowercase().trim_start_matches('u').strip_prefix("mlp-").and_then(|id| id.parse().ok());
+    let (Some(pool), Ok(swap)) = (id, network.contract("swap")) else { return Ok(None) };
+    let found = chain.smart_if_found(&swap.address, &swap::QueryMsg::Pool { pool }).await?;
+    Ok(found.map(|pool| Listing::of_pool(pool).as_claimed()))
+}
+
+async fn with_pools(chain: &Chain, network: &Network, pools: Vec<PoolResponse>) -> Result<Vec<Asset>> {
     let mut listings = Vec::new();
     if let Ok(contract) = network.contract("treasury") {
         let answer: treasury::AssetsResponse =
@@ -44,12 +66,8 @@ pub async fn missing(chain: &Chain, network: &Network) -> Result<Vec<Asset>> {
         {
             listings.push(Listing { id: AssetUnchecked::Native(denom), symbol: None, decimals });
         }
-        for pool in list::pools(chain, &contract.address).await? {
-            let (id, symbol) =
-                (AssetUnchecked::Cw20(pool.lp_token.into()), Some(format!("MLP-{}", pool.pool)));
-            listings.push(Listing { id, symbol, decimals: LP_DECIMALS });
-        }
     }
+    listings.extend(pools.into_iter().map(Listing::of_pool));
     let mut new: Vec<Listing> = Vec::new();
     for mut listing in listings {
         let in_file = network.assets.iter().any(|asset| AssetUnchecked::from(asset) == listing.id);
@@ -108,6 +126,14 @@ fn named(listings: &[Listing], known: &[Asset]) -> Vec<Asset> {
 }
 
 impl Listing {
+    fn of_pool(PoolResponse { pool, lp_token, .. }: PoolResponse) -> Self {
+        Self {
+            id: AssetUnchecked::Cw20(lp_token.into()),
+            symbol: Some(format!("MLP-{pool}")),
+            decimals: LP_DECIMALS,
+        }
+    }
+
     fn as_claimed(&self) -> Asset {
         let is_plain = |symbol: &&str| {
             (2..=12).contains(&symbol.len())

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::chain::Chain;
 use crate::list::{self, PAGE};
 use crate::network::Network;
-use crate::{Error, Result};
+use crate::{Error, Result, pools};
 
 /// Queries all switches of the contract `name` in the network file, each as it appears in the contract's
 /// messages. Those of the oracle are its assets. Some contracts have none.
@@ -44,6 +44,14 @@ pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Vec<P
             untyped(chain.list(address, after, |page: PausesResponse<_>| page.pauses).await?)
         }
         _ => Ok(chain.smart::<PausesResponse<Value>>(address, &json!({"pauses": {}})).await?.pauses),
+    }
+}
+
+/// Like [`query`], but leaves out the switches of unknown pools, unless they are paused.
+pub async fn watched(chain: &Chain, network: &Network, name: &str) -> Result<Vec<PauseEntry<Value>>> {
+    match Contract::from_key(name) {
+        Some(Contract::Swap) => untyped(pools::watched_switches(chain, network).await?),
+        _ => query(chain, network, name).await,
     }
 }
 

@@ -1,7 +1,7 @@
 //! Finds late or undercollateralized loans.
 
 use cosmwasm_std::Uint128;
-use mars_client::{Result, list};
+use mars_client::{Result, debts, list};
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, LoanResponse, Params, QueryMsg};
 use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
 use mars_types::{Bps, Price};
@@ -37,7 +37,7 @@ pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
     let (contract, mut found) = (view.address(CONTRACT)?, vec![]);
     for date in list::dates(view.chain, contract).await?.dates.into_iter().filter(|date| !date.debt.is_zero())
     {
-        for loan in list::loans(view.chain, contract, date.date, None).await? {
+        for loan in debts::loans(view.chain, contract, date.date).await? {
             let priced = assets.iter().find(|priced| priced.entry.asset == loan.asset);
             if let Some(priced) = priced.filter(|priced| priced.is_troubled(&loan, &date.terms, view.now)) {
                 let (collateral, min_part) = (priced.clone(), date.terms.min_debt);

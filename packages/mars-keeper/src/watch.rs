@@ -38,6 +38,7 @@ impl Watch {
         alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
         alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
         alerts.extend(or_unanswered("redemptions", treasury::redemptions(view).await));
+        alerts.extend(or_unanswered("queue", treasury::queue(view).await));
         alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
         alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
         if view.has("bridge") {
@@ -82,7 +83,7 @@ fn contracts(view: View<'_>) -> impl Iterator<Item = &'static str> {
 }
 
 async fn violated(view: View<'_>, contract: &str) -> Result<Vec<Alert>> {
-    let all = invariants::query(view.chain, view.network, contract).await?.invariants;
+    let all = invariants::bounded(view.chain, view.network, contract).await?.invariants;
     let alerts = all.into_iter().filter(|law| !law.holds).map(|law| {
         let text = format!("{} {} {} does not hold", law.left, law.relation, law.right);
         Alert::new("invariant", format!("{contract} {}", law.name), text)

@@ -45,6 +45,19 @@ impl Chain {
         Ok(txs.into_iter().map(|found| self.included(found)).collect())
     }
 
+    /// A contract's events of one kind, in the latest 30 transactions that match a query. They are only hints: a node
+    /// without an index has none.
+    pub(crate) async fn latest_events(&self, query: &str, contract: &str, kind: &str) -> Vec<super::Event> {
+        let params = json!({"query": query, "prove": false, "order_by": "desc"});
+        let Ok(TxSearch { txs }) = self.clone().impatient().call("tx_search", params).await else {
+            return vec![];
+        };
+        let events = txs.into_iter().flat_map(|found| self.included(found).events);
+        events
+            .filter(|event| event.kind == kind && event.attribute("_contract_address") == Some(contract))
+            .collect()
+    }
+
     async fn listing(&self, txhash: &str) -> Result<Option<Included>> {
         let no_index = match self.indexed(txhash, Verdict::Elsewhere).await {
             Err(Error::Protocol { reason, .. }) => reason,

@@ -9,7 +9,7 @@ use super::{Attempt, Deal, Offer, Way, offered};
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::route::{self, Goal};
-use crate::{Result, list};
+use crate::{Result, pools};
 
 /// The simulation of a swap by the best route.
 #[derive(Debug, Clone, Serialize)]
@@ -49,7 +49,8 @@ pub async fn quote_swap(
     goal: Goal,
 ) -> Result<Option<SwapQuote>> {
     let swap = &network.contract("swap")?.address;
-    let (pools, pauses) = (list::pools(chain, swap).await?, list::swap_pauses(chain, swap).await?);
+    let pools = pools::known(chain, network, &[offer.clone(), ask.clone()]).await?;
+    let pauses = pools::pauses(chain, swap, &pools).await?;
     let mut refused = None;
     for candidate in route::candidates(&pools, &pauses, offer, ask, goal) {
         let (offer, route) = (offer.clone(), candidate.hops);

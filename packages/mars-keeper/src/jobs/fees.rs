@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_client::{Result, list};
+use mars_client::{Result, list, pools};
 use mars_types::collector::{self, ConfigResponse, ConvertReceipt, DistributeReceipt, RoutesResponse};
 use mars_types::oracle::{PricesResponse, QueryMsg as OracleQuery};
 use mars_types::swap::{self, MAX_POOLS_PER_CALL, PoolResponse};
@@ -9,6 +9,8 @@ use super::{Call, View, combine};
 
 /// Minimum value of the fees to collect from a pool, µUSD.
 const MIN_OWED: u128 = 50_000_000;
+/// How long each page of pools has its turn, in seconds. It outlasts the wait for other keepers.
+const TURN: u64 = 600;
 
 /// Collects fees from the pools and from loans, and rewards that members did not claim. Converts them to XMS, and
 /// distributes it to stakers.
@@ -99,9 +101,17 @@ async fn distribution(view: View<'_>) -> Result<Vec<Call>> {
     )?])
 }
 
-/// Pools whose fees are worth collecting.
+/// Pools whose fees are worth collecting, among the known ones and the page whose turn it is.
 async fn owing(view: View<'_>) -> Result<Vec<u32>> {
-    let pools = list::pools(view.chain, view.address("swap")?).await?;
+    let swap = view.address("swap")?;
+    let pages = pools::count(view.chain, swap).await?.div_ceil(pools::MAX_PAGE);
+    let turn = u32::try_from(view.now / TURN).ok().and_then(|turn| turn.checked_rem(pages)).unwrap_or(0);
+    let mut pools = pools::page(view.chain, swap, turn * pools::MAX_PAGE, pools::MAX_PAGE).await?;
+    if pages > 1 {
+        pools.extend(pools::known(view.chain, view.network, &[]).await?);
+        pools.sort_by_key(|pool| pool.pool);
+        pools.dedup_by_key(|pool| pool.pool);
+    }
     let mut found = vec![];
     for pool in pools.iter().filter(|pool| pool.fees_owed.iter().any(|fee| !fee.is_zero())) {
         let assets = pool.assets.iter().map(|held| held.asset.clone().into()).collect();

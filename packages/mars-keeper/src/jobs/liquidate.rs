@@ -4,7 +4,7 @@
 use cosmwasm_std::{Addr, Uint128};
 use mars_client::coins::Coins;
 use mars_client::route::{self, Goal};
-use mars_client::{Error, Result, list};
+use mars_client::{Error, Result, pools};
 use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::pause::PausesResponse;
@@ -148,8 +148,8 @@ async fn best_sale(view: View<'_>, asset: &Asset, amount: Uint128, usdm: &Asset)
         let hook = treasury::Cw20HookMsg::Mint { min_out, deadline, recipient: None };
         sales.push(Sale { message: Message::new("treasury", &hook)?.paying(asset, amount.u128()), min_out });
     }
-    let pools = list::pools(view.chain, view.address("swap")?).await?;
-    let pools = route::unpaused(&pools, &list::swap_pauses(view.chain, view.address("swap")?).await?);
+    let pools = pools::known(view.chain, view.network, &[offer()]).await?;
+    let pools = route::unpaused(&pools, &pools::pauses(view.chain, view.address("swap")?, &pools).await?);
     if let Some(best) = route::best(&pools, &offer(), &usdm.clone().into(), Goal::Sell(amount.u128())) {
         let route = best.hops;
         let sell = swap::QueryMsg::SimulateSwap {

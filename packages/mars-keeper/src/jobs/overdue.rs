@@ -2,7 +2,7 @@
 //! reserve.
 
 use cosmwasm_std::Uint128;
-use mars_client::{Result, list};
+use mars_client::{Result, debts, list};
 use mars_types::fixed_income::{
     AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
     SALE_AFTER, SALE_TIME,
@@ -34,10 +34,8 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     for date in
         dates.iter().filter(|date| !date.debt.is_zero() && view.now >= date.date.saturating_add(SALE_AFTER))
     {
-        for loan in list::loans(view.chain, contract, date.date, None).await? {
-            if !loan.loan.debt.is_zero() {
-                calls.extend(end(view, date.date, &loan).await?);
-            }
+        for loan in debts::loans(view.chain, contract, date.date).await? {
+            calls.extend(end(view, date.date, &loan).await?);
         }
     }
     Ok(calls)

@@ -1,8 +1,6 @@
 //! Pays out refunds from the gateway's outboxes. Their owners may have nothing here to pay a fee with.
 
 use mars_client::coins::Coins;
-use mars_client::proto::cosmos::bank::v1beta1::{QueryAllBalancesRequest, QueryAllBalancesResponse};
-use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{AccountId, Error, Result};
 use mars_types::gateway::{OutboxResponse, OutboxesResponse, QueryMsg};
@@ -14,8 +12,6 @@ use super::{Call, View};
 const CONTRACT: &str = "gateway";
 /// Outboxes that one round looks into. Anyone can create more, and they must not hold up the other jobs.
 const SAMPLE: u8 = 30;
-/// Balances that one query reads.
-const PAGE: u64 = 20;
 /// Refunds in one round. Each takes a block.
 const MAX_CALLS: usize = 3;
 /// Minimum refund in base units, which is a dime of a stablecoin.
@@ -38,22 +34,11 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     Ok(calls)
 }
 
-/// The coins of the network file that an account holds. Anyone can send it thousands of others, so this reads one page
-/// of its balances, and if there are more, asks for each listed coin instead.
+/// The coins of the network file that an account holds.
 async fn listed_coins(view: View<'_>, address: &str) -> Result<Vec<Coin>> {
     let coins = Coins::of(view.network);
-    // Without a limit, the node would count all coins.
-    let page = PageRequest { limit: PAGE, ..Default::default() };
-    let request =
-        QueryAllBalancesRequest { address: address.into(), pagination: Some(page), resolve_denom: false };
-    let QueryAllBalancesResponse { mut balances, pagination } =
-        view.chain.query("/cosmos.bank.v1beta1.Query/AllBalances", &request).await?;
-    if pagination.is_some_and(|page| !page.next_key.is_empty()) {
-        balances.clear();
-        for denom in view.network.assets.iter().filter_map(|asset| coins.denom(&asset.into())) {
-            balances.push(view.chain.balance(address, &denom).await?);
-        }
-    }
+    let denoms = || view.network.assets.iter().filter_map(|asset| coins.denom(&asset.into())).collect();
+    let mut balances = view.chain.balances_including(address, denoms).await?;
     balances.retain(|coin| coins.asset(&coin.denom).is_some());
     Ok(balances)
 }

@@ -15,7 +15,7 @@ const NOTICE: u64 = 2 * 86_400;
 pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
     let (mut alerts, mut ends) = (vec![], vec![]);
     for contract in contracts(view) {
-        let found = pauses::query(view.chain, view.network, contract).await.map(|entries| {
+        let found = pauses::watched(view.chain, view.network, contract).await.map(|entries| {
             let mut found = vec![];
             for entry in entries.into_iter().filter(|entry| entry.paused) {
                 let about = format!("{contract} {}", entry.switch);

@@ -1,9 +1,10 @@
-//! The treasury's coverage, recovery, redemption budget and mint limits.
+//! The treasury's coverage, recovery, redemption budget, queue and mint limits.
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::Result;
 use mars_client::amount::decimal_text;
 use mars_client::moment::utc;
+use mars_client::queue::Waiting;
 use mars_types::treasury::{
     CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, ReserveLimitsResponse,
     SolvencyResponse,
@@ -81,6 +82,12 @@ pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
         })
     });
     Ok(alert.into_iter().collect())
+}
+
+pub async fn queue(view: View<'_>) -> Result<Vec<Alert>> {
+    let waiting = Waiting::query(view.chain, view.address("treasury")?).await?;
+    let neglect = waiting.and_then(|waiting| waiting.neglect(view.now));
+    Ok(neglect.map(|text| Alert::new("queue", "treasury", text)).into_iter().collect())
 }
 
 pub async fn mint_limits(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {

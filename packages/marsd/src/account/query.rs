@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::list::PAGE;
-use mars_client::message;
+use mars_client::{message, pools};
 use mars_types::governance::{self, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
@@ -13,15 +13,15 @@ use mars_types::{AssetAmount, AssetUnchecked, incentives, vesting};
 use super::show::{Account, Liquidity, Token, Vote};
 use crate::context::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use crate::context::{Context, ask};
-use crate::contracts::swap::pools::pools;
 use crate::failure::{Failure, Outcome};
+use crate::output::figures::{count, length};
 
 pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
     let address = context.address(account)?;
     // The protocol may not be deployed yet.
     let deployed = |contract| context.network().is_ok_and(|network| network.contract(contract).is_ok());
-    let pools = if deployed(SWAP) { pools(context, chain).await? } else { vec![] };
-    let mut coins = chain.balances(&address).await?;
+    let pools = if deployed(SWAP) { likely_pools(context, chain, &address).await? } else { vec![] };
+    let mut coins = context.coins_of(chain, &address).await?;
     // The coins of USDM and XMS count with their tokens.
     coins.retain(|coin| context.token_behind(&coin.denom).is_none());
     let mut found = Account {
@@ -61,6 +61,20 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
         found.votes = votes(context, chain, &address).await?;
     }
     found.output(context)
+}
+
+async fn likely_pools(context: &Context, chain: &Chain, account: &str) -> Result<Vec<PoolResponse>, Failure> {
+    let network = context.network()?;
+    let shown = pools::shown(chain, network, Some(account)).await?;
+    let all = pools::count(chain, &network.contract(SWAP)?.address).await?;
+    let others = u64::from(all).saturating_sub(length(shown.len()));
+    if others > 0 {
+        context.say(format!(
+            "not checked: {} of unknown tokens; for one of them, run marsd query token balance {account} MLP-POOL",
+            count(others, "pool")
+        ));
+    }
+    Ok(shown)
 }
 
 /// The LP tokens with their share of the reserves.

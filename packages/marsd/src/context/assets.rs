@@ -6,8 +6,10 @@ use std::time::Duration;
 
 use cosmwasm_std::Uint128;
 use mars_client::amount::{Amount, AmountError, find_asset};
+use mars_client::chain::Chain;
 use mars_client::coins::Coins;
-use mars_client::network::Asset;
+use mars_client::network::{Asset, Network};
+use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{Error, listed_assets};
 use mars_types::AssetUnchecked;
 use mars_types::asset::AssetBase;
@@ -47,23 +49,50 @@ impl Context {
         self.token_behind(denom).or_else(|| self.listed(&AssetUnchecked::native(denom)))
     }
 
-    /// Blocks, on a thread of its own, because amounts are parsed and formatted in synchronous code.
-    fn query_assets(&self) -> Result<Vec<Asset>, String> {
-        let Some(network) = &self.network else { return Ok(vec![]) };
-        let chain = self.chain().map_err(|failure| failure.message())?;
-        let query = || {
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-            runtime.map_err(|error| error.to_string())?.block_on(async {
-                let missing = tokio::time::timeout(LISTING_TIMEOUT, listed_assets::missing(&chain, network));
-                missing.await.map_err(|_| "the node is too slow")?.map_err(|error| error.to_string())
-            })
+    /// An account's listed coins, and a page of its others.
+    pub async fn coins_of(&self, chain: &Chain, address: &str) -> Result<Vec<Coin>> {
+        let listed = || {
+            self.say(format!(
+                "unlisted coins may be left out; marsd query bank balances {address} shows all"
+            ));
+            self.assets().iter().filter_map(|asset| self.coins().ok()?.denom(&asset.into())).collect()
         };
-        let missing =
-            std::thread::scope(|scope| scope.spawn(query).join()).map_err(|_| "the query failed")??;
-        Ok([network.assets.clone(), missing].concat())
+        Ok(chain.balances_including(address, listed).await?)
     }
 
-    /// Parses with the assets of the file, then with those of the chain too, and last with any that is named by its id.
+    fn query_assets(&self) -> Result<Vec<Asset>, String> {
+        let missing = self.blocking(async |chain, network| listed_assets::bounded(chain, network).await)?;
+        Ok([self.file_assets(), &missing].concat())
+    }
+
+    /// Blocks, on a thread of its own, because amounts are parsed and formatted in synchronous code.
+    fn blocking<T: Default + Send>(
+        &self,
+        query: impl AsyncFnOnce(&Chain, &Network) -> Result<T, Error> + Send,
+    ) -> Result<T, String> {
+        let Some(network) = &self.network else { return Ok(T::default()) };
+        let chain = self.chain().map_err(|failure| failure.message())?;
+        let run = || {
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+            runtime.map_err(|error| error.to_string())?.block_on(async {
+                let found = tokio::time::timeout(LISTING_TIMEOUT, query(&chain, network));
+                found.await.map_err(|_| "the node is too slow")?.map_err(|error| error.to_string())
+            })
+        };
+        std::thread::scope(|scope| scope.spawn(run).join()).map_err(|_| "the query failed")?
+    }
+
+    /// An asset that no list has: one that is named by its id, or the LP token of any pool.
+    fn unlisted(&self, unit: &str) -> Option<Asset> {
+        match parse_id(unit) {
+            Some(id) => Some(Asset::unnamed(&id)),
+            None => self
+                .blocking(async |chain, network| listed_assets::lp_token(chain, network, unit).await)
+                .ok()?,
+        }
+    }
+
+    /// Parses with the assets of the file, then with those of the chain too, and last with unlisted ones.
     fn resolve<T>(&self, parse: impl Fn(&[Asset]) -> Result<T, AmountError>) -> Result<T, AmountError> {
         let mut assets = match parse(self.file_assets()) {
             Err(AmountError::Unknown { .. }) => self.assets().to_vec(),
@@ -72,8 +101,10 @@ impl Context {
         loop {
             let parsed = parse(&assets);
             let Err(AmountError::Unknown { unit, .. }) = &parsed else { return parsed };
-            let Some(id) = parse_id(unit) else { return parsed };
-            assets.push(Asset::unnamed(&id));
+            let Some(asset) = self.unlisted(unit).filter(|asset| !assets.contains(asset)) else {
+                return parsed;
+            };
+            assets.push(asset);
         }
     }
 

@@ -12,7 +12,7 @@ use crate::amount::{Amount, decimal_text, find_asset};
 use crate::deploy::changes::Authority;
 use crate::deploy::file::{PoolSpec, PositionSpec, RouteSpec};
 use crate::network::Asset;
-use crate::{Error, Result, list, message};
+use crate::{Error, Result, list, message, pools};
 
 const MICRO_USD: Uint128 = Uint128::new(1_000_000);
 
@@ -30,10 +30,10 @@ impl SetupPlanner<'_> {
             return Ok(ids);
         }
         let swap = self.address("swap")?;
-        let mut known = vec![];
+        let mut next = 0;
         let mut natives = BTreeSet::new();
         if !self.new.contains("swap") {
-            known = list::pools(self.chain, &swap).await?;
+            next = pools::count(self.chain, &swap).await?;
             let after = |last: Option<&String>| swap::QueryMsg::Natives {
                 start_after: last.cloned(),
                 limit: list::PAGE,
@@ -42,17 +42,16 @@ impl SetupPlanner<'_> {
                 |page: swap::NativesResponse| page.natives.into_iter().map(|one| one.denom).collect();
             natives.extend(self.chain.list(&swap, after, denoms).await?);
         }
-        let mut next = u32::try_from(known.len()).unwrap_or(u32::MAX);
         for spec in specs {
             let assets: Vec<&Asset> =
                 spec.assets.iter().map(|name| Ok(find_asset(name, self.assets)?)).collect::<Result<_>>()?;
             let list: Vec<AssetUnchecked> = assets.iter().map(|asset| AssetUnchecked::from(*asset)).collect();
-            let found = known.iter().find(|pool| {
-                let stable = matches!(pool.kind, swap::PoolKind::Stable { .. });
-                let own = pool.assets.iter().map(|entry| AssetUnchecked::from(entry.asset.clone()));
-                stable == spec.amplification.is_some() && own.eq(list.iter().cloned())
-            });
-            let (id, empty) = match found {
+            let query = swap::QueryMsg::PoolOf { stable: spec.amplification.is_some(), assets: list.clone() };
+            let found: Option<swap::PoolResponse> = match self.new.contains("swap") {
+                true => None,
+                false => self.chain.smart_if_found(&swap, &query).await?,
+            };
+            let (id, empty) = match &found {
                 Some(pool) => {
                     self.amplification(spec, pool).await?;
                     if pool.lp_supply.is_zero() {

@@ -73,7 +73,7 @@ impl Gateway {
             Self::Outbox { owner } => {
                 let query = QueryMsg::Outbox { owner: context.address(&owner)? };
                 let found: OutboxResponse = ask(context, chain, GATEWAY, &query).await?;
-                Ok(outbox(context, &found, &chain.balances(found.address.as_str()).await?))
+                Ok(outbox(context, &found, &context.coins_of(chain, found.address.as_str()).await?))
             }
             Self::Config => ContractQuery::Config.run(context, chain, GATEWAY).await,
             Self::Ownership => ContractQuery::Ownership.run(context, chain, GATEWAY).await,

@@ -105,7 +105,11 @@ async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: O
     let OutboxResponse { owner, address, exists } =
         ask(context, &chain, GATEWAY, &QueryMsg::Outbox { owner }).await?;
     let mut messages = Vec::new();
-    for coin in chain.balances(address.as_str()).await? {
+    let coins = match &only {
+        Some(denom) => chain.balances_including(address.as_str(), || vec![denom.clone()]).await?,
+        None => context.coins_of(&chain, address.as_str()).await?,
+    };
+    for coin in coins {
         // Anyone can fill an outbox with worthless coins.
         if only
             .as_ref()

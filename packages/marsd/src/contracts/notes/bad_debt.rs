@@ -1,7 +1,7 @@
 //! The contract books a loss only when a loan is liquidated. Until then, notes trade as if all debts were good.
 
 use mars_client::value::Prices;
-use mars_client::{list, warnings};
+use mars_client::{debts, warnings};
 use mars_types::AssetAmount;
 
 use crate::context::Context;
@@ -12,10 +12,10 @@ use crate::output::units::token;
 /// Warns a new lender or provider of the maturity's insolvent loans.
 pub async fn warn(context: &Context, date: u64) -> Result<(), Failure> {
     let (chain, network) = (context.chain()?, context.network()?);
-    let loans = list::loans(&chain, &network.contract(FIXED_INCOME)?.address, date, None).await?;
+    let loans = debts::loans(&chain, &network.contract(FIXED_INCOME)?.address, date).await?;
     let assets: Vec<_> = loans.iter().map(|it| it.asset.clone()).collect();
     let prices = Prices::query(&chain, network, &assets).await?;
-    if let Some(loan) = loans.iter().find(|it| !it.loan.debt.is_zero() && prices.get(&it.asset).is_none()) {
+    if let Some(loan) = loans.iter().find(|it| prices.get(&it.asset).is_none()) {
         let symbol = context.symbol(&loan.asset);
         context.warn(format!("{symbol} has no price, so the loans that it secures may be insolvent"));
     }

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
-use mars_client::{list, message};
+use mars_client::{debts, message};
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
@@ -85,7 +85,7 @@ async fn in_kind(
         .into_iter()
         .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
     let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
-    for loan in list::loans(chain, contract, date, None).await? {
+    for loan in debts::loans(chain, contract, date).await? {
         let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
         let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
         let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;

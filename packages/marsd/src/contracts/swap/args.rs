@@ -25,6 +25,9 @@ pub enum Swap {
         /// Owner only: create a stable pool with this amplification
         #[arg(long, value_name = "A")]
         stable: Option<u32>,
+        /// Pay the fee for creating a pool, if there is one, up to this amount, like 100USDC
+        #[arg(long, value_name = "AMOUNT")]
+        max_creation_fee: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -170,6 +173,13 @@ pub enum Swap {
 }
 
 #[derive(Debug, Args)]
+pub struct Routing {
+    /// Also consider routes through the tokens of this pool, even if they are unknown; can be repeated
+    #[arg(long, value_name = "POOL")]
+    pub with_pool: Vec<u32>,
+}
+
+#[derive(Debug, Args)]
 pub struct Sell {
     /// Amount to sell, like 100USDC
     pub amount: String,
@@ -181,6 +191,8 @@ pub struct Sell {
     /// Account to credit with the trading rewards
     #[arg(long, value_name = "ACCOUNT")]
     pub miner: Option<String>,
+    #[command(flatten)]
+    pub routing: Routing,
     #[command(flatten)]
     pub price: PriceArgs,
     #[command(flatten)]
@@ -199,6 +211,8 @@ pub struct Buy {
     /// Account to credit with the trading rewards
     #[arg(long, value_name = "ACCOUNT")]
     pub miner: Option<String>,
+    #[command(flatten)]
+    pub routing: Routing,
     #[command(flatten)]
     pub price: PriceArgs,
     #[command(flatten)]

@@ -1,6 +1,7 @@
 //! Trades and liquidity.
 
 pub mod args;
+mod create;
 pub mod liquidity;
 mod pause;
 pub mod pools;

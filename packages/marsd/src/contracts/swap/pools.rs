@@ -1,26 +1,23 @@
 //! Pools of Mars Swap: quotes, the limit on price impact, and amounts.
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_client::Error;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::route::Goal;
 use mars_client::trade::{SwapQuote, WARN_LOSS, quote_swap, trusted};
-use mars_client::{Error, list};
-use mars_types::swap::PoolResponse;
+use mars_types::swap::{PoolResponse, QueryMsg};
 use mars_types::{AssetAmount, AssetUnchecked};
 
-use crate::context::Context;
+use super::args::Routing;
 use crate::context::names::SWAP;
 use crate::context::subject::Subject;
+use crate::context::{Context, ask};
 use crate::contracts::price::declined::high_impact;
 use crate::contracts::trade::advise;
 use crate::failure::Failure;
 use crate::input::percent::Percent;
-
-pub async fn pools(context: &Context, chain: &Chain) -> Result<Vec<PoolResponse>, Failure> {
-    Ok(list::pools(chain, &context.network()?.contract(SWAP)?.address).await?)
-}
 
 /// Finds the best route, simulates the swap, and says if the treasury pays more.
 pub async fn quote(
@@ -29,6 +26,7 @@ pub async fn quote(
     offer: &AssetUnchecked,
     ask_for: &AssetUnchecked,
     goal: Goal,
+    routing: &Routing,
 ) -> Result<SwapQuote, Failure> {
     let (from, to) = (context.symbol(offer), context.symbol(ask_for));
     if offer == ask_for {
@@ -39,7 +37,12 @@ pub async fn quote(
         return Err(Failure::usage(format!("the amount to swap from {from} to {to} is 0")));
     }
     context.subject.trades(&context.asset(&offer.to_string())?, &context.asset(&ask_for.to_string())?);
-    let quote = quote_swap(chain, context.network()?, offer, ask_for, goal).await?;
+    let mut network = context.network()?.clone();
+    for &pool in &routing.with_pool {
+        let named: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
+        network.assets.extend(named.assets.into_iter().map(|held| Asset::unnamed(&held.asset.into())));
+    }
+    let quote = quote_swap(chain, &network, offer, ask_for, goal).await?;
     let paid = match goal {
         Goal::Sell(amount) => Some(amount.into()),
         Goal::Buy(_) => {
@@ -52,7 +55,8 @@ pub async fn quote(
     }
     quote.ok_or_else(|| {
         Failure::usage(format!(
-            "no route of at most 4 pools leads from {from} to {to} for this amount; marsd tx trade also tries the treasury"
+            "no route of at most 4 pools leads from {from} to {to} for this amount; marsd tx trade also tries the treasury, \
+             and --with-pool a pool of unknown tokens"
         ))
     })
 }

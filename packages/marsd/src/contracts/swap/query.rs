@@ -1,13 +1,15 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::list::swap_pauses;
+use mars_client::list::{PAGE, pools};
+use mars_client::pools::pool_of;
 use mars_client::route::Goal;
 use mars_client::trade::SwapQuote;
 use mars_types::AssetUnchecked;
-use mars_types::pause::PausesResponse;
+use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::swap::{ObserveResponse, PoolResponse, QueryMsg, Switch};
 
-use super::pools::{pools, quote};
+use super::args::Routing;
+use super::pools::quote;
 use super::show::{observed, pool_fields, pool_row, swap_receipt};
 use crate::context::names::SWAP;
 use crate::context::{Context, ask};
@@ -34,6 +36,8 @@ pub enum Swap {
         amount: String,
         /// Asset to receive: symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
+        #[command(flatten)]
+        routing: Routing,
     },
     /// Quote buying an exact amount via the best route
     SimulateBuy {
@@ -41,6 +45,8 @@ pub enum Swap {
         amount: String,
         /// Asset to pay with: symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
+        #[command(flatten)]
+        routing: Routing,
     },
     /// Show spot and average prices of a pool, as contracts read them
     Observe {
@@ -70,7 +76,7 @@ impl Swap {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Pools => {
-                let pools = pools(context, chain).await?;
+                let pools = pools(chain, &context.network()?.contract(SWAP)?.address).await?;
                 let rows = pools.iter().map(|pool| pool_row(context, pool));
                 let table = list(&["pool", "kind", "reserves", "fee", ">LP tokens"], rows);
                 Ok(Output::new(json_of(&pools)?, table))
@@ -79,17 +85,17 @@ impl Swap {
                 let response: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
                 Ok(Output::new(json_of(&response)?, pool_fields(context, &response)))
             }
-            Self::SimulateSell { amount, asset } => {
+            Self::SimulateSell { amount, asset, routing } => {
                 let (amount, ask_for) = (context.amount(&amount)?, context.asset_id(&asset)?);
                 let goal = Goal::Sell(amount.value.u128());
                 let offer = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?).await
+                quote_output(context, &quote(context, chain, &offer, &ask_for, goal, &routing).await?).await
             }
-            Self::SimulateBuy { amount, asset } => {
+            Self::SimulateBuy { amount, asset, routing } => {
                 let (amount, offer) = (context.amount(&amount)?, context.asset_id(&asset)?);
                 let goal = Goal::Buy(amount.value.u128());
                 let ask_for = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?).await
+                quote_output(context, &quote(context, chain, &offer, &ask_for, goal, &routing).await?).await
             }
             Self::Observe { pool } => {
                 let query = QueryMsg::Observe { pools: vec![pool], windows: WINDOWS.to_vec() };
@@ -99,12 +105,14 @@ impl Swap {
                 Ok(Output::new(json_of(&response)?, list(&columns, rows)))
             }
             Self::Pauses { start_after, limit } => {
-                let mut all = swap_pauses(chain, &context.network()?.contract(SWAP)?.address).await?;
-                all.retain(|entry| {
-                    let (Switch::Swap(pool) | Switch::Provide(pool)) = entry.switch;
-                    Some(pool) > start_after
-                });
+                let after = |last: Option<&PauseEntry<Switch>>| QueryMsg::Pauses {
+                    start_after: last.map(|last| pool_of(last.switch)).or(start_after),
+                    limit: PAGE,
+                };
                 // The limit counts pools, and each has two switches.
+                let (swap, count) =
+                    (&context.network()?.contract(SWAP)?.address, limit.to_read().saturating_mul(2));
+                let all = chain.list_up_to(swap, after, |page: PausesResponse<_>| page.pauses, count).await?;
                 let (pools, more) = limit.cut(all.chunks(2).collect());
                 Ok(pauses(context, SWAP, &PausesResponse { pauses: pools.concat() })?.with_more(more))
             }

@@ -31,7 +31,8 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
     let requested =
         args.min_out.as_deref().map(|text| amount_of_asset(context, text, &ask_for)).transpose()?;
     let (offer, chain) = (AssetUnchecked::from(&amount.asset), context.chain()?);
-    let quote = quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128())).await?;
+    let quote =
+        quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128()), &args.routing).await?;
     let (receipt, expected) = checked(context, &quote, &args.price).await?;
     let terms = &args.terms;
     let min_out = requested.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
@@ -48,7 +49,8 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let requested = args.max_in.as_deref().map(|text| amount_of_asset(context, text, &offer)).transpose()?;
     let chain = context.chain()?;
     let goal = Goal::Buy(target.value.u128());
-    let quote = quote(context, &chain, &offer, &AssetUnchecked::from(&target.asset), goal).await?;
+    let quote =
+        quote(context, &chain, &offer, &AssetUnchecked::from(&target.asset), goal, &args.routing).await?;
     let (receipt, expected) = checked(context, &quote, &args.price).await?;
     let terms = &args.terms;
     let cost = receipt.offer.amount;

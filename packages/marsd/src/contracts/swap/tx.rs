@@ -5,6 +5,7 @@ use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Param
 use mars_types::{Bps, Refusal, Simulation};
 
 use super::args::{Swap, SwitchArgs};
+use super::create::create;
 use super::liquidity::{collect_fees, provide, withdraw};
 use super::pause::warn_of_open_deposits;
 use super::trade::{buy, sell};
@@ -21,13 +22,14 @@ impl Swap {
             Self::Buy(args) => return buy(context, args).await,
             Self::Provide(args) => return provide(context, args).await,
             Self::Withdraw(args) => return withdraw(context, args).await,
-            Self::CreatePool { assets, stable, tx } => {
+            Self::CreatePool { assets, stable, max_creation_fee, tx } => {
                 let pool = match stable {
                     Some(amplification) => NewPool::Stable { amplification },
                     None => NewPool::ConstantProduct {},
                 };
                 let assets = assets.iter().map(|name| context.asset_id(name)).collect::<Result<_, _>>()?;
-                (ExecuteMsg::CreatePool { pool, assets }, tx)
+                let msg = ExecuteMsg::CreatePool { pool, assets };
+                return create(context, &tx, &msg, max_creation_fee.as_deref()).await;
             }
             Self::CollectFees { pools, tx } => return collect_fees(context, pools, &tx).await,
             Self::RegisterNative { denom, decimals, tx } => {

@@ -73,12 +73,9 @@ impl Transfer {
         if context.coins()?.pair(&AssetUnchecked::cw20(token)).is_none() {
             return Ok(false);
         }
-        let channels = context.chain()?.ibc_channels().await?;
-        Ok(match channels.iter().find(|found| found.channel_id == self.channel) {
-            Some(found) => found.port_id == TRANSFER_PORT,
-            // Programs expect the bridge's `not_listed` for a channel that does not exist.
-            None => context.network()?.contract(BRIDGE).is_err(),
-        })
+        // Programs expect the bridge's `not_listed` for a channel that does not exist.
+        Ok(context.network()?.contract(BRIDGE).is_err()
+            || context.chain()?.has_ibc_channel(TRANSFER_PORT, &self.channel).await?)
     }
 
     /// Sends USDM or XMS over the bridge.

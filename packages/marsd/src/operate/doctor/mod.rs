@@ -20,6 +20,7 @@ use mars_client::deploy::is_for_tests;
 use mars_client::invariants;
 use mars_client::network::{Api, Network};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use mars_client::queue::Waiting;
 use mars_types::Contract;
 use mars_types::oracle::{self, PricesResponse};
 use mars_types::treasury::{self, AssetsResponse};
@@ -109,6 +110,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.routes(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
+            checkup.queue(&chain, network, status.block_time).await;
             checkup.invariants(&chain, network).await;
             for (name, found) in chain_security::check(context, &chain).await {
                 checkup.record(name, found);
@@ -293,17 +295,29 @@ impl Checkup {
         }
     }
 
+    /// Checks that somebody settles the redemption queue, if claims wait in it.
+    async fn queue(&mut self, chain: &Chain, network: &Network, now: u64) {
+        let Ok(treasury) = network.contract("treasury") else { return };
+        let found = match Waiting::query(chain, &treasury.address).await {
+            Ok(None) => return,
+            Ok(Some(waiting)) => waiting.neglect(now).map_or(Ok("no payment is overdue".into()), Err),
+            Err(error) => Err(Failure::from(error).text()),
+        };
+        self.record("redemption queue", found);
+    }
+
     async fn invariants(&mut self, chain: &Chain, network: &Network) {
         for name in contracts(network) {
-            let answer = invariants::query(chain, network, name).await;
+            let answer = invariants::bounded(chain, network, name).await;
             let found = answer.map_err(|error| Failure::from(error).text()).and_then(|response| {
                 let broken = response.invariants.iter().filter(|invariant| !invariant.holds);
                 let broken: Vec<&str> = broken.map(|invariant| invariant.name.as_str()).collect();
+                let scope = response.scope.map(|scope| format!(" for {scope}")).unwrap_or_default();
                 match broken.is_empty() {
                     true => Ok(match response.invariants.len() {
                         0 => "nothing to check yet".into(),
-                        1 => "1 invariant holds".into(),
-                        number => format!("{} hold", count(length(number), "invariant")),
+                        1 => format!("1 invariant holds{scope}"),
+                        number => format!("{} hold{scope}", count(length(number), "invariant")),
                     }),
                     false => Err(format!("broken: {}", broken.join(", "))),
                 }

@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 use mars_client::chain::{Chain, Included};
-use mars_client::{Any, guardian, message};
+use mars_client::{Any, guardian, message, pools};
 use mars_types::events::Paused;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use serde_json::json;
 
 use super::switches::{self, Switch, until};
-use crate::context::names::{FIXED_INCOME, ORACLE};
+use crate::context::names::{FIXED_INCOME, ORACLE, SWAP};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
+use crate::output::figures::{count, length};
 use crate::output::table::list;
 use crate::output::{Output, event};
 use crate::submit::flags::TxArgs;
@@ -39,6 +40,7 @@ impl PauseAll {
         let chain = context.chain()?;
         let now = context.now().await?;
         let all = switches::all(context, &chain).await?;
+        mention_other_pools(context, &chain, &all).await?;
         let spared = if self.stop_liquidations { vec![] } else { securing_loans(context, &chain).await? };
         let wanted = all.into_iter().filter(|switch| !(self.keep_prices && switch.contract == ORACLE));
         let (spared, wanted): (Vec<Switch>, Vec<Switch>) = wanted.partition(|switch| {
@@ -69,6 +71,20 @@ impl PauseAll {
         }
         send(context, &self.tx, "pause", &pausable).await
     }
+}
+
+async fn mention_other_pools(context: &Context, chain: &Chain, covered: &[Switch]) -> Result<(), Failure> {
+    let covered = covered.iter().filter(|switch| switch.contract == SWAP && switch.id.get("swap").is_some());
+    let all = pools::count(chain, &context.network()?.contract(SWAP)?.address).await?;
+    let others = u64::from(all).saturating_sub(length(covered.count()));
+    if others > 0 {
+        context.say_before_asking(format!(
+            "warning: this leaves out {} with a token that neither the network file nor the oracle lists; \
+             to stop one, run marsd tx swap pause for swap:POOL and provide:POOL",
+            count(others, "pool")
+        ));
+    }
+    Ok(())
 }
 
 /// Lifts every pause that the guardian can lift and set again.

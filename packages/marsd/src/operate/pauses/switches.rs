@@ -82,11 +82,12 @@ pub fn contracts(network: &Network) -> Vec<&'static str> {
     [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
 }
 
+/// Leaves out ended airdrops, and what is not paused in pools of unknown tokens.
 pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
     let network = context.network()?;
     let mut switches = Vec::new();
     for contract in contracts(network) {
-        let mut entries = pauses::query(chain, network, contract).await?;
+        let mut entries = pauses::watched(chain, network, contract).await?;
         if contract == AIRDROP {
             let open = open_campaigns(context, chain).await?;
             entries.retain(|entry| open.contains(&entry.switch));

@@ -1,0 +1,112 @@
+//! Finds the loans that have debt. Anyone can lock dust as collateral from thousands of accounts, and the contract lists
+//! those as loans too. A search is complete once its debts add up to the maturity's, so it looks in likely places first.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, PoisonError};
+
+use cosmwasm_std::Uint128;
+use mars_types::fixed_income::{DateResponse, LoanKeyUnchecked, LoanResponse, LoansResponse, QueryMsg};
+use mars_types::{Asset, AssetUnchecked};
+
+use crate::chain::{Chain, Event};
+use crate::{Result, list};
+
+/// The contract's limit on a page.
+const PAGE: u8 = 30;
+
+/// A loan's asset and borrower.
+type Key = (Asset, String);
+
+/// The loans that the last search found, by contract and maturity.
+pub(crate) type Debtors = Mutex<BTreeMap<(String, u64), BTreeSet<Key>>>;
+
+/// Every loan of a maturity that has debt.
+pub async fn loans(chain: &Chain, contract: &str, date: u64) -> Result<Vec<LoanResponse>> {
+    let first = list::loans(chain, contract, date, Some(PAGE.into())).await?;
+    if first.len() < PAGE.into() {
+        return Ok(first.into_iter().filter(|it| !it.loan.debt.is_zero()).collect());
+    }
+    // Debts of different blocks would not add up.
+    let chain = &chain.pinned().await?;
+    let DateResponse { debt, .. } = chain.smart(contract, &QueryMsg::Date { date }).await?;
+    let mut search = Search { chain, contract, date, debt, found: BTreeMap::new() };
+    let memory = || chain.debtors().lock().unwrap_or_else(PoisonError::into_inner);
+    let mut next = search.page(None).await?;
+    let remembered = memory().get(&(contract.into(), date)).cloned().unwrap_or_default();
+    search.visit(remembered).await?;
+    if !search.is_complete() {
+        let latest = search.latest_borrowers().await;
+        search.visit(latest).await?;
+    }
+    while next.is_some() && !search.is_complete() {
+        next = search.page(next).await?;
+    }
+    memory().insert((contract.into(), date), search.found.keys().cloned().collect());
+    Ok(search.found.into_values().collect())
+}
+
+struct Search<'a> {
+    chain: &'a Chain,
+    contract: &'a str,
+    date: u64,
+    debt: Uint128,
+    found: BTreeMap<Key, LoanResponse>,
+}
+
+impl Search<'_> {
+    fn is_complete(&self) -> bool {
+        self.found.values().fold(Uint128::zero(), |sum, it| sum.saturating_add(it.loan.debt)) == self.debt
+    }
+
+    fn add(&mut self, loans: impl IntoIterator<Item = LoanResponse>) {
+        self.found.extend(loans.into_iter().filter(|it| !it.loan.debt.is_zero()).map(|it| (key(&it), it)));
+    }
+
+    /// Reads a page, and returns its last key.
+    async fn page(&mut self, after: Option<Key>) -> Result<Option<Key>> {
+        let query = |last: Option<&LoanResponse>| {
+            let start_after = last
+                .map(key)
+                .or(after.clone())
+                .map(|(asset, borrower)| LoanKeyUnchecked { asset: asset.into(), borrower });
+            QueryMsg::Loans { date: self.date, start_after, limit: Some(PAGE.into()) }
+        };
+        let loans = self
+            .chain
+            .list_up_to(self.contract, query, |page: LoansResponse| page.loans, PAGE.into())
+            .await?;
+        let last = loans.last().map(key);
+        self.add(loans);
+        Ok(last)
+    }
+
+    /// Reads these loans. The page after one has the next ones too, unless dust lies between them.
+    async fn visit(&mut self, keys: BTreeSet<Key>) -> Result<()> {
+        for key in keys {
+            if self.found.contains_key(&key) || self.is_complete() {
+                continue;
+            }
+            let (asset, borrower) = (AssetUnchecked::from(key.0.clone()), key.1.clone());
+            let query = QueryMsg::Loan { date: self.date, asset, borrower };
+            let loan = self.chain.smart_if_found(self.contract, &query).await?;
+            self.add(loan);
+            if !self.is_complete() {
+                self.page(Some(key)).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn latest_borrowers(&self) -> BTreeSet<Key> {
+        let (kind, Self { chain, contract, date, .. }) = ("wasm-mars_borrowed", self);
+        let search = format!("{kind}.date='{date}' AND {kind}._contract_address='{contract}'");
+        let key = |event: Event| {
+            Some((Asset::from_key(event.attribute("asset")?).ok()?, event.attribute("borrower")?.into()))
+        };
+        chain.latest_events(&search, contract, kind).await.into_iter().filter_map(key).collect()
+    }
+}
+
+fn key(loan: &LoanResponse) -> Key {
+    (loan.asset.clone(), loan.borrower.to_string())
+}
