@@ -82,11 +82,14 @@ const statusOf = (client: string): Query<string> => ({
   shownAs: { message: { ibc: { client_status: { client } } } },
 });
 
-/** Every chain that is connected by a transfer channel. */
-export async function connectedChains(chain: Querier): Promise<ConnectedChain[]> {
-  const channels = (await chain.query(openChannels)).filter(
-    ({ here }) => here.port === TRANSFER_PORT || here.port.startsWith("wasm."),
-  );
+/** Every chain that is connected by a transfer channel. Each takes two queries, unless it is not `wanted`. */
+export async function connectedChains(
+  chain: Querier,
+  wanted: (channel: Channel) => boolean = () => true,
+): Promise<ConnectedChain[]> {
+  const channels = (await chain.query(openChannels))
+    .filter(wanted)
+    .filter(({ here }) => here.port === TRANSFER_PORT || here.port.startsWith("wasm."));
   const ends = await Promise.all(
     channels.map(async (channel) => {
       const { client, chainId } = await chain.query(clientOf(channel.here));

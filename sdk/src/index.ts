@@ -130,6 +130,7 @@ export {
   type NetworkFile,
 } from "./network.js";
 export { latestBlock, nextTime, type Querier, runQuery, unlessRefused, unlessUnknown } from "./node.js";
+export { knownPools } from "./pools.js";
 export { bankBalances, contractQuery, contractVersion, isAtLeast, mapQuery, type Query } from "./query.js";
 export { lossAt } from "./recipient.js";
 export {

@@ -1,7 +1,7 @@
 // Lists that contracts return in pages, read to their end.
 
 import type { ContractName, Network } from "./network.js";
-import { contractQuery, type Query } from "./query.js";
+import { contractQuery, followedBy, type Query } from "./query.js";
 import type { CampaignsResponse } from "./schema/airdrop.js";
 import type { OwedResponse } from "./schema/bridge.js";
 import type { DatesResponse, LoansResponse } from "./schema/fixed-income.js";
@@ -40,20 +40,56 @@ export const allPools = (network: Network): Query<PoolsResponse> =>
     network.query("swap", { pools: { limit, ...from(last?.pool) } }),
   );
 
+/** Pools that one query of a lookup reads. */
+export const SPAN = 10;
+
+/** The entries of these pools in a list of the swap contract. Neighbors share a query. */
+export function ofPools<F extends "pools" | "pauses", E>(
+  network: Network,
+  field: F,
+  ids: number[],
+  poolOf: (entry: E) => number,
+  before: E[] = [],
+): Query<Record<F, E[]>> {
+  const start_after = ids.length > 0 ? Math.min(...ids) - 1 : 0;
+  const last = Math.max(0, ...ids.filter((id) => id <= start_after + SPAN));
+  const page = contractQuery<Record<F, E[]>>(network.address("swap"), {
+    [field]: { start_after, limit: last - start_after },
+  });
+  return followedBy({ ...page, key: `${page.key} among ${ids}` }, (answer) => {
+    const found = [...before, ...answer[field].filter((entry) => ids.includes(poolOf(entry)))];
+    const rest = ids.filter((id) => id > last);
+    return [
+      { ...answer, [field]: found },
+      rest.length > 0 ? ofPools(network, field, rest, poolOf, found) : undefined,
+    ];
+  });
+}
+
 type Pauses<S> = {
   pauses: { switch: S; paused: boolean; state: { pause?: { until?: number | null } | null } }[];
 };
 
-/** The pause switches of a contract. Those of the oracle are in `allSources`. */
+/** The pause switches of a contract. Those of the oracle are in `allSources`. `pools` limits those of the swap. */
 export function allPauses<S extends string | object>(
   network: Network,
   contract: ContractName,
+  pools?: { pool: number }[],
 ): Query<Pauses<S>> {
   const page = (pauses: object) => contractQuery<Pauses<S>>(network.address(contract), { pauses });
   if (contract === "airdrop") {
     return paged<"pauses", Pauses<S>>("pauses", 100, (limit, last) => page({ limit, ...from(last?.switch) }));
   }
   if (contract !== "swap") return page({});
+  if (pools) {
+    const ids = pools.map(({ pool }) => pool);
+    return ofPools(
+      network,
+      "pauses",
+      ids,
+      (entry: Pauses<S>["pauses"][number]) => Object.values(entry.switch)[0],
+    );
+  }
   // The contract's limit counts pools, and each has two switches.
   return paged<"pauses", Pauses<S>>("pauses", 60, (limit, last) =>
     page({ limit: Math.ceil(limit / 2), ...from(last && Object.values(last.switch)[0]) }),

@@ -91,7 +91,7 @@ export class Mars {
   async max(address: string, symbol: string): Promise<AssetAmount> {
     const [{ asset, amount }, coins, prices] = await Promise.all([
       this.balance(address, symbol),
-      this.query(bankBalances(address)),
+      this.query(bankBalances(address, this.network)),
       gasPrices(this, this.network),
     ]);
     const denom = "native" in asset.id ? asset.id.native : asset.coin;

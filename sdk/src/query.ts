@@ -1,3 +1,4 @@
+import type { Network } from "./network.js";
 import { decodeFields, encodeFields, fromHex, toText } from "./wire.js";
 
 /** A query to the chain. Queries with the same key are sent once, whoever uses them. */
@@ -32,6 +33,16 @@ export function mapQuery<T, U>(query: Query<T>, turn: (answer: T) => U): Query<U
   };
 }
 
+/** A query in steps. From an answer, `next` makes the result so far, and the query that completes it, if any. */
+export const followedBy = <A, T>(
+  query: Pick<Query<A>, "key" | "path" | "data" | "read" | "shownAs">,
+  next: (answer: A) => [T, Query<T> | undefined],
+): Query<T> => ({
+  ...query,
+  read: (bytes) => next(query.read(bytes))[0],
+  more: (_, bytes) => next(query.read(bytes))[1],
+});
+
 /** A query of a contract. */
 export function contractQuery<T>(contract: string, message: object): Query<T> {
   const json = JSON.stringify(message);
@@ -56,25 +67,44 @@ export const contractVersion = (contract: string): Query<string> => ({
 export const isAtLeast = (version: string, release: string): boolean =>
   version.localeCompare(release, "en", { numeric: true }) >= 0;
 
-/** All coins of an account, by denom. */
-export function bankBalances(address: string): Query<Map<string, bigint>> {
-  const page = (before: Map<string, bigint>, key?: Uint8Array): Query<Map<string, bigint>> => ({
-    key: `coins ${address}`,
-    path: "/cosmos.bank.v1beta1.Query/AllBalances",
-    data: key === undefined ? encodeFields(address) : encodeFields(address, fromHex(encodeFields(key))),
+type Coins = Map<string, bigint>;
+const PAGE = 100;
+
+/**
+ * The coins of an account, by denom. Anyone can send it thousands. With a `network`, this reads one page of them, and
+ * then only those of its assets and fees.
+ */
+export function bankBalances(address: string, network?: Network): Query<Coins> {
+  const denoms = network && [...new Set(denomsOf(network))];
+  const ask = (method: string, before: Coins, field: string | Uint8Array): Query<Coins> => ({
+    key: `coins ${address} ${denoms ?? "*"}`,
+    path: `/cosmos.bank.v1beta1.Query/${method}`,
+    data: encodeFields(address, field),
     read: (bytes) => {
       const coins = (decodeFields(bytes).get(1) ?? []).map((entry) => {
         const coin = decodeFields(entry);
         return [toText(coin.get(1)?.[0]), BigInt(toText(coin.get(2)?.[0]))] as const;
       });
-      return new Map([...before, ...coins]);
-    },
-    more: (value, bytes) => {
-      const pagination = decodeFields(bytes).get(2)?.[0];
-      const next = pagination && decodeFields(pagination).get(1)?.[0];
-      return next?.length ? page(value, next) : undefined;
+      return new Map([...before, ...coins.filter(([, amount]) => amount > 0n)]);
     },
     shownAs: { message: { bank: { all_balances: { address } } } },
   });
-  return page(new Map());
+  const each = (before: Coins, [denom, ...rest]: string[]): Query<Coins> | undefined =>
+    denom === undefined ? denom : { ...ask("Balance", before, denom), more: (value) => each(value, rest) };
+  // Without a limit, the node would count all coins.
+  const page = (before: Coins, key: Uint8Array | ""): Query<Coins> => ({
+    ...ask("AllBalances", before, fromHex(encodeFields(key, 0, PAGE))),
+    more: (value, bytes) => {
+      const pagination = decodeFields(bytes).get(2)?.[0];
+      const next = pagination && decodeFields(pagination).get(1)?.[0];
+      if (!next?.length) return undefined;
+      return denoms ? each(value, denoms) : page(value, next);
+    },
+  });
+  return page(new Map(), "");
 }
+
+const denomsOf = ({ assets, feeCoins }: Network): string[] => [
+  ...assets.flatMap(({ id, coin }) => ("native" in id ? id.native : (coin ?? []))),
+  ...feeCoins.map(({ denom }) => denom),
+];

@@ -133,7 +133,7 @@ export function transfer(
         ? { refusal: { code: "bridge_limit", message: "", value: coin.amount, limit: left.toString() } }
         : { outcome: outcome(paid, timeout, () => [{ ...here, coin, receiver, timeout }]) };
       // There is no simulation to ask for. The chain checks the whole transaction before the wallet opens.
-      return [mapQuery(bankBalances(sender), () => result)];
+      return [mapQuery(bankBalances(sender, network), () => result)];
     },
   };
 }

@@ -1,9 +1,10 @@
-import { allPools, bankBalances } from "mars-sdk";
+import { allLoans, allPools, bankBalances } from "mars-sdk";
 import { decodeFields, encodeFields, fromHex, toBase64, toText } from "mars-sdk/wire";
 import { afterEach, expect, test, vi } from "vitest";
-
+import { untilDust } from "../features/loans/use-bad-debt";
 import { network } from "../test/network";
 import { Live } from "./live";
+import { mayBeUsed } from "./reach";
 
 type Call = { id: number; method: string; params: { data: string; height?: string } };
 
@@ -54,4 +55,40 @@ test("coins on a later page are not hidden by those that others sent", async () 
     return encodeFields(coin("ibc/DUST", "1"), fromHex(encodeFields("uusdc")));
   });
   expect(Object.fromEntries(await live.query(bankBalances("mars1a")))).toEqual({ "ibc/DUST": 1n, uusdc: 5n });
+});
+
+test("a network's coins are found behind endless dust", async () => {
+  const coin = (denom: string, amount: string) => fromHex(encodeFields(denom, amount));
+  const { live, heights } = connect((request) => {
+    const denom = toText(request.get(2)?.[0]);
+    if (/^\w+$/.test(denom)) return encodeFields(coin(denom, denom === "uusdc" ? "5" : "0"));
+    return encodeFields(coin("ibc/DUST", "1"), fromHex(encodeFields("ibc/MORE")));
+  });
+  const coins = await live.query(bankBalances("mars1a", network));
+  expect([Object.fromEntries(coins), heights.length]).toEqual([{ "ibc/DUST": 1n, uusdc: 5n }, 4]);
+});
+
+test.each([
+  ["0", 150],
+  ["100", 400],
+])("of 400 loans with a debt of %s, %i are read", async (debt, count) => {
+  const loans = Array.from({ length: 400 }, (_, at) => ({ borrower: at + 1, loan: { debt } }));
+  const { live } = connect((request) => {
+    const { start_after, limit } = JSON.parse(toText(request.get(2)?.[0])).loans;
+    return encodeFields(JSON.stringify({ loans: loans.slice(start_after?.borrower).slice(0, limit) }));
+  });
+  const query = untilDust(allLoans(network, 1));
+  expect(query && (await live.query(query)).loans).toHaveLength(count);
+});
+
+test("only channels that the app could trust are looked into", () => {
+  const isUsed = mayBeUsed(network, ["channel-1"]);
+  const ends = [
+    ["transfer", "channel-1"],
+    ["wasm.mars1bridge", "channel-2"],
+    ["transfer", "channel-3"],
+    ["wasm.mars1other", "channel-4"],
+  ] as const;
+  const used = ends.map(([port, channel]) => isUsed({ here: { port, channel }, there: { port, channel } }));
+  expect(used).toEqual([true, true, false, false]);
 });

@@ -1,5 +1,5 @@
 import type { AssetId, ContractName, Network, Querier } from "mars-sdk";
-import { allPauses, allSources } from "mars-sdk";
+import { allPauses, allSources, knownPools } from "mars-sdk";
 import type { RouteResponse } from "mars-sdk/schema/hyperlane";
 import { t } from "../i18n";
 import { titleCase } from "./words";
@@ -66,10 +66,13 @@ function stopped(
   );
 }
 
-/** Everything that is paused in any contract at the time `now`. */
+/** Everything that is paused in any contract at the time `now`, except in pools of unknown tokens. */
 export async function readPauses(chain: Querier, network: Network, now: number): Promise<PauseList> {
   const running = async (contract: ContractName): Promise<Paused[]> => {
-    const { pauses } = await chain.query(allPauses<string | { asset?: AssetId }>(network, contract));
+    const known = contract === "swap" ? await chain.query(knownPools(network)) : undefined;
+    const { pauses } = await chain.query(
+      allPauses<string | { asset?: AssetId }>(network, contract, known?.pools),
+    );
     const routes =
       contract === "hyperlane" ? (await chain.query(network.query(contract, { routes: {} }))).routes : [];
     return pauses

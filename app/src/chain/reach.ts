@@ -26,20 +26,32 @@ export async function readReach(chain: Querier, network: Network): Promise<Reach
   const vouchers = network.assets.flatMap(({ id }) =>
     "native" in id && id.native.startsWith("ibc/") ? id.native : [],
   );
-  const [all, origins] = await Promise.all([
-    connectedChains(chain),
-    // A chain does not know a coin before the first one has arrived.
-    Promise.all(vouchers.map((denom) => unlessRefused(originOf(chain, denom)))),
-  ]);
+  // A chain does not know a coin before the first one has arrived.
+  const origins = await Promise.all(vouchers.map((denom) => unlessRefused(originOf(chain, denom))));
   const came = new Map<string, string>();
   for (const [at, origin] of origins.entries()) {
     const [last, before] = origin?.channels ?? [];
     // Coins that came over several chains have to go back the same way.
     if (last && !before) came.set(`native:${vouchers[at]}`, last.channel);
   }
+  const all = await connectedChains(chain, mayBeUsed(network, [...came.values()]));
   const foreign = foreignAssets(network, all);
   const known = [...came.values(), ...foreign.map(({ channel }) => channel.here.channel)];
   return { chains: trusted(network.file, all, known), came, foreign };
+}
+
+/** Anyone can open channels, so the app asks only about those that it could come to trust. */
+export function mayBeUsed(network: Network, came: string[]): (channel: Channel) => boolean {
+  const { network_type, mars } = network.file;
+  const listed = [...came, ...(mars.channels ?? [])];
+  const abroad = (mars.chains ?? []).flatMap((file) =>
+    withNode(network, file.chain_id) ? new Network(file).assets : [],
+  );
+  return (channel) =>
+    network_type === "devnet" ||
+    listed.includes(channel.here.channel) ||
+    channel.here.port === `wasm.${mars.contracts.bridge?.address}` ||
+    abroad.some((coin) => network.knownAsset(voucherOf(coin, channel).id));
 }
 
 /** The network file's entry for another chain, if it names a node. */

@@ -1,4 +1,4 @@
-import { allPools } from "mars-sdk";
+import { knownPools } from "mars-sdk";
 import { lazy } from "react";
 import { Link, useLocation } from "wouter";
 import { Guarantees } from "../features/treasury/guarantees";
@@ -62,7 +62,7 @@ export default function Home() {
 function Overview() {
   useTitle(t("Overview"));
   const { network } = useApp();
-  const traded = useAnswer(allPools(network));
+  const traded = useAnswer(knownPools(network));
   const market = traded.value && usdmMarket(network, traded.value.pools);
   return (
     <div className="page">

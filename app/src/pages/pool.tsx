@@ -196,7 +196,7 @@ function Yours({ pool, mine: { held, staked } }: { pool: PoolResponse; mine: Liq
 
 function Holdings({ pool }: { pool: PoolResponse }) {
   const { network } = useApp();
-
+  const [pay, get] = pool.assets.map(({ asset }) => encodeURIComponent(network.assetOf(asset).symbol));
   return (
     <section>
       <h2>{t("Reserves")}</h2>
@@ -209,6 +209,7 @@ function Holdings({ pool }: { pool: PoolResponse }) {
         ))}
       </dl>
       <div className="more">
+        {pool.opened != null && <Link href={`/swap?pay=${pay}&get=${get}`}>{t("Swap")}</Link>}
         <Source of={[network.query("swap", { pool: { pool: pool.pool } })]} name={t("the reserves")} />
       </div>
     </section>

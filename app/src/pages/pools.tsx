@@ -1,7 +1,8 @@
-import { allPools } from "mars-sdk";
+import { knownPools } from "mars-sdk";
 import { Link } from "wouter";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
+import { OtherPools } from "../features/pools/other-pools";
 import { PoolFigures, PoolMethods } from "../features/pools/pool-figures";
 import PoolRow from "../features/pools/pool-row";
 import { rich, t } from "../i18n";
@@ -10,7 +11,7 @@ import { useAnswer, useApp, useFarms, useTitle } from "../state/hooks";
 export default function Pools() {
   useTitle(t("Pools"));
   const { network } = useApp();
-  const question = allPools(network);
+  const question = knownPools(network);
   const answer = useAnswer(question);
   const farms = useFarms();
 
@@ -40,6 +41,7 @@ export default function Pools() {
                 </PoolRow>
               ))}
             </ul>
+            <OtherPools known={pools} />
             <PoolMethods />
             <div className="more">
               <Source of={[question]} name={t("the pools")} />

@@ -40,7 +40,7 @@ export default function Portfolio() {
 
 function Yours({ address }: { address: string }) {
   const { network } = useApp();
-  const coins = useAnswer(bankBalances(address)).value ?? [];
+  const coins = useAnswer(bankBalances(address, network)).value ?? [];
   const hasUnlisted = [...coins].some(
     ([native]) => native.startsWith("ibc/") && !network.knownAsset({ native }),
   );

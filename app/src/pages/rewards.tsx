@@ -1,4 +1,4 @@
-import { allPools } from "mars-sdk";
+import { knownPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter";
 import { rewardClaim } from "../actions/claim";
@@ -16,7 +16,7 @@ export default function Rewards() {
   const { network } = useApp();
   const account = useAccount();
   const farms = network.query("incentives", { pools: {} });
-  const pools = useAnswer(allPools(network));
+  const pools = useAnswer(knownPools(network));
   const staker = useAnswers(
     account ? [network.query("incentives", { staker: { address: account.address } })] : [],
   );

@@ -1,5 +1,5 @@
 import type { Way } from "mars-sdk";
-import { allPools, assetKey, balance } from "mars-sdk";
+import { assetKey, balance, knownPools } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import type { AssetEntry } from "mars-sdk/schema/treasury";
 import { lazy, Suspense, useCallback, useEffect, useState } from "react";
@@ -38,10 +38,17 @@ export default function Trade() {
     return () => listening.abort();
   }, []);
   const held = useAnswer(network.query("treasury", { assets: {} }));
-  const pools = useAnswer(allPools(network));
   const foreign = useForeignAssets();
   const [path] = useLocation();
   const asked = new URLSearchParams(useSearch());
+  // A link can name any token by its address.
+  const named = ["pay", "get"].map((side) => asked.get(side)?.replace(/^[\d.,]*/, "") ?? "");
+  const pools = useAnswer(
+    knownPools(
+      network,
+      named.flatMap((cw20) => (network.isAddress(cw20) ? { cw20 } : [])),
+    ),
+  );
   // An exit needs neither pools nor other chains, so their trouble must not hide the form.
   const staysHere = path !== "/gateway" && (asked.has("pay") || asked.has("way")) && !namesChain(asked);
   return (

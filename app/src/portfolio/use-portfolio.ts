@@ -1,10 +1,11 @@
-import { allPools, balance, claimsOf, mapQuery } from "mars-sdk";
+import { balance, claimsOf, knownPools, mapQuery } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
 import { mapAnswer, together } from "../features/figures/answer";
 import { useLoans, useNotes } from "../features/loans/use-notes";
 import { useLiquidity } from "../features/pools/use-liquidity";
 import { t } from "../i18n";
 import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../state/hooks";
+import { useOwnIds } from "../state/use-own-ids";
 import { borrowed, type Holding, lent, some, staked, vesting } from "./holdings";
 import { useDelegated } from "./use-delegated";
 
@@ -51,7 +52,7 @@ export function usePortfolio(address: string): Section[] {
   return [
     { name: t("In your wallet"), holdings: joined(wallet) },
     { name: t("Staking"), holdings: joined([...stakes, useDelegated(address)]) },
-    { name: t("Liquidity"), holdings: joined([usePools()]) },
+    { name: t("Liquidity"), holdings: joined([usePools(address)]) },
     { name: t("Lending and loans"), holdings: joined([useLending(address)]) },
     { name: t("Vesting"), holdings: joined(grants) },
     { name: t("Redemptions"), holdings: joined([queued]) },
@@ -59,10 +60,20 @@ export function usePortfolio(address: string): Section[] {
   ];
 }
 
-function usePools(): Answered<Holding[]> {
+function usePools(address: string): Answered<Holding[]> {
   const { network } = useApp();
-  const pools = useAnswer(allPools(network));
-  return mapAnswer(together(useLiquidity(pools.value?.pools ?? []), pools), ([all]) => [
+  const pools = useAnswer(knownPools(network));
+  const known = pools.value?.pools ?? [];
+  const staker = useAnswer(
+    network.has("incentives") ? network.query("incentives", { staker: { address } }) : undefined,
+  );
+  const own = new Set([...useOwnIds("pool"), ...(staker.value?.stakes ?? []).map(({ pool }) => pool)]);
+  for (const { pool } of known) own.delete(pool);
+  const others = useAnswers(
+    pools.value ? [...own].map((pool) => network.query("swap", { pool: { pool } })) : [],
+  );
+  const liquidity = useLiquidity([...known, ...others.flatMap(({ value }) => value ?? [])]);
+  return mapAnswer(together(liquidity, pools, ...others), ([all]) => [
     ...all.map(({ pool, held, staked }) => ({
       name: t("Pool {pool}", { pool: pool.pool }),
       href: `/pools/${pool.pool}`,

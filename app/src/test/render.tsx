@@ -44,8 +44,11 @@ export function markupOf(
   const answer = (key: string) => {
     if (key.startsWith("coins "))
       return answers.bank && { value: new Map(Object.entries(answers.bank)), height: 1 };
+    if (key.startsWith("coin "))
+      return answers.bank && { value: answers.bank[key.split(" ")[2] ?? ""] ?? 0n, height: 1 };
+    if (key.startsWith("count ")) return { value: answers.payments?.count, height: 1 };
     if (key.startsWith("version ")) return { value: version, height: 1 };
-    const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
+    const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})(?: among .*)?$/.exec(key) ?? [];
     const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
     const found = answers[contract]?.[name];
     const value = typeof found === "function" ? found(fields) : found;

@@ -67,7 +67,7 @@ export async function plan(
     newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
   const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
   const [coins, tokens, current] = await Promise.all([
-    state.query(bankBalances(sender)),
+    state.query(bankBalances(sender, network)),
     holdingsOf(state, network, sender),
     gasPrices(state, network),
   ]);
@@ -87,7 +87,9 @@ export async function plan(
   const keepsCoins = async (payee: string) =>
     prefersCoins(
       network,
-      network.file.mars?.convert === "as_needed" ? await state.query(bankBalances(payee)) : new Map(),
+      network.file.mars?.convert === "as_needed"
+        ? await state.query(bankBalances(payee, network))
+        : new Map(),
     );
   const forPayees = await topUps(wanted, holdings, sender, first.events, keepsCoins);
   const rehearsed = async (messages: Message[]) => ({

@@ -11,10 +11,11 @@ import {
   swapCall,
   type Terms,
 } from "../calls.js";
-import { allPauses, allPools } from "../lists.js";
+import { allPauses } from "../lists.js";
 import type { Calls, Message } from "../message.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
+import { knownPools } from "../pools.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
 import type { Switch } from "../schema/swap.js";
 import type { RedeemReceipt } from "../schema/treasury.js";
@@ -132,8 +133,9 @@ export function redemptionDeal(network: Network, { usdm, xms, queued, price }: R
 export async function swap(chain: Querier, network: Network, request: TradeRequest): Promise<Offer> {
   const { pay, get, amount, exact = "pay" } = request;
   const [sells, offer] = [exact === "pay", pay.id];
-  const { pools } = await chain.query(allPools(network));
-  const paused = await pausedPools(chain, network);
+  const { pools } = await chain.query(knownPools(network, [offer, get.id]));
+  const { pauses } = await chain.query(allPauses<Switch>(network, "swap", pools));
+  const paused = pauses.flatMap((each) => (each.paused && "swap" in each.switch ? each.switch.swap : []));
   let first: Refusal | null | undefined;
   for (const { route } of candidates(pools, paused, { offer, ask: get.id, exact, amount })) {
     const { receipt, refusal } = await chain.query(
@@ -166,9 +168,4 @@ export function swapOffer(
   const limits = { route, pays: maxPaid, gets: least, exact, miner };
   const calls: Calls = (deadline) => [swapCall(network, limits, { tolerance: 0n, deadline })];
   return { way: "swap", pays, gets, maxPaid, minReceived: [least], route, impact, calls };
-}
-
-async function pausedPools(chain: Querier, network: Network): Promise<number[]> {
-  const { pauses } = await chain.query(allPauses<Switch>(network, "swap"));
-  return pauses.flatMap((each) => (each.paused && "swap" in each.switch ? each.switch.swap : []));
 }

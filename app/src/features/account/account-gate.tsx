@@ -27,7 +27,7 @@ export function AccountGate({ children }: { children: ReactNode }) {
 export function useUnfunded(): boolean {
   const { network } = useApp();
   const account = useAccount();
-  const coins = useAnswer(account && bankBalances(account.address)).value;
+  const coins = useAnswer(account && bankBalances(account.address, network)).value;
   return (
     coins !== undefined && network.feeCoins.every(({ denom, average }) => average > 0 && !coins.get(denom))
   );

@@ -1,6 +1,6 @@
 // A form for any message of any contract, made from its schema.
 
-import { type AssetId, allPauses, type ContractName } from "mars-sdk";
+import { type AssetId, allPauses, type ContractName, knownPools } from "mars-sdk";
 import type { ReactNode } from "react";
 import { useId, useState } from "react";
 import { humanize } from "../../chain/words";
@@ -197,7 +197,8 @@ function Choice({ id, options, value, put }: ChoiceProps) {
 /** The pause switches of the contract. */
 function SwitchChoice({ id, contract, value, put }: Omit<ChoiceProps, "options"> & { contract: string }) {
   const { network } = useApp();
-  const pauses = useAnswer(allPauses(network, contract as ContractName)).value?.pauses ?? [];
+  const pools = useAnswer(contract === "swap" ? knownPools(network) : undefined).value?.pools ?? [];
+  const pauses = useAnswer(allPauses(network, contract as ContractName, pools)).value?.pauses ?? [];
   const label = (of: unknown) => {
     if (typeof of === "string") return of;
     const [kind = "", what] = Object.entries(of as Json)[0] ?? [];

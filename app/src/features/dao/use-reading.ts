@@ -1,4 +1,4 @@
-import { allPools, type ContractName, contractQuery } from "mars-sdk";
+import { type ContractName, contractQuery, knownPools } from "mars-sdk";
 
 import type { Json } from "../../proposal/json";
 import { currentParams, type Params } from "../../proposal/params";
@@ -9,7 +9,7 @@ import { useAnswer, useApp } from "../../state/hooks";
 /** Reads messages of proposals. */
 export function useReader(): (message: ChainMessage) => Reading {
   const { network } = useApp();
-  const all = useAnswer(network.has("swap") ? allPools(network) : undefined).value?.pools ?? [];
+  const all = useAnswer(network.has("swap") ? knownPools(network) : undefined).value?.pools ?? [];
   const pools = new Map(all.map(({ lp_token, pool }) => [lp_token, pool]));
   return (message) => readMessage({ network, pools }, message);
 }

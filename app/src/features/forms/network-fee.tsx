@@ -90,7 +90,7 @@ export function useFeeReserve(asset: Asset | undefined): bigint | undefined {
     (fee) => network.assetOfCoin(fee.denom).key === (asset && ownKey(asset)),
   )?.denom;
   const asked = account !== undefined && denom !== undefined;
-  const coins = useAnswer(asked ? bankBalances(account.address) : undefined).value;
+  const coins = useAnswer(asked ? bankBalances(account.address, network) : undefined).value;
   const prices = useLoad(["gas prices"], asked ? () => gasPrices(live, network) : undefined, {
     every: CURRENT,
   }).value;

@@ -1,5 +1,5 @@
-import { allLoans } from "mars-sdk";
-import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { allLoans, type Query } from "mars-sdk";
+import type { DateResponse, LoansResponse } from "mars-sdk/schema/fixed-income";
 import type { Exchange } from "../../actions/exchange";
 import { badDebt, badDebtWarning } from "../../actions/warnings";
 import { t } from "../../i18n";
@@ -7,10 +7,23 @@ import { dollarValue } from "../../money/dollars";
 import { useAnswer, useApp } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 
+/** Anyone can add loans without debt, by locking dust from many accounts. The app gives up after this many. */
+const MAX_DUST = 150;
+
+const isFlooded = ({ loans }: LoansResponse) =>
+  loans.filter(({ loan }) => loan.debt === "0").length >= MAX_DUST;
+
+export const untilDust = (query: Query<LoansResponse> | undefined): typeof query =>
+  query && {
+    ...query,
+    more: (value, bytes) => (isFlooded(value) ? undefined : untilDust(query.more?.(value, bytes))),
+    shorter: () => untilDust(query.shorter?.()),
+  };
+
 /** Makes a lender's form warn of insolvent loans, and wait until they are known. */
 export function useBadDebt(market: DateResponse | undefined): Pick<Exchange, "warning" | "missing"> {
   const { network } = useApp();
-  const { value, error } = useAnswer(market && allLoans(network, market.date));
+  const { value, error } = useAnswer(market && untilDust(allLoans(network, market.date)));
   const loans = (value?.loans ?? []).map(({ asset, loan }) => ({
     asset: network.assetOf(asset),
     amount: BigInt(loan.collateral),
@@ -18,11 +31,13 @@ export function useBadDebt(market: DateResponse | undefined): Pick<Exchange, "wa
   }));
   const prices = usePrices(loans.map(({ asset }) => asset)).value;
   if (market === undefined) return {};
-  if (prices === undefined || value === undefined) {
-    if (error === undefined) return { missing: t("Loading") };
-    const text = t("The loans of this maturity could not be checked for bad debt.");
-    return { warning: { text, severe: false } };
-  }
+  const unchecked = {
+    text: t("The loans of this maturity could not be checked for bad debt."),
+    severe: false,
+  };
+  if (prices === undefined || value === undefined)
+    return error === undefined ? { missing: t("Loading") } : { warning: unchecked };
   const valued = loans.map((loan) => ({ debt: loan.debt, value: dollarValue([loan], prices) }));
-  return { warning: badDebtWarning(badDebt(valued)) };
+  const isPartial = isFlooded(value) && loans.reduce((sum, { debt }) => sum + debt, 0n) < BigInt(market.debt);
+  return { warning: badDebtWarning(badDebt(valued)) ?? (isPartial ? unchecked : undefined) };
 }

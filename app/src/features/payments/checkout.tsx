@@ -1,4 +1,4 @@
-import { type Asset, allPools, balance, type InvoiceDetails, type SignedInvoice } from "mars-sdk";
+import { type Asset, balance, type InvoiceDetails, knownPools, type SignedInvoice } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useState } from "react";
 import { formatLocal } from "../../actions/invoice-details";
@@ -41,7 +41,7 @@ export function Checkout({ signed, shop, details, foreign, inFlight }: Props) {
   const isConnecting = useWallet().state === "asking";
   const usdm = network.asset("USDM");
   const [key, choose] = useState<string>();
-  const pools = useAnswer(allPools(network)).value?.pools ?? [];
+  const pools = useAnswer(knownPools(network)).value?.pools ?? [];
   const pooled = pooledAssets(network, pools).filter(
     ({ id, key }) => key !== usdm.key && network.knownAsset(id),
   );

@@ -1,11 +1,11 @@
-import { allMerchants, newKey, publicKey } from "mars-sdk";
+import { newKey, publicKey } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useCallback, useEffect, useState } from "react";
 import { tillLink } from "../../actions/codes";
 import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
 import { opened, type Till, tillOf, tillTag } from "../../actions/till";
 import { rich, t } from "../../i18n";
-import { useAccount, useAnswer, useApp } from "../../state/hooks";
+import { useAccount, useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
@@ -14,6 +14,7 @@ import { ShopName, ShopWarnings } from "./shop";
 import { StatementForm } from "./statement-form";
 import { TillChange } from "./till-change";
 import { Tills } from "./tills";
+import { useShops } from "./use-shops";
 
 const STORED = "mars.till";
 const KEY = "mars.till-key";
@@ -47,12 +48,11 @@ type Shops = Choice & { merchants: MerchantResponse[] };
 
 /** Makes this device a till of a shop that its user chooses. That a shop lists its key decides nothing. */
 export function TillSetup({ done }: { done: (till: Till) => void }) {
-  const { network } = useApp();
   const you = useAccount()?.address;
   const [key] = useState(deviceKey);
   const choose = useCallback((shop: MerchantResponse) => done(tillOf(shop, key)), [done, key]);
   const choice = { publicKey: usePublicKey(key), choose };
-  const merchants = useAnswer(allMerchants(network)).value?.merchants ?? [];
+  const merchants = useShops().value ?? [];
   const mine = merchants.filter(({ details }) => details.owner === you);
   return (
     <div className="stack narrow">
@@ -72,7 +72,7 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
       <Open merchants={merchants} {...choice} />
       <details>
         <summary>{t("Join a shop as staff")}</summary>
-        <ByNumber merchants={merchants} {...choice} />
+        <ByNumber {...choice} />
       </details>
       <StatementForm />
     </div>
@@ -115,9 +115,9 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
   );
 }
 
-function ByNumber({ merchants, ...choice }: Shops) {
+function ByNumber(choice: Choice) {
   const [number, type] = useState("");
-  const shop = merchants.find(({ merchant }) => String(merchant) === number.trim());
+  const shop = useShops(number).value?.find(({ merchant }) => String(merchant) === number.trim());
   const link = tillLink(location.origin, choice.publicKey);
   return (
     <div className="stack">

@@ -1,6 +1,5 @@
 // Where an owner sees a shop's tills, adds a staff phone and removes a lost one.
 
-import { allMerchants } from "mars-sdk";
 import { useState } from "react";
 import { Link } from "wouter";
 import { readTillCode } from "../../actions/codes";
@@ -16,6 +15,7 @@ import { Scanner } from "../scan/scanner";
 import { ShopName } from "./shop";
 import { TextField } from "./text-field";
 import { TillChange, tillsPlace } from "./till-change";
+import { useShops } from "./use-shops";
 
 type Props = {
   merchant: number;
@@ -99,8 +99,8 @@ export function Tills({ merchant, own, linked = "" }: Props) {
 /** What a staff phone's code opens if the owner scans it with the camera app. */
 export function AddLinkedTill({ publicKey }: { publicKey: string }) {
   const you = useAccount()?.address;
-  const all = useAnswer(allMerchants(useApp().network));
-  const mine = all.value?.merchants.filter(({ details }) => details.owner === you) ?? [];
+  const all = useShops();
+  const mine = all.value?.filter(({ details }) => details.owner === you) ?? [];
   return (
     <div className="stack narrow">
       <h1>{t("Add a staff phone")}</h1>

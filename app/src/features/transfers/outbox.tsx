@@ -16,7 +16,7 @@ export function Outbox() {
         outbox: { owner: account.address },
       }),
   ).value;
-  const coins = useAnswer(outbox?.exists ? bankBalances(outbox.address) : undefined).value ?? [];
+  const coins = useAnswer(outbox?.exists ? bankBalances(outbox.address, network) : undefined).value ?? [];
   const refunds = [...coins]
     .map(([denom, amount]) => ({ denom, amount, asset: network.assetOfCoin(denom) }))
     // Anybody can send worthless coins there.

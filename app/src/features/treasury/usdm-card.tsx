@@ -1,4 +1,4 @@
-import { allPools } from "mars-sdk";
+import { knownPools } from "mars-sdk";
 import { Link } from "wouter";
 import { listOf, rich, t } from "../../i18n";
 import { format, formatPrice, formatSignificant, inDollars, percent } from "../../money/amount";
@@ -64,7 +64,7 @@ export function UsdmNotice() {
 function Proceeds(payout: Payout) {
   const { backing, usdm, gets, lagging, troubled } = payout;
   const { network } = useApp();
-  const market = usdmMarket(network, useAnswer(allPools(network)).value?.pools ?? []);
+  const market = usdmMarket(network, useAnswer(knownPools(network)).value?.pools ?? []);
   return (
     <section>
       <h2 className="title">{headline(payout)}</h2>

@@ -25,6 +25,7 @@ mod protocol;
 mod refunds;
 mod releases;
 mod start;
+mod strangers;
 mod stub;
 mod terminal;
 mod tx_file;

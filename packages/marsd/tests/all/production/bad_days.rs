@@ -4,7 +4,7 @@ use std::{fs, panic};
 
 use serde_json::{Value, json};
 
-use super::{approve, reserve};
+use super::{approve, queue, reserve};
 use crate::bench::Home;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
@@ -56,11 +56,12 @@ fn stage_one_survives_bad_days() {
         a_depeg_and_a_short_lie_raise_alerts,
         a_fixed_price_is_an_assumption,
         half_a_pause_of_a_pool_gets_a_warning,
+        queue::cancelled_claims_do_not_stop_the_keeper,
         reserve::clients_show_the_daily_limit,
         reserve::other_limits_are_proposed,
         reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 15]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 16]);
     chain.stop();
 }
 

@@ -1,0 +1,197 @@
+//! Lists that strangers have filled: the clients still find what matters, with about as many requests.
+
+use std::fs;
+
+use mars_client::AccountId;
+use serde_json::{Value, json};
+
+use crate::bench::Home;
+use crate::keeper::service::Service;
+use crate::protocol::{Protocol, units};
+use crate::start::Running;
+
+const KEEPER: &str = r#"
+chain = { key = "keeper", max_gas_price = "0.1umars", max_daily_spend = "50MARS", max_block_age = "36500d" }
+watch = { metrics = "127.0.0.1:0" }
+"#;
+
+fn start() -> (Protocol, Running) {
+    let home = Home::deployed();
+    let chain = Running::with(&home, &["--step", "100ms"]);
+    let mars = Protocol { home };
+    mars.run("dev time increase 2s");
+    mars.run("dev mine");
+    mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
+    mars.run("tx treasury mint 100000USDC --from minter");
+    mars.run("dev set-balance governance 1000MARS");
+    (mars, chain)
+}
+
+fn requests(mars: &Protocol, chain: &Running, line: &str) -> u64 {
+    let total = || -> u64 {
+        let metrics = chain.metrics();
+        let counts = metrics.lines().filter(|line| line.starts_with("chain_requests_total"));
+        counts.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap()).sum()
+    };
+    let before = total();
+    mars.run(line);
+    total() - before
+}
+
+/// Sends a transaction of `trader`, with a copy of a command's message for each edit.
+fn send_copies<T>(mars: &Protocol, line: &str, edits: &[T], edit: impl Fn(&mut Value, &T)) {
+    let mut tx = mars.run(&format!("{line} --from trader --generate-only --gas 20000000"));
+    let copy = |change| {
+        let mut message = tx["body"]["messages"][0].clone();
+        edit(&mut message, change);
+        message
+    };
+    tx["body"]["messages"] = edits.iter().map(copy).collect();
+    fs::write(mars.path("tx.json"), tx.to_string()).unwrap();
+    fs::write(mars.path("signed.json"), mars.run("tx sign tx.json --from trader").to_string()).unwrap();
+    mars.run("tx broadcast signed.json");
+}
+
+/// Pairs each of 50 new tokens with USDC and with USDM, in both orders. Returns the last token.
+fn add_pools(mars: &Protocol) -> String {
+    let code = mars.run("query swap config")["lp_code_id"].clone();
+    let msg = json!({"name": "Mine", "symbol": "MINE", "minter": mars.run("keys show trader")["address"]});
+    send_copies(
+        mars,
+        &format!("tx wasm instantiate {code} {msg} --label mine --no-admin"),
+        &[(); 50],
+        |_, ()| (),
+    );
+    let all = mars.run(&format!("query wasm list-contract-by-code {code}"));
+    let tokens = all["contracts"].as_array().unwrap().last_chunk::<50>().unwrap();
+    let usdm = json!({"cw20": mars.home.network()["mars"]["contracts"]["usdm"]["address"]});
+    for known in [json!({"native": "uusdc"}), usdm] {
+        for side in [0, 1] {
+            send_copies(mars, "tx swap create-pool USDC BUSD", tokens, |message, token| {
+                let assets = &mut message["msg"]["create_pool"]["assets"];
+                (assets[side], assets[1 - side]) = (known.clone(), json!({"cw20": token}));
+            });
+        }
+    }
+    tokens[49].as_str().unwrap().into()
+}
+
+fn route(mars: &Protocol, sale: &str) -> Vec<u64> {
+    let quote = mars.run(&format!("query swap simulate-sell {sale}"));
+    quote["receipt"]["hops"].as_array().unwrap().iter().map(|hop| hop["pool"].as_u64().unwrap()).collect()
+}
+
+fn paused_pools(mars: &Protocol) -> Vec<u64> {
+    let all = mars.run("query swap pauses");
+    let paused = all["pauses"].as_array().unwrap().iter().filter(|entry| entry["paused"] == true);
+    paused.filter_map(|entry| entry["switch"]["swap"].as_u64()).collect()
+}
+
+#[test]
+fn pools_of_unknown_tokens_neither_cost_nor_hide_anything() {
+    let (mars, chain) = start();
+    let lines = [
+        "query swap simulate-sell 100USDC XMS",
+        "tx pause-all --from guardian --dry-run",
+        "query account minter",
+    ];
+    let costs = || lines.map(|line| requests(&mars, &chain, line));
+    add_pools(&mars);
+    let (before, token, after) = (costs(), add_pools(&mars), costs());
+    // Known tokens have random places in the index, so a page can reach the next one by chance.
+    assert!(before.iter().zip(after).all(|(before, after)| after <= before + 6), "{before:?}, {after:?}");
+    assert_eq!(mars.run("query swap pools").as_array().unwrap().len(), 404);
+
+    mars.run("tx swap register-native ubusd --decimals 6 --from governance --impersonate");
+    mars.run("tx swap create-pool USDC BUSD USDM --stable 100 --from governance --impersonate");
+    mars.run("tx swap create-pool BTC USDM --from trader");
+    mars.run("dev set-balance minter 1000MARS,100000USDC,1000BUSD,1BTC");
+    mars.run("tx swap provide 405 1000USDC,1000BUSD,1000USDM --from minter");
+    assert_eq!(route(&mars, "1BUSD USDM")[0], 405);
+
+    // Pools 254 and 404 pair the token with USDC and USDM, and together pay double.
+    let mint =
+        json!({"mint": {"recipient": mars.run("keys show minter")["address"], "amount": "2000000000"}});
+    mars.run(&format!("tx wasm execute {token} {mint} --from trader"));
+    mars.run(&format!("tx swap provide 254 1000000000cw20:{token},1000USDC --from minter"));
+    mars.run(&format!("tx swap provide 404 1000000000cw20:{token},2000USDM --from minter"));
+    assert_eq!(route(&mars, &format!("1USDC cw20:{token}")), [254]);
+    assert!(!route(&mars, "1USDC USDM").contains(&254));
+    assert_eq!(route(&mars, "1USDC USDM --with-pool 254"), [254, 404]);
+    let account = mars.run("query account minter");
+    assert_eq!(account["liquidity"][0]["pool"], 254);
+    assert_eq!(mars.run("query token balance minter MLP-254")["balance"], account["liquidity"][0]["lp"]);
+
+    let checked = mars.doctor_check("invariants of swap");
+    assert!(
+        checked["found"].to_string().contains("hold for the pools of known assets, 6 of 406"),
+        "{checked}"
+    );
+    mars.run("tx swap pause swap:300 --from guardian");
+    let said = mars.text("tx pause-all --from guardian");
+    assert!(said.contains("leaves out 399 pools"), "{said}");
+    assert_eq!(paused_pools(&mars), [1, 2, 3, 4, 300, 405, 406]);
+    assert!(mars.text("tx unpause-all --from guardian").contains("swaps in pool 300"));
+
+    mars.run("dev set-balance swap 1USDC");
+    let checked = mars.doctor_check("invariants of swap");
+    assert!(checked["found"].to_string().contains("reserves_of_native:uusdc_are_held"), "{checked}");
+    chain.stop();
+}
+
+#[test]
+fn a_creation_fee_is_paid_only_up_to_the_maximum() {
+    let (mars, chain) = start();
+    let refusal = |line: &str| mars.home.error(6, &line.split(' ').collect::<Vec<_>>()).to_string();
+    let collected = || units(&mars.run("query token balance collector USDM")["balance"]);
+    mars.run("tx swap set-creation-fee 100USDC --from governance --impersonate");
+    let create = "tx swap create-pool BTC USDM --from minter";
+    assert!(refusal(create).contains("wrong_funds"));
+    assert!(refusal(&format!("{create} --max-creation-fee 99USDC")).contains("costs 100 USDC"));
+    mars.run(&format!("{create} --max-creation-fee 100USDC"));
+    mars.run("tx swap create-pool USDM BTC --max-creation-fee 100USDC --from governance --impersonate");
+
+    mars.run("tx swap set-creation-fee 7USDM --from governance --impersonate");
+    let before = collected();
+    mars.run("tx swap create-pool BTC XMS --max-creation-fee 10USDM --from minter");
+    assert_eq!(collected() - before, 7_000_000);
+    chain.stop();
+}
+
+#[test]
+fn dust_hides_neither_a_loan_nor_a_coin() {
+    let (mars, chain) = start();
+    let maturity = mars.run("query notes maturities")["can_open"][1].to_string();
+    mars.run(&format!("tx notes provide {maturity} 50000USDM --from minter"));
+    // Addresses that start with `mars1q` come before those with `mars1z`.
+    let borrower = |first: u8, number: u8| {
+        let account = AccountId::new("mars", &[[first; 10], [number; 10]].concat()).unwrap();
+        mars.run(&format!("dev set-balance {account} 100MARS,1BTC"));
+        format!("--from {account} --impersonate")
+    };
+    for number in 0..65 {
+        mars.run(&format!("tx notes add {maturity} 1sats {}", borrower(0, number)));
+    }
+    // The first is older than the transactions that give hints, so only reading on finds it.
+    for number in 0..32 {
+        mars.run(&format!(
+            "tx notes borrow {maturity} 100USDM --collateral 0.01BTC {}",
+            borrower(16, number)
+        ));
+    }
+    mars.run("dev time increase 400d");
+    mars.run("dev mine");
+    fs::write(mars.path("keeper.toml"), KEEPER).unwrap();
+    let metrics = Service::start(&mars.home, &["keeper", "run", "burn"]).metrics();
+    assert!(metrics.contains("loans 32\n"), "{metrics}");
+
+    let dust: Vec<String> = (100..400).map(|number| format!("1dust{number}")).collect();
+    mars.run(&format!("dev set-balance voter {},5USDC", dust.join(",")));
+    let account = mars.run("query account voter");
+    let coins = account["coins"].as_array().unwrap();
+    assert!(
+        coins.len() < 110 && coins.contains(&json!({"denom": "uusdc", "amount": "5000000"})),
+        "{account}"
+    );
+    chain.stop();
+}
