@@ -30,7 +30,7 @@ const packed = (): Plugin => ({
 
 const SOURCES = /app\/src\//;
 /** Left to themselves, these modules of the package land among the forms, which the overview would then load. */
-const SHARED = /sdk\/dist\/(balance|lists|calls|trade\/loss|value\/(prices|backing))\./;
+const SHARED = /sdk\/dist\/(balance|lists|pools|calls|trade\/loss|value\/(prices|backing))\./;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
 const FIRST_PAGES = /app\/src\/(main|shell\/alerts|pages\/overview)\.tsx$/;
 /** Likewise for the trade page, whose form most other pages use too. */

@@ -3,15 +3,16 @@ import { expect, test } from "vitest";
 import { textOf } from "../../test/render";
 import { useShops } from "./use-shops";
 
+const Numbers = () =>
+  useShops(" 900 ")
+    .value?.map(({ merchant }) => merchant)
+    .join();
+
 test("of 2,000 shops, the first, the newest, your own and a typed one are read", () => {
   const all = Array.from({ length: 2000 }, (_, at) => ({ merchant: at + 1 }));
   const merchants = ({ start_after, limit }: { start_after: number; limit: number }) => ({
     merchants: all.slice(start_after, start_after + limit),
   });
-  const Numbers = () =>
-    useShops(" 900 ")
-      .value?.map(({ merchant }) => merchant)
-      .join();
   const answers = { payments: { merchants, count: all.length } };
   const text = textOf(<Numbers />, {
     answers,

@@ -69,7 +69,7 @@ async fn likely_pools(context: &Context, chain: &Chain, account: &str) -> Result
     let all = pools::count(chain, &network.contract(SWAP)?.address).await?;
     let others = u64::from(all).saturating_sub(length(shown.len()));
     if others > 0 {
-        context.say(format!(
+        context.warn(format!(
             "not checked: {} of unknown tokens; for one of them, run marsd query token balance {account} MLP-POOL",
             count(others, "pool")
         ));

@@ -52,7 +52,7 @@ impl Context {
     /// An account's listed coins, and a page of its others.
     pub async fn coins_of(&self, chain: &Chain, address: &str) -> Result<Vec<Coin>> {
         let listed = || {
-            self.say(format!(
+            self.warn(format!(
                 "unlisted coins may be left out; marsd query bank balances {address} shows all"
             ));
             self.assets().iter().filter_map(|asset| self.coins().ok()?.denom(&asset.into())).collect()

@@ -2,10 +2,16 @@
 
 use std::fs;
 
-use mars_client::AccountId;
-use serde_json::{Value, json};
+use mars_client::chain::Chain;
+use mars_client::keyring::{Backend, Keyring};
+use mars_client::network::Network;
+use mars_client::proto::cosmwasm::wasm::v1::MsgInstantiateContract;
+use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
+use mars_client::{AccountId, Any, message};
+use serde_json::json;
+use tokio::runtime::Runtime;
 
-use crate::bench::Home;
+use crate::bench::{HANG, Home};
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
 use crate::start::Running;
@@ -38,42 +44,41 @@ fn requests(mars: &Protocol, chain: &Running, line: &str) -> u64 {
     total() - before
 }
 
-/// Sends a transaction of `trader`, with a copy of a command's message for each edit.
-fn send_copies<T>(mars: &Protocol, line: &str, edits: &[T], edit: impl Fn(&mut Value, &T)) {
-    let mut tx = mars.run(&format!("{line} --from trader --generate-only --gas 20000000"));
-    let copy = |change| {
-        let mut message = tx["body"]["messages"][0].clone();
-        edit(&mut message, change);
-        message
-    };
-    tx["body"]["messages"] = edits.iter().map(copy).collect();
-    fs::write(mars.path("tx.json"), tx.to_string()).unwrap();
-    fs::write(mars.path("signed.json"), mars.run("tx sign tx.json --from trader").to_string()).unwrap();
-    mars.run("tx broadcast signed.json");
-}
-
-/// Pairs each of 50 new tokens with USDC and with USDM, in both orders. Returns the last token.
+/// `trader` pairs each of 50 new tokens with USDC and with USDM, in both orders. Returns the last token.
 fn add_pools(mars: &Protocol) -> String {
-    let code = mars.run("query swap config")["lp_code_id"].clone();
-    let msg = json!({"name": "Mine", "symbol": "MINE", "minter": mars.run("keys show trader")["address"]});
-    send_copies(
-        mars,
-        &format!("tx wasm instantiate {code} {msg} --label mine --no-admin"),
-        &[(); 50],
-        |_, ()| (),
-    );
-    let all = mars.run(&format!("query wasm list-contract-by-code {code}"));
-    let tokens = all["contracts"].as_array().unwrap().last_chunk::<50>().unwrap();
-    let usdm = json!({"cw20": mars.home.network()["mars"]["contracts"]["usdm"]["address"]});
-    for known in [json!({"native": "uusdc"}), usdm] {
+    let network = Network::load(&mars.path("network.json")).unwrap();
+    let key = Keyring::new(&mars.path("."), Backend::Test).open("trader", None).unwrap();
+    let sender = key.public().address("mars").unwrap().to_string();
+    let signer =
+        Signer::new(Chain::new(network.rpc().unwrap()).unwrap(), &network.chain_id, "mars", key).unwrap();
+    let runtime = Runtime::new().unwrap();
+    let fee = FeeChoice::AtPrice("0.03umars".parse().unwrap());
+    let options = TxOptions { gas: Gas::Exactly(20_000_000), fee, note: String::new() };
+    let send =
+        |messages: Vec<Any>| runtime.block_on(signer.send(&messages, &options, HANG, &|_| ())).unwrap();
+
+    let token = MsgInstantiateContract {
+        sender: sender.clone(),
+        code_id: mars.run("query swap config")["lp_code_id"].as_u64().unwrap(),
+        label: "mine".into(),
+        msg: json!({"name": "Mine", "symbol": "MINE", "minter": sender}).to_string().into(),
+        ..Default::default()
+    };
+    let made = send(vec![Any::from_msg(&token).unwrap(); 50]);
+    let tokens: Vec<&str> = made.attributes("instantiate", "_contract_address").collect();
+    let address = |name| &network.contract(name).unwrap().address;
+    for known in [json!({"native": "uusdc"}), json!({"cw20": address("usdm")})] {
         for side in [0, 1] {
-            send_copies(mars, "tx swap create-pool USDC BUSD", tokens, |message, token| {
-                let assets = &mut message["msg"]["create_pool"]["assets"];
-                (assets[side], assets[1 - side]) = (known.clone(), json!({"cw20": token}));
-            });
+            let create = |token| {
+                let mut assets = [known.clone(), json!({"cw20": token})];
+                assets.rotate_left(side);
+                let msg = json!({"create_pool": {"pool": {"constant_product": {}}, "assets": assets}});
+                message::execute(&sender, address("swap"), &msg, vec![]).unwrap()
+            };
+            send(tokens.iter().map(create).collect());
         }
     }
-    tokens[49].as_str().unwrap().into()
+    tokens[49].into()
 }
 
 fn route(mars: &Protocol, sale: &str) -> Vec<u64> {
@@ -99,7 +104,10 @@ fn pools_of_unknown_tokens_neither_cost_nor_hide_anything() {
     add_pools(&mars);
     let (before, token, after) = (costs(), add_pools(&mars), costs());
     // Known tokens have random places in the index, so a page can reach the next one by chance.
-    assert!(before.iter().zip(after).all(|(before, after)| after <= before + 6), "{before:?}, {after:?}");
+    assert!(
+        before.iter().zip(after).all(|(before, after)| (1..=before + 6).contains(&after)),
+        "{before:?}, {after:?}"
+    );
     assert_eq!(mars.run("query swap pools").as_array().unwrap().len(), 404);
 
     mars.run("tx swap register-native ubusd --decimals 6 --from governance --impersonate");

@@ -78,8 +78,8 @@ async fn mention_other_pools(context: &Context, chain: &Chain, covered: &[Switch
     let all = pools::count(chain, &context.network()?.contract(SWAP)?.address).await?;
     let others = u64::from(all).saturating_sub(length(covered.count()));
     if others > 0 {
-        context.say_before_asking(format!(
-            "warning: this leaves out {} with a token that neither the network file nor the oracle lists; \
+        context.warn(format!(
+            "this leaves out {} with a token that neither the network file nor the oracle lists; \
              to stop one, run marsd tx swap pause for swap:POOL and provide:POOL",
             count(others, "pool")
         ));
