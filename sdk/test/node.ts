@@ -13,7 +13,7 @@ export function serve(
     respond(JSON.parse(body), address, signal),
   );
   onTestFinished(() => {
-    vi.setTimerTickMode("manual").useRealTimers().unstubAllGlobals();
+    if (vi.isFakeTimers()) vi.setTimerTickMode("manual").useRealTimers().unstubAllGlobals();
   });
 }
 
