@@ -1,9 +1,9 @@
 //! Invoice signing and payment.
 
 use cosmwasm_std::HexBinary;
-use k256::ecdsa::Signature;
+use k256::ecdsa::{Signature, SigningKey};
 use mars_testing::refused;
-use mars_types::payments::{ExecuteMsg, Invoice, InvoiceResponse, QueryMsg, Switch};
+use mars_types::payments::{ExecuteMsg, Invoice, InvoiceResponse, PaymentsResponse, QueryMsg, Switch};
 use mars_types::RefusalCode;
 use sha2::{Digest, Sha256};
 
@@ -73,6 +73,38 @@ fn paid_in_time_and_once() {
     let signature = world.signature(&late);
     refused(world.pay_usdm(&late, &signature, usdm), RefusalCode::DeadlinePassed, EXPIRY + 1, EXPIRY);
     world.mars.assert_invariants();
+}
+
+#[test]
+fn a_payment_keeps_the_key_and_expiry_of_its_invoice() {
+    let mut world = World::new();
+    let tills = [1, 2, 3].map(|byte| SigningKey::from_slice(&[byte; 32]).unwrap());
+    let set_keys = |keys| ExecuteMsg::UpdateMerchant {
+        merchant: 1,
+        name: None,
+        payout: None,
+        keys: Some(keys),
+        owner: None,
+    };
+    world.execute("shop", &set_keys(tills.iter().map(public).collect())).unwrap();
+    let chain_id = world.mars.app.block_info().chain_id;
+    let mut expected = vec![];
+    for (key, expiry) in tills.iter().rev().zip(EXPIRY..) {
+        let terms = Invoice { id: expiry.to_string(), expiry, ..invoice() };
+        let signature = sign(key, &terms.signed_text(&chain_id, world.mars.payments.as_str()));
+        world.pay_usdm(&terms, &signature, terms.usdm.u128()).unwrap();
+        expected.push((Some(public(key)), Some(expiry)));
+    }
+    let recorded = |world: &World| -> Vec<_> {
+        let list: PaymentsResponse =
+            world.query(&QueryMsg::Payments { merchant: 1, start_after: None, limit: None });
+        list.payments.into_iter().map(|payment| (payment.key, payment.expiry)).collect()
+    };
+    assert_eq!(recorded(&world), expected);
+
+    world.execute("shop", &set_keys(vec![public(&till())])).unwrap();
+    world.refund("shop", &EXPIRY.to_string(), ONE).unwrap();
+    assert_eq!(recorded(&world), expected, "after a change of keys and a refund");
 }
 
 #[test]
