@@ -1,7 +1,7 @@
 // CSV files that are safe to print, and to open in a spreadsheet.
 
-/** Where a formula could begin. A spreadsheet that expects semicolons starts a cell after each. */
-const BEFORE_FORMULA = /(^|;)(?=[\s"]*[=+\-@＝＋－＠])/gu;
+/** Where a formula could begin. A spreadsheet that expects another separator starts a cell after it. */
+const BEFORE_FORMULA = /(^|[;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/gu;
 const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 /** Excel shows a longer number with an exponent. */
 const MAX_DIGITS = 11;
@@ -27,10 +27,13 @@ function wouldChange(id: string): boolean {
 export const asText = (id: string): string => (wouldChange(id.toLowerCase()) ? `'${id}` : id);
 
 function cell(text: string): string {
-  const inert = escapeControls(text).replace(BEFORE_FORMULA, "$1'");
-  return /[",;]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
+  const inert = text.replace(/[^\t\r\n]+/g, escapeControls).replace(BEFORE_FORMULA, "$1'");
+  return /[",;\t\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
 }
 
-/** Rows as CSV. Text that a spreadsheet would run as a formula gets an apostrophe in front. */
+/**
+ * Rows as CSV. Text that a spreadsheet would run as a formula gets an apostrophe in front. Line breaks and tabs are
+ * quoted, and other control characters escaped.
+ */
 export const toCsv = (rows: readonly (readonly string[])[]): string =>
   rows.map((row) => `${row.map(cell).join(",")}\n`).join("");

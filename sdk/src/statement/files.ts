@@ -30,8 +30,9 @@ function cell(row: StatementRow, column: keyof StatementRow, format: StatementFo
   return ["paid", "fee", "received", "refunded"].includes(column) ? formatUnits(BigInt(text), 6) : text;
 }
 
+/** Each row is one line. */
 const csv = ({ rows }: Statement, format: StatementFormat): string =>
-  toCsv([COLUMNS, ...rows.map((row) => COLUMNS.map((column) => cell(row, column, format)))]);
+  toCsv([COLUMNS, ...rows.map((row) => COLUMNS.map((column) => escapeControls(cell(row, column, format))))]);
 
 function json(statement: Statement): string {
   const keys = [...Object.keys(statement), ...Object.keys(statement.totals), ...COLUMNS].sort();
