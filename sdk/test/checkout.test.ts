@@ -86,6 +86,33 @@ test.each([
   expect(await outcome(() => plainPrice(amount, { currency, value: "5.4" }).amount)).toBe(expected);
 });
 
+test.each([
+  ["25.500", "ARS", "1450", "decimals"],
+  ["999.990", "ars", "1450", "decimals"],
+  ["20.000", "CLP", "950", "decimals"],
+  ["950.000", "CLP", "950", "decimals"],
+  ["250.000", "COP", "4000", "decimals"],
+  ["50.000", "VND", "25000", "decimals"],
+  ["900.000", "ISK", "125", "decimals"],
+  ["25.000", "KRW", "1400", "decimals"],
+  ["1.250", "EUR", "0.85", "decimals"],
+  ["25,500", "ARS", "1450", "number"],
+  ["2.500.000", "CLP", "950", "number"],
+  ["25500", "ARS", "1.450", "ambiguous"],
+  ["50000", "IDR", "16.500", "ambiguous"],
+  ["25.5000", "ARS", "1450", "20000"],
+  ["2500.000", "CLP", "950.000", "2630000"],
+  ["85.500", "MXN", "17.100", "5000000"],
+  ["17.100", "MXN", "17.1", "1000000"],
+  ["85.500", "EUR", "0.855", "100000000"],
+  ["0.850", "EUR", "0.85", "1000000"],
+  ["600.000", "JPY", "150.000", "4000000"],
+  ["1.250", "USD", "1.000", "1250000"],
+  ["1.500", "TND", "3.000", "500000"],
+])("a program's %s %s at %s gives %s", async (amount, currency, value, expected) => {
+  expect(await outcome(() => `${usdmOf(plainPrice(amount, { currency, value }))}`)).toBe(expected);
+});
+
 test("a program's rate is rounded only if a link cannot carry it", () => {
   const rates = [`${1 / 1.17}`, "0.850"].map((value) => plainPrice("100", { currency: "EUR", value }).rate);
   expect(rates).toEqual(["0.854701", "0.850"]);

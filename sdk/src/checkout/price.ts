@@ -11,6 +11,13 @@ export type LocalPrice = { currency: string; amount: string; rate: string };
 
 const CENT = 10_000n;
 const MAX_CENTS = 100_000_000_000n;
+/** Three decimals to a program, but thousands in much of the world. */
+const GROUPED = /^[1-9]\d{0,2}\.(\d{3})$/;
+/** In USDM. */
+const SMALL_SALE = 2;
+/** A dollar buys about a thousand or more of these. */
+const THOUSANDS_PER_DOLLAR =
+  "ARS BIF CDF CLP COP GNF IDR IQD IRR KHR KRW LAK LBP MGA MMK MNT MWK NGN PYG RWF SSP TZS UGX UZS VND";
 
 /** The ISO 4217 codes in which a shop can price. */
 export const currencyCodes = (): string[] => CURRENCIES.flatMap(({ codes }) => codes.split(" ")).sort();
@@ -20,22 +27,33 @@ export const localPrice = (typed: string, rate: Rate, now?: number): LocalPrice 
   priceAt(rate, now, (notation) => readNumber(typed, notation));
 
 /**
- * Like `localPrice`, for an amount from a program: "85.500" is eighty-five and a half in every currency. It may have
- * more decimals than the currency, and is rounded to six, unless it looks like a price with grouping: "19.990" CLP.
+ * Like `localPrice`, for an amount from a program, such as "85.500" for eighty-five and a half. It may have more
+ * decimals than the currency, and is rounded to six. An amount or a rate that looks like thousands is refused.
  */
 export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice =>
-  priceAt(rate, now, ({ decimals, mark }) => {
-    const [, group = ""] = /^[1-9]\d{0,2}\.(\d{3})$/.exec(plain) ?? [];
-    // Elsewhere, this is an ordinary total with tax, such as 21.638 USD.
-    const mayBeGrouped = decimals === 0 || (mark !== "." && rate.currency.toUpperCase() !== "USD");
-    if (mayBeGrouped && Number(group.slice(decimals)) > 0) {
-      throw new CheckoutError(
-        "decimals",
-        `${plain} has more decimals than ${rate.currency}. Write ${plain.replace(".", "")} if you mean thousands, or else ${plain}0.`,
-      );
-    }
+  priceAt(rate, now, (notation) => {
+    const { value, source } = rate;
+    const currency = rate.currency.toUpperCase();
+    if (!source && GROUPED.test(value) && Number(value) < 100 && THOUSANDS_PER_DOLLAR.includes(currency))
+      throw new CheckoutError("ambiguous", `The rate ${twoReadings(value, currency)}`);
+    if (looksGrouped(plain, currency, value, notation))
+      throw new CheckoutError("decimals", twoReadings(plain, currency));
     return plain;
   });
+
+const twoReadings = (plain: string, currency: string) =>
+  `${plain} ${currency} is ambiguous. Write ${plain.replace(".", "")} if you mean thousands, or else ${plain}0.`;
+
+function looksGrouped(plain: string, currency: string, rate: string, { decimals, mark }: Notation): boolean {
+  const group = GROUPED.exec(plain)?.[1];
+  if (group === undefined || decimals === 3) return false;
+  const groupsWithPoint = mark !== "." && currency !== "USD";
+  if (decimals === 0 && groupsWithPoint) return true;
+  // An ordinary total with tax, such as 21.638 USD.
+  if (decimals > 0 && !groupsWithPoint) return false;
+  // Programs pad prices with zeros, but seldom sell for so little.
+  return Number(group.slice(decimals)) > 0 || Number(plain) < SMALL_SALE * Number(rate);
+}
 
 function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation) => string): LocalPrice {
   const currency = rate.currency.toUpperCase();
