@@ -1,5 +1,6 @@
 // A till that prices in its own currency, and the page that its buyers see.
 
+import { parseLink, signedLink } from "mars-sdk";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { packLink } from "../src/packed-link";
@@ -98,6 +99,23 @@ async function invoiceLink(price = "4.5USDM"): Promise<string> {
   await marsd("tx payments open Cafe --till voter --from staker --yes");
   return marsd(`invoice ${price} --merchant 1 --id tea --till voter --page ${stage().url}/ --quiet`);
 }
+
+test("a payment of another invoice with the same id and amount is no receipt, for till or buyer", async () => {
+  const till = await tillIn("MXN");
+  await till.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await till.getByLabel("Currency").selectOption("");
+  await type(till, "Amount in USDM", "5");
+  await press(till, "Charge");
+  await press(till, "Copy the link");
+  await sees(till, "Copied");
+  const link = await till.evaluate(() => navigator.clipboard.readText());
+  const { key } = await till.evaluate(() => JSON.parse(localStorage.getItem("mars.till") ?? ""));
+  const { chainId, contract, invoice } = parseLink(link) ?? expect.unreachable();
+  const twin = await signedLink("/", key, chainId, contract, { ...invoice, expiry: invoice.expiry + 1 });
+  await marsd(`tx payments pay ${twin} --with 6USDC --from trader --yes`);
+  const buyer = await stage().open(link.slice(stage().url.length));
+  for (const page of [till, buyer]) await sees(page, "Another invoice with the same ID was paid instead");
+});
 
 test("a till shows no code while payments are paused", async () => {
   const till = await tillIn("MXN");

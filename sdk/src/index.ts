@@ -50,6 +50,7 @@ export {
   readRate,
   sourceHost,
 } from "./checkout/rate.js";
+export { settles, verifyPayment } from "./checkout/settlement.js";
 export { toCsv } from "./csv.js";
 export { type Explained, type ExplainOptions, explainRefusal } from "./explain.js";
 export {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/statements.json" with { type: "json" };
-import { Mars, readStatement, type StatementRequest, statementFile } from "../src/index.js";
+import { Mars, readStatement, type StatementRequest, statementFile, toCsv } from "../src/index.js";
 import { parsePeriod } from "../src/statement/period.js";
 import { decodeFields, encodeFields, fromHex, toText } from "../src/wire.js";
 import { file } from "./network.js";
@@ -40,7 +40,10 @@ function read(
 test.each(vectors.statements)("$name", async ({ period, time_zone, now, lists_refunds, ...expected }) => {
   const fault = ({ name }: Question) =>
     !lists_refunds && name === "refunds" && abci("unknown variant `refunds`");
-  const statement = await read({ period, timeZone: time_zone, sales: expected.sales ?? {} }, { now, fault });
+  const statement = await read(
+    { period, timeZone: time_zone, sales: Object(expected.sales) },
+    { now, fault },
+  );
   expect(statementFile(statement, "csv").text).toBe([vectors.header, ...expected.rows, ""].join("\n"));
   expect([statement.status, statement.totals.net]).toEqual([expected.status, expected.net]);
   if (expected.json) expect(statementFile(statement, "json").text).toBe(`${expected.json.join("\n")}\n`);
@@ -96,4 +99,8 @@ test.each([1_000, 10_000])("%d payments take one query per hundred", async (leng
   };
   expect((await read({}, { payments, fault })).totals.paid).toBe(`${length * 4_000_001}`);
   expect(queries).toBe(length / 100 + 3);
+});
+
+test("toCsv keeps line breaks and tabs, but lets no formula or terminal escape through", () => {
+  expect(toCsv([["a\r\nb", "a\tb", "a\n=1", "\u001b[2J"]])).toBe(`"a\r\nb","a\tb","a\n'=1",\\u001b[2J\n`);
 });

@@ -1,7 +1,6 @@
 // What a till believes. Anybody can open a merchant with any name, and list any key in it.
 
-import type { Invoice } from "mars-sdk";
-import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
+import type { MerchantResponse } from "mars-sdk/schema/payments";
 
 /** The key of this device, and the merchant that its user chose. */
 export type Till = {
@@ -34,10 +33,6 @@ export const opened = (merchants: MerchantResponse[], { you, name, publicKey, af
       details.name === name &&
       details.keys.includes(publicKey),
   );
-
-/** Every till of a merchant can sign any id, so a payment counts only with the amount of the invoice. */
-export const settles = (payment: Pick<PaymentResponse, "usdm">, invoice: Pick<Invoice, "usdm">) =>
-  BigInt(payment.usdm) === BigInt(invoice.usdm);
 
 /** The most tills that the payments contract lets a shop have. */
 export const MAX_TILLS = 5;

@@ -138,7 +138,7 @@ const shop = { merchant: { merchant: 1, details: { name: "Mars Cafe", payout: "m
 
 test("a payment link shows shop, amount and time left, and that it was paid", () => {
   const open = { ...shop, invoice: { payment: null }, simulate_pay: { receipt: {} } };
-  const scene = { now: NOW, address: YOU, hash: link("A-1") };
+  const scene = { now: NOW, address: YOU, hash: link("A-1"), loads: { settlement: true } };
   const text = textOf(<Pay />, { answers: { payments: open }, ...scene });
   expect(text).toContain("Mars Cafe (shop 1) asks for 12.50 USDM Invoice A-1, valid for 10 minutes");
   expect(text).toContain("The money goes to mars1cafe");
@@ -150,10 +150,24 @@ test("a payment link shows shop, amount and time left, and that it was paid", ()
 test("a payment of another amount does not count as the one that the link asks for", () => {
   const payment = { time: NOW, payer: YOU, usdm: "10000", asset: sats, amount: "17", refunded: "0" };
   const answers = { payments: { ...shop, invoice: { payment } } };
-  const text = textOf(<Pay />, { answers, now: NOW, address: YOU, hash: link("A-1") });
+  const text = textOf(<Pay />, {
+    answers,
+    now: NOW,
+    address: YOU,
+    hash: link("A-1"),
+    loads: { settlement: false },
+  });
   expect(text).toContain("Mars Cafe (shop 1) was paid 0.01 USDM");
   expect(text).toContain("The amount of this link, 12.50 USDM, was not paid.");
   expect(text).not.toMatch(/Paid \d/);
+});
+
+test("a payment of the same id and amount is no receipt unless it is verified", () => {
+  const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "17", refunded: "0" };
+  const scene = { answers: { payments: { ...shop, invoice: { payment } } }, now: NOW, hash: link("A-1") };
+  const refuted = textOf(<Pay />, { ...scene, loads: { settlement: false } });
+  expect(refuted).toContain("Not paid. Another invoice with the same ID was paid instead");
+  for (const text of [refuted, textOf(<Pay />, scene)]) expect(text).not.toMatch(/Paid|was paid 12|You pay/);
 });
 
 test("a link for another network is not paid", () => {
@@ -186,5 +200,6 @@ test.each([
 ])("after a refund of %s uusdm, the page leads with %s", (refunded, lead) => {
   const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "1", refunded };
   const answers = { payments: { ...shop, invoice: { payment } } };
-  expect(textOf(<Pay />, { answers, now: NOW, hash: link("A-1") })).toContain(`(shop 1) ${lead} 12.50 USDM`);
+  const text = textOf(<Pay />, { answers, now: NOW, hash: link("A-1"), loads: { settlement: true } });
+  expect(text).toContain(`(shop 1) ${lead} 12.50 USDM`);
 });

@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 
+import { PricingFields } from "../features/payments/pricing";
 import { textOf } from "../test/render";
 import Till from "./till";
 
@@ -36,4 +37,17 @@ test("setup shows the payout address of your shops, and offers no other shop", (
     "go to mars1stranger . Continue only if you recognize",
   );
   expect(tillText(null, "mars1stranger", YOU)).not.toContain("Mars Cafe");
+});
+
+test("a till credits a rate source that requires it", () => {
+  const shown = (source: string) => {
+    const settings = { currency: "MXN", typed: "", time: 0, source: `https://${source}/` };
+    const rate = { currency: "MXN", value: "17.1", source };
+    return textOf(<PricingFields settings={settings} rate={rate} store={() => {}} />, {
+      answers: {},
+      now: 0,
+    });
+  };
+  expect(shown("open.er-api.com")).toContain("Rates By Exchange Rate API");
+  expect(shown("rates.example")).not.toContain("Rates By");
 });

@@ -109,7 +109,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
             {hidden.map((each) => (
               <HiddenInvoice
                 key={each.link}
-                invoice={each.invoice}
+                asked={each}
                 show={() => replace(each)}
                 forget={() => forget(each)}
               />

@@ -10,7 +10,7 @@ use mars_client::invoice::SignedInvoice;
 use mars_client::keyring::Key;
 use mars_types::payments::Invoice;
 use serde::de::DeserializeOwned;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 fn vectors<T: DeserializeOwned>(section: &str) -> T {
     let all: Value = serde_json::from_str(include_str!("../../../tests/vectors/checkout.json")).unwrap();
@@ -41,6 +41,17 @@ fn prices() {
             Ok(format!("{} / {} = {}", price.amount, price.rate, price.usdm()?))
         };
         assert_eq!(outcome(read()), expected, "{typed} {currency} at {rate}");
+    }
+}
+
+#[test]
+fn settlements() {
+    let signed = SignedInvoice::parse(&vectors::<String>("settled_link")).unwrap();
+    for (name, changes, expected) in vectors::<Vec<(String, Map<String, Value>, bool)>>("settlements") {
+        let mut payment: Map<String, Value> = vectors("payment");
+        payment.extend(changes);
+        let payment = serde_json::from_value(payment.into()).unwrap();
+        assert_eq!(signed.is_settled_by(&payment), expected, "{name}");
     }
 }
 

@@ -1,5 +1,6 @@
 // A merchant's payments and refunds in a period. marsd follows the same rules: tests/vectors/statements.json.
 
+import { settles } from "../checkout/settlement.js";
 import type { Network } from "../network.js";
 import type { Rpc } from "../rpc.js";
 import type { PaymentResponse } from "../schema/payments.js";
@@ -12,6 +13,10 @@ export { InvalidPeriod } from "./period.js";
 /** What a till knows about an invoice, and the chain does not. `usdm` is the amount that it charged, in uusdm. */
 export type StatementSale = {
   usdm: string;
+  /** With this and `publicKey`, a payment of another invoice with the same id and amount gets no details. */
+  expiry?: number | undefined;
+  /** That of the till that signed the invoice. */
+  publicKey?: string | undefined;
   reference?: string | undefined;
   price?: { currency: string; amount: string; rate: string } | undefined;
 };
@@ -82,8 +87,7 @@ function entriesOf({ payments, refunds = [] }: Ledger): Entry[] {
 function rowOf({ type, time, payment, usdm }: Entry, localTime: string, sale?: StatementSale): StatementRow {
   const [isPayment, isDated] = [type === "payment", type !== "undated_refund"];
   const [paid, fee, refunded] = isPayment ? [usdm, BigInt(payment.fee), 0n] : [0n, 0n, usdm];
-  // Any till of the merchant can sign the same id for another amount.
-  const known = sale?.usdm === payment.usdm ? sale : undefined;
+  const known = sale && settles(payment, sale) ? sale : undefined;
   return {
     type,
     time: isDated ? localTime : null,

@@ -5,7 +5,6 @@ import { Link } from "wouter";
 import { lossWarning } from "../../actions/loss";
 import { buyerOf, invoiceAmount, invoiceName, invoicePlace } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
-import { settles } from "../../actions/till";
 import { rich, t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { formatCountdown, formatTime } from "../../money/time";
@@ -21,6 +20,7 @@ import { DetailList, useDetails } from "./invoice-details";
 import { PriceTag } from "./price-tag";
 import { ShopName, ShopWarnings } from "./shop";
 import { usePaymentProgress } from "./use-payment";
+import { useSettlement } from "./use-settlement";
 
 /** An invoice as its buyer sees it, from the price to the receipt. */
 export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
@@ -32,7 +32,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const byChannel = new Map(foreign.map((asset) => [asset.channel.here.channel, asset]));
   const { merchant, id, expiry } = signed.invoice;
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
-  const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
+  const invoice = useSettlement(signed);
   const verified = useDetails(signed, seller.value?.details.keys);
   const step = usePaymentProgress(signed.invoice);
   const [transfers, setTransfers] = useState(0);
@@ -48,9 +48,10 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
       height="30rem"
       missing={<h1>{t("The shop in this link does not exist")}</h1>}
     >
-      {([shop, { payment }, details]) => {
-        const paid = Boolean(payment && settles(payment, signed.invoice));
-        // The link's details do not describe a payment of another amount.
+      {([shop, { payment, paid }, details]) => {
+        // With the same amount, another invoice's payment would look like a receipt for this one.
+        const receipt = paid || payment?.usdm !== `${BigInt(signed.invoice.usdm)}` ? payment : undefined;
+        // The link's details do not describe a payment of another invoice.
         const shown = payment && !paid ? null : details;
         const isOpen = !payment && now <= expiry;
         return (
@@ -59,7 +60,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
               <p>
                 {paid ? (
                   <ShopName shop={shop} />
-                ) : payment ? (
+                ) : receipt ? (
                   rich("{shop} was paid", { shop: <ShopName shop={shop} /> })
                 ) : (
                   rich("{shop} asks for", { shop: <ShopName shop={shop} /> })
@@ -92,13 +93,17 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
             <ShopWarnings shop={shop} />
             {payment && !paid && (
               <p className="note bad" role="alert">
-                {rich(
-                  "<b>The amount of this link, {amount}, was not paid.</b> Ask the shop for a new invoice.",
-                  { amount: invoiceAmount(signed.invoice) },
-                )}
+                {!receipt
+                  ? rich(
+                      "<b>Not paid.</b> Another invoice with the same ID was paid instead, so this one must be issued again.",
+                    )
+                  : rich(
+                      "<b>The amount of this link, {amount}, was not paid.</b> Ask the shop for a new invoice.",
+                      { amount: invoiceAmount(signed.invoice) },
+                    )}
               </p>
             )}
-            {payment && <Payer payment={payment} />}
+            {receipt && <Payer payment={receipt} />}
             {shown && <DetailList of={shown} />}
             {isOpen && shown?.price && <RateNote price={shown.price} usdm={signed.invoice.usdm} />}
             {isOpen && details && !lossWarning(network, shop.details.payout) && (

@@ -5,6 +5,7 @@ import {
   type LocalPrice,
   localPrice,
   nextTime,
+  publicKey,
   type Rate,
   usdmOf,
 } from "mars-sdk";
@@ -72,7 +73,7 @@ export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) 
       invoice: { merchant, id, usdm, expiry: now + VALID_FOR },
       details: { description, reference, returnUrl, price },
     });
-    storeSale(network, issued);
+    storeSale(network, issued, await publicKey(key));
     ask(issued);
   };
   return (

@@ -1,21 +1,21 @@
-import type { Invoice } from "mars-sdk";
+import { parseLink } from "mars-sdk";
 import { useEffect } from "react";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
-import { settles } from "../../actions/till";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
-import { useAnswer, useApp, useLive, useNextTime } from "../../state/hooks";
+import { useLive, useNextTime } from "../../state/hooks";
+import type { Asked } from "./till-invoice";
+import { useSettlement } from "./use-settlement";
 
-type Props = { invoice: Invoice; show: () => void; forget: () => void };
+type Props = { asked: Asked; show: () => void; forget: () => void };
 
 /** An invoice whose code is off the screen. Nothing can revoke it, so the till watches it until it expires. */
-export function HiddenInvoice({ invoice, show, forget }: Props) {
-  const { network } = useApp();
+export function HiddenInvoice({ asked: { invoice, link }, show, forget }: Props) {
   const now = useNextTime();
   const { block } = useLive();
-  const { merchant, id, expiry } = invoice;
-  const { value, height = 0 } = useAnswer(network.query("payments", { invoice: { merchant, id } }));
-  const payment = value?.payment;
+  const { id, expiry } = invoice;
+  const { value, height = 0 } = useSettlement(parseLink(link));
+  const { payment, paid } = value ?? {};
   // Only an answer from after the expiry proves that nobody paid at the last moment.
   const lapsed = !payment && block !== undefined && block.time > expiry && height >= block.height;
   useEffect(() => {
@@ -36,7 +36,6 @@ export function HiddenInvoice({ invoice, show, forget }: Props) {
       </p>
     );
   }
-  const paid = settles(payment, invoice);
   return (
     <div className={paid ? "note good" : "note bad"} role="alert">
       {paid ? (
@@ -49,7 +48,7 @@ export function HiddenInvoice({ invoice, show, forget }: Props) {
           },
         )
       ) : (
-        <b>{t("A hidden invoice was paid with the wrong amount.")}</b>
+        <b>{t("A hidden invoice was not paid. Another one with its ID was paid instead.")}</b>
       )}
       <div className="row">
         <button type="button" className="button quiet" onClick={show}>

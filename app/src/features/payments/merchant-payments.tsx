@@ -1,3 +1,4 @@
+import { type StatementSale, settles } from "mars-sdk";
 import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
 import { useMemo, useState } from "react";
 import { formatLocal } from "../../actions/invoice-details";
@@ -9,7 +10,7 @@ import { useAccount, useApp, useNow, useSteadyAnswers } from "../../state/hooks"
 import { SheetButton } from "../../ui/sheet-button";
 import { Answer, together } from "../figures/answer";
 import { ExchangeForm } from "../forms/exchange";
-import { type Sale, storedSales } from "./sales";
+import { storedSales } from "./sales";
 import { StatementForm } from "./statement-form";
 
 const PAGE = 100;
@@ -74,14 +75,15 @@ export function MerchantPayments({
 type EntryProps = {
   merchant: number;
   of: PaymentResponse;
-  sale: Sale | undefined;
+  sale: StatementSale | undefined;
   refunder: string | undefined;
 };
 
-function Entry({ merchant, of: { invoice, usdm, refunded, time }, sale, refunder }: EntryProps) {
+function Entry({ merchant, of, sale, refunder }: EntryProps) {
+  const { invoice, usdm, refunded, time } = of;
   const { network } = useApp();
   const now = useNow();
-  const { price, reference } = sale?.usdm === usdm ? sale : {};
+  const { price, reference } = sale && settles(of, sale) ? sale : {};
   const amount = invoiceAmount({ usdm });
   const name = invoiceName(invoice);
   return (

@@ -1,6 +1,6 @@
 // The currency in which a till charges, and its rate.
 
-import { currencyCodes, fetchRate, isCurrentRate, parseRate, type Rate, sourceHost } from "mars-sdk";
+import { currencyCodes, isCurrentRate, parseRate, type Rate, sourceHost } from "mars-sdk";
 import { attempt, formatRate } from "../../actions/invoice-details";
 import { t } from "../../i18n";
 import { language } from "../../i18n/language";
@@ -9,6 +9,7 @@ import { formatTime } from "../../money/time";
 import { useApp, useLoad } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
+import { CREDITS, hourlyRate } from "./rate-source";
 
 /** `time` is when the rate was typed or confirmed, by the device's clock. `source` is a URL, or empty. */
 type Settings = { currency: string; typed: string; time: number; source: string };
@@ -22,7 +23,7 @@ type Pricing = {
   problem?: string | undefined;
 };
 
-const REFRESH_MS = 600_000;
+const RETRY_MS = 600_000;
 const clock = () => Math.floor(Date.now() / 1000);
 
 /** Euros and pounds are usually quoted this way around, so it exposes a rate that was typed upside down. */
@@ -38,10 +39,8 @@ export function usePricing(merchant: number): Pricing {
   const { currency = "", typed = "", time = 0, source } = settings ?? {};
   const fetched = useLoad(
     ["rate", source, currency],
-    source ? () => fetchRate(source, currency) : undefined,
-    {
-      every: REFRESH_MS,
-    },
+    source ? () => hourlyRate(source, currency) : undefined,
+    { every: RETRY_MS },
   );
   if (source) {
     const problem =
@@ -82,6 +81,7 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
   const { currency, typed, source } = settings;
   const listed = useApp().network.file.mars.rate_sources ?? [];
   const sources = [...new Set([...listed, source])].filter(Boolean);
+  const credit = CREDITS.get(rate?.source ?? "");
   return (
     <>
       {sources.length > 0 && (
@@ -121,7 +121,12 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
               rate: formatRate(rate.value, currency),
               time: formatTime(rate.time ?? 0, clock()),
             })
-          : t("There is no rate for {currency} yet.", { currency })}
+          : t("There is no rate for {currency} yet.", { currency })}{" "}
+        {credit && (
+          <a href={credit.href} target="_blank" rel="noreferrer" lang="en">
+            {credit.text}
+          </a>
+        )}
       </p>
       {rate && !isCurrentRate(rate) && (
         <p className="note bad" role="alert">

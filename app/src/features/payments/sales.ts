@@ -1,14 +1,12 @@
 // The references and local prices of a till's invoices. The chain has neither, so statements take them from here.
 
-import type { InvoiceDetails, IssuedInvoice, Network } from "mars-sdk";
+import type { IssuedInvoice, Network, StatementSale } from "mars-sdk";
 import { deviceStore } from "../../state/storage";
-
-export type Sale = { usdm: string } & InvoiceDetails;
 
 const keyOf = (network: Network, merchant: number) => `mars.sales.${merchant}.${network.file.chain_id}`;
 
-/** By invoice id. Any till can sign any id, so an entry describes a payment only if their `usdm` are equal. */
-export function storedSales(network: Network, merchant: number): Record<string, Sale> {
+/** By invoice id. Any till can sign any id, so an entry describes a payment only if that `settles` it. */
+export function storedSales(network: Network, merchant: number): Record<string, StatementSale> {
   try {
     return { ...JSON.parse(deviceStore.getItem(keyOf(network, merchant)) ?? "{}") };
   } catch {
@@ -16,10 +14,14 @@ export function storedSales(network: Network, merchant: number): Record<string, 
   }
 }
 
-export function storeSale(network: Network, { invoice, details: { reference, price } }: IssuedInvoice): void {
+export function storeSale(
+  network: Network,
+  { invoice, details: { reference, price } }: IssuedInvoice,
+  publicKey: string,
+): void {
   if (!reference && !price) return;
-  const { merchant, id, usdm } = invoice;
-  const sales = { ...storedSales(network, merchant), [id]: { usdm, reference, price } };
+  const { merchant, id, usdm, expiry } = invoice;
+  const sales = { ...storedSales(network, merchant), [id]: { usdm, expiry, publicKey, reference, price } };
   deviceStore.setItem(keyOf(network, merchant), JSON.stringify(sales));
 }
 

@@ -1,15 +1,15 @@
-import type { Invoice, InvoiceDetails } from "mars-sdk";
+import { type Invoice, type InvoiceDetails, parseLink } from "mars-sdk";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
-import { settles } from "../../actions/till";
 import { rich, t } from "../../i18n";
 import { formatCountdown } from "../../money/time";
-import { useAnswer, useApp, useNextTime } from "../../state/hooks";
+import { useNextTime } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
 import { Row } from "../../ui/row";
 import { Answer } from "../figures/answer";
 import { DetailList } from "./invoice-details";
 import { PriceTag } from "./price-tag";
+import { useSettlement } from "./use-settlement";
 
 export type Asked = { invoice: Invoice; link: string; details?: InvoiceDetails };
 
@@ -17,13 +17,11 @@ type Props = { asked: Asked; payable: boolean; hide: () => void; done: () => voi
 
 /** An invoice on the till's screen: its code, and then whether it was paid. */
 export function TillInvoice({ asked: { invoice, link, details = {} }, payable, hide, done }: Props) {
-  const { network } = useApp();
   const now = useNextTime();
-  const { merchant, id, expiry } = invoice;
-  const answer = useAnswer(network.query("payments", { invoice: { merchant, id } }));
-  const payment = answer.value?.payment;
+  const { id, expiry } = invoice;
+  const answer = useSettlement(parseLink(link));
+  const { payment, paid } = answer.value ?? {};
   const over = now > expiry;
-  const paid = Boolean(payment && settles(payment, invoice));
   return (
     <section className="slip stack">
       <PriceTag usdm={invoice.usdm} price={details.price} payment={payment && paid ? payment : undefined} />
@@ -31,10 +29,14 @@ export function TillInvoice({ asked: { invoice, link, details = {} }, payable, h
         <p className="dim small">{t("Invoice {id}", { id: invoiceName(id) })}</p>
       ) : payment ? (
         <p className="note bad" role="alert">
-          {rich(
-            "<b>Not paid.</b> Invoice {id} was paid with {amount} instead. A till key of this shop signed that amount, and may be stolen.",
-            { id: invoiceName(id), amount: invoiceAmount(payment) },
-          )}
+          {payment.usdm === invoice.usdm
+            ? rich(
+                "<b>Not paid.</b> Another invoice with the same ID was paid instead, so this one must be issued again.",
+              )
+            : rich(
+                "<b>Not paid.</b> Invoice {id} was paid with {amount} instead. A till key of this shop signed that amount, and may be stolen.",
+                { id: invoiceName(id), amount: invoiceAmount(payment) },
+              )}
         </p>
       ) : answer.value === undefined ? (
         <Answer of={answer} height="20rem">
@@ -56,7 +58,7 @@ export function TillInvoice({ asked: { invoice, link, details = {} }, payable, h
         )
       )}
       <DetailList of={details} />
-      {payment && payment.fee !== "0" && (
+      {paid && payment && payment.fee !== "0" && (
         <dl className="facts-list">
           <Row name={t("Fee")} value={invoiceAmount({ usdm: payment.fee })} />
           <Row

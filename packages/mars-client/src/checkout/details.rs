@@ -141,7 +141,7 @@ fn signed_text(signed: &SignedInvoice, lines: &str) -> String {
     format!("mars-details-1\n{}\n{lines}", signed.invoice.signed_text(&signed.chain_id, &signed.contract))
 }
 
-fn is_signed(text: &str, signature: &[u8], keys: &[HexBinary]) -> bool {
+pub(super) fn is_signed(text: &str, signature: &[u8], keys: &[HexBinary]) -> bool {
     let Ok(signature) = Signature::from_slice(signature) else { return false };
     // Like the chain, accept the high-S signatures that OpenSSL makes.
     let signature = signature.normalize_s().unwrap_or(signature);

@@ -6,9 +6,11 @@ mod number;
 mod payment;
 mod price;
 mod rate;
+mod settlement;
 
 pub use self::details::{DETAILS_MARK, Details, Issued};
 pub use self::error::CheckoutError;
 pub use self::payment::{Funding, Payment, cheaper_mint};
 pub use self::price::{Currency, LocalPrice};
 pub use self::rate::Rate;
+pub(crate) use self::settlement::settles;

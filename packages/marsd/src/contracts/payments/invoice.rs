@@ -14,7 +14,8 @@ use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
 use serde_json::json;
 
-use super::details::{payment_of, with_details};
+use super::details::with_details;
+use super::lookup::payment_of;
 use super::price::PriceArgs;
 use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};

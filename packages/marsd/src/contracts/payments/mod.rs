@@ -2,6 +2,7 @@
 
 pub mod details;
 pub mod invoice;
+mod lookup;
 pub mod pay;
 pub mod price;
 pub mod query;

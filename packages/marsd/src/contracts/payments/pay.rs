@@ -11,9 +11,10 @@ use mars_client::trade::{Purpose, Quote, compare_payments, with_margin};
 use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
 use mars_types::swap::Hop;
 use mars_types::treasury::{self, MintReceipt};
-use mars_types::{AssetUnchecked, Refusal, Simulation};
+use mars_types::{AssetUnchecked, Refusal, RefusalCode, Simulation};
 
 use super::details::with_details;
+use super::lookup::{check_network, payment_of_link};
 use super::show::{paid, payment_expected};
 use crate::account::balance::Funds;
 use crate::context::names::{PAYMENTS, TREASURY};
@@ -53,13 +54,16 @@ impl Pay {
         let refund_to =
             self.refund_to.as_deref().map(|account| self.gift.payee(context, account)).transpose()?;
         let (network, chain) = (context.network()?, context.chain()?);
-        let chain_id = context.checked_status(&chain).await?.chain_id;
-        if signed.contract != network.contract(PAYMENTS)?.address || signed.chain_id != chain_id {
-            return Err(Failure::usage("the link is for another network"));
-        }
+        check_network(context, &chain, &signed).await?;
         let offer = self.with.as_deref().map(|with| context.amount(with)).transpose()?;
         let (usdm, due) = (AssetUnchecked::cw20(&network.contract("usdm")?.address), signed.invoice.usdm);
         if let Some(refusal) = refusal(context, &chain, &signed, usdm.clone(), due, vec![]).await? {
+            if refusal.code == RefusalCode::Duplicate
+                && payment_of_link(context, &chain, &signed).await?.payment.is_none()
+            {
+                let advice = Some("ask the shop for a new invoice".into());
+                return Err(Failure::WouldRefuse { refusal: Box::new(refusal), advice });
+            }
             return Err(Failure::would_refuse(refusal));
         }
         let query = QueryMsg::Merchant { merchant: signed.invoice.merchant };

@@ -1,15 +1,16 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::invoice::SignedInvoice;
 use mars_client::list::{self, PAGE};
 use mars_types::payments::{MerchantsResponse, PaymentResponse, PaymentsResponse, QueryMsg};
 
-use super::details::payment_of;
+use super::lookup::{check_network, payment_of, payment_of_link};
 use super::show::{merchants, payments};
 use super::statement::Statement;
 use crate::context::Context;
 use crate::context::names::PAYMENTS;
 use crate::contracts::standard::query::ContractQuery;
-use crate::failure::Outcome;
+use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
 use crate::output::{Output, json_of};
 
@@ -21,7 +22,7 @@ pub enum Payments {
     Invoice {
         /// Merchant id
         merchant: u32,
-        /// Invoice id
+        /// Invoice id, or its link, which tells it from other invoices with that id
         id: String,
     },
     /// List a merchant's payments
@@ -49,7 +50,20 @@ impl Payments {
                 Ok(Output::new(json_of(&answer)?, merchants(context, &answer.merchants)?))
             }
             Self::Invoice { merchant, id } => {
-                let answer = payment_of(context, chain, merchant, &id).await?;
+                let answer = if id.contains("#pay=") {
+                    let signed =
+                        SignedInvoice::parse(&id).map_err(|error| Failure::usage(error.to_string()))?;
+                    check_network(context, chain, &signed).await?;
+                    let issuer = signed.invoice.merchant;
+                    if issuer != merchant {
+                        return Err(Failure::usage(format!(
+                            "the link is for merchant {issuer}, not {merchant}"
+                        )));
+                    }
+                    payment_of_link(context, chain, &signed).await?
+                } else {
+                    payment_of(context, chain, merchant, &id).await?
+                };
                 Ok(Output::new(json_of(&answer)?, payments(context, answer.payment.as_slice())?))
             }
             Self::List { merchant, start_after, limit } => {

@@ -6,7 +6,7 @@ use mars_client::coins::Lookup;
 use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
 use mars_types::{Bps, events};
 
-use super::details::payment_of;
+use super::lookup::payment_of;
 use super::pay::Pay;
 use super::shop_name::normalized;
 use super::show::merchant_set;

@@ -1,0 +1,46 @@
+// Whether a payment is that of an invoice. The id does not say so, because every till of a merchant can sign any id.
+// marsd follows the same rule: `settlements` in tests/vectors/checkout.json.
+
+import { invoiceText, type SignedInvoice } from "../invoice.js";
+import type { Rpc } from "../rpc.js";
+import type { PaymentResponse } from "../schema/payments.js";
+import { fromHex } from "../wire.js";
+import { carriesOtherInvoice, payingTransaction } from "./paying-transaction.js";
+import { isSigned } from "./signature.js";
+
+/** What a till keeps of an invoice, to recognize its payment. */
+type InvoiceTerms = {
+  /** uusdm. */
+  usdm: string;
+  expiry?: number | undefined;
+  /** That of the till that signed it. */
+  publicKey?: string | undefined;
+};
+
+/**
+ * Whether a payment of an invoice's id agrees with whatever you kept of that invoice. A contract before 0.20.0 records
+ * neither expiry nor key. If you have the link, use `verifyPayment`.
+ */
+export const settles = (payment: PaymentResponse, { usdm, expiry, publicKey }: InvoiceTerms): boolean =>
+  payment.usdm === usdm &&
+  (!expiry || (payment.expiry ? payment.expiry === expiry : payment.time <= expiry)) &&
+  (!payment.key || !publicKey || payment.key === publicKey.toLowerCase());
+
+/**
+ * Whether a payment to the invoice's merchant paid this invoice, and not another with its id. If the contract recorded
+ * no key, it counts unless the node has its transaction and that shows another invoice. `verify` replaces CosmJS.
+ */
+export async function verifyPayment(
+  rpc: Rpc,
+  payment: PaymentResponse,
+  signed: SignedInvoice,
+  verify = (text: string, signature: Uint8Array, publicKey: string): boolean | Promise<boolean> =>
+    isSigned(text, signature, [publicKey]),
+): Promise<boolean> {
+  // Like the contract, ignore leading zeros.
+  const invoice = { ...signed.invoice, usdm: `${BigInt(signed.invoice.usdm)}` };
+  if (payment.invoice !== invoice.id || !settles(payment, invoice)) return false;
+  if (payment.key) return verify(invoiceText({ ...signed, invoice }), fromHex(signed.signature), payment.key);
+  const transaction = await payingTransaction(rpc, signed);
+  return transaction === undefined || !carriesOtherInvoice(transaction, signed);
+}
