@@ -1,5 +1,5 @@
 // Fixed income, membership and payments, used together: an account borrows against BTC, wears a pass, and pays in a
-// shop that runs examples/shop.
+// shop that runs the shop server.
 
 import assert from "node:assert/strict";
 import { after, describe, test } from "node:test";

@@ -1,9 +1,10 @@
-// A web shop that runs examples/shop: its notifications, and two months of its books.
+// A web shop that runs the shop server: its notifications, and two months of its books.
 
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
@@ -13,7 +14,7 @@ import { invoiceDetails, parseLink, readStatement, type Statement, statementFile
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
 import { listen } from "./loopback.ts";
-import { exit, failure, marsd, output } from "./marsd.ts";
+import { exit, failure, marsd, output, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { type Order, ShopServer } from "./shop-server.ts";
 import { withUsdm } from "./stage.ts";
@@ -79,6 +80,44 @@ async function webhook(t: TestContext, shop: ShopServer) {
   }
   return { flags: ["--webhook", `${url}/hook`], faults, about, hears };
 }
+
+test("installed from its tarball, the server takes an order and announces its payment", async (t) => {
+  const project = mkdtempSync(join(tmpdir(), "web-shop-"));
+  t.after(() => rmSync(project, { recursive: true }));
+  const shop = await newShop(t);
+  await shop.install(project);
+  const hook = await webhook(t, shop);
+  await shop.start(...hook.flags);
+  const order = await shop.order({ amount: "85.500", currency: "MXN", rate: "17.1" });
+  await pay(order);
+  const [event] = await hook.hears(order, "order.paid");
+  assert.equal(event?.["received"], "5000000");
+});
+
+test("of two open orders with one id and amount, a payment settles only its own", async (t) => {
+  const [first, second] = [new ShopServer(), new ShopServer()];
+  t.after(() => Promise.all([first.kill(), second.kill()]));
+  await withUsdm("trader", 100_000_000n);
+  await first.register("--till", await second.till());
+  second.merchant = first.merchant;
+  const [firstHook, secondHook] = [await webhook(t, first), await webhook(t, second)];
+  await Promise.all([first.start(...firstHook.flags), second.start(...secondHook.flags)]);
+  const terms = { id: "1001", usdm: "4" };
+  const [unpaid, paid] = await Promise.all([first.order(terms), second.order(terms)]);
+  await pay(paid);
+  await secondHook.hears(paid, "order.paid");
+  const { stderr } = await marsd(["tx", "payments", "pay", unpaid.link, "--from", "trader"]);
+  assert.match(stderr, /another invoice with the id 1001 was paid instead/);
+  await moveTo(unpaid.expiry + 1);
+  await firstHook.hears(unpaid, "order.expired");
+  assert.equal((await first.booked(unpaid)).taken, true);
+
+  const query = ["query", "payments", "invoice"];
+  const isPaid = async ({ link }: Order) =>
+    (await result<{ payment: unknown }>(...query, first.merchant, link)).payment !== null;
+  assert.deepEqual([await isPaid(unpaid), await isPaid(paid)], [false, true]);
+  assert.match((await failure(...query, "9999", paid.link)).message, /is for merchant \d+, not 9999/);
+});
 
 test("failing notifications hold up no other order, and survive a crash", async (t) => {
   const shop = await newShop(t);

@@ -2,7 +2,7 @@
 // format. The keys in them were made for this test. For a folder with a journal, stored/VERSION.json has what that
 // release served and delivered from it.
 
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Webhook } from "standardwebhooks";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
@@ -76,7 +76,14 @@ describe.each(RELEASES)("the shop's folder of $release", (frozen) => {
 
     const [invoice, order] =
       Object.entries(orders).find(([, { reference }]) => reference === "open") ?? expect.unreachable();
-    merchant.payments.push({ invoice, payer: "mars1late", usdm: order.usdm, refunded: "0" });
+    merchant.payments.push({
+      invoice,
+      payer: "mars1late",
+      usdm: order.usdm,
+      refunded: "0",
+      time: merchant.time,
+      key: frozen.key,
+    });
     const paid = { ...order, paid: true, payer: "mars1late", received: order.usdm, refunded: "0" };
     await expect.poll(() => calls.length).toBe(waiting.length + 1);
     await shop.polled();
@@ -132,10 +139,28 @@ test("an order that is repeated after the upgrade gets the link that 0.19.0 issu
   expect(repeated).toMatchObject({ status: 200, link: servedBy19.link });
 });
 
+test("an order that 0.19.0 left open is not settled by another till", async () => {
+  const shop = await copyOf(WITH_JOURNAL);
+  await shop.start();
+  shop.pay(await shop.order("amount=120&currency=MXN&id=A-2&reference=open"), KEY);
+  await expect.poll(() => shop.get("A-2")).toMatchObject({ paid: false, taken: true });
+});
+
+test("an expiry that 0.19.0 withdrew stays withdrawn", async () => {
+  const shop = await copyOf(WITH_JOURNAL);
+  for (const [order, event] of [
+    [{ paid: false, expired: true }, "order.expired"],
+    [{ paid: true, received: "1000000", refunded: "0" }, "order.paid"],
+  ])
+    appendFileSync(shop.journal, `${JSON.stringify([{ id: "7", order, events: [event] }])}\n`);
+  await shop.start();
+  await shop.hears("7", "order.paid");
+});
+
 test("the rates that 0.19.0 kept are used while their source is down", async () => {
   const { url, time } = servedBy19.rateSource;
   const { folder } = await copyOf(WITH_JOURNAL);
-  const { Rates } = await import(pathOf("../../../examples/shop/rates.mjs"));
+  const { Rates } = await import(pathOf("../../shop/rates.mjs"));
   vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response(null, { status: 503 }));
   vi.spyOn(console, "error").mockReturnValue();
   vi.setSystemTime((time + 2 * 86_400) * 1000);

@@ -15,7 +15,7 @@ test("orders expire by the blocks of their own chain, and never behind a lagging
   Object.assign(merchant, { chainId: "other-1", time: time + 9_999 });
   await shop.logs("the node runs other-1");
   Object.assign(merchant, { chainId: "mars-test-1", time: time + 903.9, lagsAt: 0 });
-  shop.pay({ id: "1", usdm: "1000000" });
+  shop.pay({ id: "1", usdm: "1000000", expiry: time + 901 });
   await shop.polled();
   expect(shop.hook.calls).toEqual([]);
   merchant.lagsAt = undefined;
@@ -43,19 +43,6 @@ test("a chain that was reset is read again, even if it has as many payments", as
   Object.assign(shop.merchant, { payments: [], time: second.expiry + 1 });
   shop.pay(second);
   await shop.hears(second.id, "order.paid");
-});
-
-test("an expiry that still waits is withdrawn when another till is paid for the id", async () => {
-  const shop = await runningShop();
-  shop.hook.respond = () => new Response(null, { status: 410 });
-  const order = await shop.order();
-  shop.merchant.time = order.expiry + 1;
-  await shop.logs("410; next attempt after a restart");
-  shop.pay(order);
-  await expect.poll(() => shop.get(order.id)).toMatchObject({ paid: true });
-  shop.hook.respond = () => new Response();
-  await shop.start();
-  await shop.hears(order.id, "order.paid");
 });
 
 test("refunds follow their payment, before and after the contract lists them", async () => {

@@ -51,3 +51,44 @@ test("only a statement for Excel has a byte order mark, and protects its ids", a
   expect(await file("")).toMatch(/^time,.*,00123,/s);
   expect(await file("&format=excel")).toBe(`\ufeff${(await file("")).replace("00123", "'00123")}`);
 });
+
+test("an order can be JSON or a form, whose numbers count as they were written", async () => {
+  const shop = await runningShop();
+  const id = "12345678901234567890";
+  const order = await shop.order("", `{"id": ${id}, "usdm": 4.5, "reference": "7\\" x 2", "rate": null}`);
+  expect(order).toMatchObject({ status: 201, id, usdm: "4500000" });
+  expect(await shop.order(`id=${id}`, "usdm=4.50&reference=7%22+x+2")).toEqual({ ...order, status: 200 });
+  for (const [body, cause] of [
+    ['{"amount": 25.500, "currency": "ARS", "rate": 1450}', "Write 25500 if you mean thousands"],
+    ['{"usdm": 4,5}', "not valid JSON"],
+    ['{"usdm": [4]}', "usdm is a string or a number"],
+    ['{"total": 4}', '"total" was ignored'],
+    ['[{"usdm": 4}]', "neither a JSON object nor"],
+    ["x".repeat(100_000), "100000 bytes; the maximum is 16384"],
+  ] as const)
+    expect(await shop.order("", body)).toEqual({ status: 400, error: expect.stringContaining(cause) });
+});
+
+test("what an order ignores is named, but not refused", async () => {
+  const shop = await runningShop();
+  expect(await shop.order("usdm=1&order_id=77", '{"id": "#77"}')).toMatchObject({
+    status: 201,
+    warnings: [
+      expect.stringContaining('"order_id" was ignored'),
+      expect.stringContaining("body was ignored"),
+    ],
+  });
+  await shop.logs('"order_id" was ignored');
+  expect(await shop.order()).not.toHaveProperty("warnings");
+});
+
+test("DELETE does not pretend to cancel an order", async () => {
+  const shop = await runningShop();
+  const url = `${shop.url}/orders/${(await shop.order()).id}`;
+  const response = await fetch(url, { method: "DELETE" });
+  expect([response.status, await response.text()]).toEqual([
+    405,
+    expect.stringContaining("until it expires"),
+  ]);
+  expect((await fetch(url, { method: "POST" })).status).toBe(200);
+});

@@ -47,7 +47,7 @@ test("the server retries a source without waiting for an order", async () => {
 
 test("a rate is renewed every hour, and kept for seven days of an outage", async () => {
   const { source, url } = await newSource();
-  const { Rates } = await import(pathOf("../../../examples/shop/rates.mjs"));
+  const { Rates } = await import(pathOf("../../shop/rates.mjs"));
   const rates = new Rates(url, join((await newShop()).folder, "rates.json"));
   const log = vi.spyOn(console, "error").mockReturnValue();
   onTestFinished(() => {

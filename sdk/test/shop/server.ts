@@ -1,4 +1,4 @@
-// Runs examples/shop as a separate process, with a mock node and webhook.
+// Runs the shop server as a separate process, with a mock node and webhook.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -33,6 +33,7 @@ export class TestShop {
   /** The size at which files stop growing, as `ulimit -f` takes it. */
   fileLimit = "unlimited";
   nodeFlags: string[] = [];
+  script = pathOf("../../shop/server.mjs");
   url = "";
   errors = "";
   private child: ChildProcess | undefined;
@@ -49,7 +50,7 @@ export class TestShop {
   /** Kills the server if it runs. Rejects with the exit code and the errors of one that does not start. */
   async start(...flags: string[]): Promise<void> {
     await this.kill();
-    const command = [process.execPath, ...this.nodeFlags, pathOf("../../../examples/shop/server.mjs")];
+    const command = [process.execPath, ...this.nodeFlags, this.script];
     const usual = `--network network.json --merchant 1 --port 0 --webhook ${this.hook.url}`.split(" ");
     const limited = ["-c", 'ulimit -f "$0" && exec "$@"', this.fileLimit];
     const child = spawn("sh", [...limited, ...command, ...usual, ...flags], { cwd: this.home });
@@ -68,8 +69,8 @@ export class TestShop {
     if (this.child?.kill("SIGKILL")) await once(this.child, "close");
   }
 
-  async order(query = "usdm=1"): Promise<Reply> {
-    const response = await fetch(`${this.url}/orders?${query}`, { method: "POST" });
+  async order(query = "usdm=1", body: string | null = null): Promise<Reply> {
+    const response = await fetch(`${this.url}/orders?${query}`, { method: "POST", body });
     return { ...(await response.json()), status: response.status };
   }
 
@@ -77,14 +78,16 @@ export class TestShop {
     return (await fetch(`${this.url}/orders/${id}`)).json();
   }
 
-  pay({ id, usdm }: Pick<Reply, "id" | "usdm">): void {
+  /** Without an expiry, it is recorded as by a contract before 0.20.0. */
+  pay({ id, usdm, expiry }: Pick<Reply, "id" | "usdm"> & { expiry?: number }, key = this.merchant.key): void {
     this.merchant.payments.push({
       invoice: id,
       payer: "mars1buyer",
       usdm,
       fee: "0",
       refunded: "0",
-      time: this.merchant.time,
+      time: Math.min(this.merchant.time, expiry ?? Infinity),
+      ...(expiry && { expiry, key }),
     });
   }
 

@@ -1,6 +1,8 @@
+import { cpSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 
-import { newShop, runningShop } from "./server.js";
+import { newShop, pathOf, runningShop } from "./server.js";
 import { listen } from "./surroundings.js";
 
 test.each([
@@ -10,7 +12,6 @@ test.each([
   ["--rate-source rates.json", "--rate-source is not a valid URL"],
   ["--merchant Cafe", '--merchant is a whole number from 1 to 999999999, not "Cafe"'],
   ["--port 83000", "--port is a whole number from 0 to 65535"],
-  ["--page pay.example", "--page is a URL like"],
   ["--page /#/pay", '--page "/#/pay" has a #'],
   ["--payout minter", '--payout "minter" is not an address'],
   ["--web-hook", "the command line cannot be used: Unknown option '--web-hook'"],
@@ -24,4 +25,19 @@ test("the server starts while its node is down", async () => {
   shop.listNodes(await listen(() => new Response(null, { status: 503 })));
   await shop.start();
   await shop.logs("The node cannot be reached");
+});
+
+test("a link can be relative", async () => {
+  const shop = await runningShop("--page", "pay.html");
+  expect((await shop.order()).link).toMatch(/^pay\.html#pay=1&/);
+});
+
+test("the released path runs with only the files of the release archive", async () => {
+  const shop = await newShop();
+  for (const path of ["examples/shop", "sdk/dist", "sdk/shop", "sdk/package.json"])
+    cpSync(pathOf(`../../../${path}`), join(shop.home, path), { recursive: true });
+  shop.script = "examples/shop/server.mjs";
+  await shop.start();
+  shop.pay(await shop.order("id=7&usdm=1&description=Tea"));
+  await shop.hears("7._d", "order.paid");
 });

@@ -46,6 +46,7 @@ function answer(merchant: Merchant, { method, params }: Request): unknown {
     const sync_info = { latest_block_height: "7", latest_block_time: new Date(time * 1000).toISOString() };
     return { node_info: { network: chainId }, sync_info };
   }
+  if (method === "tx_search") return new Error("transaction indexing is disabled");
   const query = JSON.parse(toText(decodeFields(fromHex(params.data ?? "")).get(2)?.[0]));
   const payments = merchant.payments.slice(0, lagsAt);
   const reply = (value: object) =>

@@ -41,9 +41,7 @@ impl Dist {
         files.insert("bin/marsd".into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
-        // The shop server signs its notifications with this library, which has no dependencies.
-        let webhooks = "sdk/node_modules/standardwebhooks";
-        for folder in ["deploy", "docs", "examples", "schema", "sdk/dist", webhooks] {
+        for folder in ["deploy", "docs", "examples", "schema", "sdk/dist", "sdk/shop"] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
         for name in [

@@ -1,7 +1,7 @@
 // Delivers notifications in the Standard Webhooks format: at least once, and in sequence for each order.
 
-// In your own project, import from "standardwebhooks". Here, sdk/build has installed it.
-import { Webhook } from "../../sdk/node_modules/standardwebhooks/dist/index.mjs";
+import { createHmac } from "node:crypto";
+
 import { Queue } from "./queue.mjs";
 
 /** @import { Books, Notification } from "./books.mjs" */
@@ -24,10 +24,17 @@ function retryAfter(response) {
   return Math.min(wait || 0, LONGEST_RETRY_AFTER_MS);
 }
 
+/** @param {string} secret */
+function keyOf(secret) {
+  const key = Buffer.from(atob(secret.trim().replace(/^whsec_/, "")), "latin1");
+  if (key.length === 0) throw new Error("the secret is empty");
+  return key;
+}
+
 export class Notifier {
   #books;
   #url;
-  #signer;
+  #key;
   #requests = 0;
   /** @type {Queue<{ order: string, failures: number }>} Ranked 0 for a new event, and higher with each failure. */
   #due = new Queue();
@@ -42,7 +49,7 @@ export class Notifier {
   constructor(books, url, secret) {
     this.#books = books;
     this.#url = url;
-    this.#signer = new Webhook(secret);
+    this.#key = keyOf(secret);
   }
 
   /** Delivers what is waiting, and from then on every new notification. */
@@ -115,12 +122,13 @@ export class Notifier {
   /** @param {Notification} notification */
   async #post({ id, body }) {
     // Each attempt is signed anew, because receivers reject an old timestamp.
-    const now = new Date();
+    const now = Math.floor(Date.now() / 1000);
+    const signature = createHmac("sha256", this.#key).update(`${id}.${now}.${body}`).digest("base64");
     const headers = {
       "content-type": "application/json",
       "webhook-id": id,
-      "webhook-timestamp": `${Math.floor(now.getTime() / 1000)}`,
-      "webhook-signature": this.#signer.sign(id, now, body),
+      "webhook-timestamp": `${now}`,
+      "webhook-signature": `v1,${signature}`,
     };
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     for (let url = this.#url, redirects = 0; ; redirects++) {

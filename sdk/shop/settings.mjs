@@ -5,8 +5,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-// In your own project, import from "mars-sdk". Here, scripts/start or sdk/build has compiled it.
-import { Mars } from "../../sdk/dist/index.js";
+import { Mars } from "mars-sdk";
 import { BadSetting, load } from "./errors.mjs";
 
 const home = process.env.MARSD_HOME ?? join(homedir(), ".marsd");
@@ -20,7 +19,15 @@ const OPTIONS = /** @type {const} */ ({
   "rate-source": { type: "string" },
   port: { type: "string", default: "8300" },
   page: { type: "string", default: "http://127.0.0.1:8180/" },
+  help: { type: "boolean", short: "h", default: false },
 });
+
+export const USAGE = `Issues invoices for a web shop, follows their payments and notifies a webhook.
+
+usage: mars-shop [--merchant N] [--folder PATH] [--network FILE] [--port N] [--page URL]
+                 [--payout ADDRESS] [--rate-source URL] [--webhook URL] [--notify-expired]
+
+Without --merchant, it prints the command that registers one. See docs/reference/shop-server.md.`;
 
 /** @type {(flag: string, text: string, min: number, max: number) => number} */
 function wholeNumber(flag, text, min, max) {
@@ -46,9 +53,7 @@ function serviceUrl(flag, text) {
 function checkedPage(page) {
   if (/[#\s]/.test(page))
     throw new BadSetting(`--page "${page}" has a # or white space, which would break links`);
-  // A web shop that hosts the app itself can use relative links.
-  if (/^(\.*\/|$)/.test(page) || (page.includes("://") && URL.canParse(page))) return page;
-  throw new BadSetting(`--page is a URL like https://pay.example/ or a path like /pay/, not "${page}"`);
+  return page;
 }
 
 export async function readSettings() {
@@ -57,6 +62,7 @@ export async function readSettings() {
   const webhook = serviceUrl("--webhook", values.webhook);
   if (notifyExpired && !webhook) throw new BadSetting("--notify-expired needs --webhook");
   return {
+    help: values.help,
     folder,
     network,
     merchant: merchant === undefined ? undefined : wholeNumber("--merchant", merchant, 1, 999_999_999),

@@ -3,23 +3,25 @@
 
 import { createHash } from "node:crypto";
 
+import { settles } from "mars-sdk";
 import { openJournal } from "./journal.mjs";
 import { Queue } from "./queue.mjs";
 
-/** @import { PaymentResponse } from "../../sdk/dist/schema/payments.js" */
+/** @import { PaymentResponse } from "mars-sdk/schema/payments" */
 
 /**
  * @typedef {object} OrderState Amounts are in uusdm.
  * @property {string} usdm
- * @property {boolean} paid Whether exactly `usdm` was paid.
+ * @property {boolean} paid Whether its own invoice was paid.
  * @property {string} [shop] Chain, contract and merchant. Orders from before 0.18.0 lack this and `expiry`.
  * @property {number} [expiry]
  * @property {boolean} [expired]
+ * @property {boolean} [taken] Another invoice with its id and amount was paid, so this one cannot be.
  * @property {string} [payer]
  * @property {string} [received]
  * @property {string} [refunded]
  */
-/** @typedef {OrderState & import("../../sdk/dist/index.js").InvoiceDetails} Order */
+/** @typedef {OrderState & import("mars-sdk").InvoiceDetails} Order */
 /** @typedef {"order.paid" | "order.wrong_amount" | "order.refunded" | "order.expired"} EventType */
 /** @typedef {{ id: string, order: string, body: string }} Notification */
 /** @typedef {{ count: number, total: string }} RefundsRead */
@@ -31,7 +33,7 @@ import { Queue } from "./queue.mjs";
  * @property {string[]} [untold] In 0.17.0: the ids of the orders to announce.
  */
 /**
- * @typedef {{ id: string, order: Order, fragment?: string, events?: EventType[], timestamp?: string }} OrderChange
+ * @typedef {{ id: string, order: Order, fragment?: string, link?: string, events?: EventType[], timestamp?: string }} OrderChange
  * @typedef {{ shop: string, payout?: string, reset?: true, invoices?: string[], refunds?: RefundsRead }} ShopChange
  * @typedef {OrderChange | ShopChange | { id: string, delivered: string }} Change
  */
@@ -61,6 +63,8 @@ export class Books {
   refunds = NO_REFUNDS;
   /** @type {(order: string) => void} */
   onNotification = () => {};
+  /** @type {Map<string, string>} The same as `fragments` for generated ids, but only while their orders are open. */
+  #openLinks = new Map();
   /** @type {Queue<string>} By expiry. It may hold orders that were paid since. */
   #expiring = new Queue();
   /** @type {(changes: Change[]) => void} */
@@ -98,10 +102,11 @@ export class Books {
   /**
    * @param {string} id
    * @param {Order} order
-   * @param {string} [fragment]
+   * @param {string} link From its `#`.
+   * @param {boolean} isChosen Whether the shop chose the id.
    */
-  add(id, order, fragment) {
-    this.#commit([{ id, order, fragment }]);
+  add(id, order, link, isChosen) {
+    this.#commit([isChosen ? { id, order, fragment: link } : { id, order, link }]);
     this.#watch(id);
   }
 
@@ -120,21 +125,31 @@ export class Books {
     this.#commit([{ shop: this.shop, reset: true }]);
   }
 
-  /** @param {PaymentResponse[]} payments Those that follow the ones already read. */
-  bookPayments(payments) {
+  /**
+   * The link of an order that has no payment. Before 0.20.0, only that of a chosen id was kept.
+   * @param {string} id
+   */
+  awaitedLink(id) {
+    const order = this.#own(id);
+    return order && !order.received ? (this.fragments.get(id) ?? this.#openLinks.get(id)) : undefined;
+  }
+
+  /**
+   * @param {PaymentResponse[]} payments Those that follow the ones already read.
+   * @param {Set<string>} verified The ids whose `awaitedLink` was paid.
+   */
+  bookPayments(payments, verified) {
     if (payments.length === 0) return;
-    const changes = payments.flatMap(({ invoice, payer, usdm, refunded }) => {
+    const changes = payments.flatMap((payment) => {
+      const { invoice, payer, usdm, refunded, time } = payment;
       const known = this.#own(invoice);
-      if (known === undefined || known.received !== undefined) return this.#refund({ invoice, refunded });
-      // Any till of the merchant can sign the id of an order, so the amount has to match too.
-      const order = {
-        ...known,
-        paid: usdm === known.usdm,
-        payer,
-        received: usdm,
-        refunded,
-        expired: undefined,
-      };
+      if (known === undefined || known.received !== undefined) return this.#refund(payment);
+      // Once an order has expired, another till is free to use its id.
+      if (time > (known.expiry ?? Infinity)) return [];
+      const paid = this.awaitedLink(invoice) ? verified.has(invoice) : settles(payment, known);
+      // Receivers know no event for this, so they hear of the order when it expires.
+      if (!paid && usdm === known.usdm) return this.#announced(invoice, { ...known, taken: true }, []);
+      const order = { ...known, paid, payer, received: usdm, refunded, expired: undefined, taken: undefined };
       return this.#announced(invoice, order, paymentEvents(order));
     });
     this.#commit([...changes, { shop: this.shop, invoices: payments.map(({ invoice }) => invoice) }]);
@@ -212,6 +227,10 @@ export class Books {
       const { received, usdm, payer, refunded } = order;
       if (received)
         console.log(`order ${id}: ${received} of ${usdm} uusdm paid by ${payer}, ${refunded} refunded`);
+      else if (order.taken && !order.expired)
+        console.error(
+          `order ${id} cannot be paid: another invoice with its id was; give each till its own ids`,
+        );
       if (events?.length) this.onNotification(id);
     }
   }
@@ -232,11 +251,14 @@ export class Books {
   }
 
   /** @param {OrderChange} change */
-  #applyToOrder({ id, order, fragment, events = [], timestamp }) {
-    // Another till issued the id again and was paid, so an expiry that still waits is no longer true.
-    if (this.orders[id]?.expired) this.#dequeue(id, this.#eventId("order.expired", id, order));
+  #applyToOrder({ id, order, fragment, link, events = [], timestamp }) {
+    // In a journal of 0.19.0, a payment can follow an expiry, and withdraws its notification.
+    if (this.orders[id]?.expired && !order.expired)
+      this.#dequeue(id, this.#eventId("order.expired", id, order));
     this.orders[id] = order;
     if (fragment) this.fragments.set(id, fragment);
+    if (link) this.#openLinks.set(id, link);
+    if (!this.#unsettled(id)) this.#openLinks.delete(id);
     for (const type of events) {
       const body = JSON.stringify({ type, timestamp, id, ...order });
       this.#enqueue({ id: this.#eventId(type, id, order), order: id, body });

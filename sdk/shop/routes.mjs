@@ -1,7 +1,8 @@
 // The HTTP interface for the shop's own systems. It has no login, so never expose it to customers.
 
-import { CheckoutError, InvalidPeriod, statementFile } from "../../sdk/dist/index.js";
+import { CheckoutError, InvalidPeriod, statementFile } from "mars-sdk";
 import { BadRequest, Conflict } from "./errors.mjs";
+import { fieldsOf, orderFields } from "./fields.mjs";
 
 /** @typedef {ReturnType<typeof import("./shop.mjs").openShop>} Shop */
 /** @typedef {Record<string, string | undefined>} Fields */
@@ -14,10 +15,21 @@ const json = (status, value) => ({
   body: JSON.stringify(value),
 });
 
-/** @type {(shop: Shop, fields: Fields) => Promise<Reply>} */
-async function createOrder(shop, fields) {
-  const { isNew, ...order } = await shop.order(fields);
-  return json(isNew ? 201 : 200, order);
+/** @type {(shop: Shop, request: Awaited<ReturnType<typeof orderFields>>) => Promise<Reply>} */
+async function createOrder(shop, { fields, warnings }) {
+  const { isNew, ...order } = await shop.order(fields).catch((error) => {
+    // A misspelled field may be the cause.
+    throw error instanceof BadRequest ? new BadRequest([error.message, ...warnings].join("; ")) : error;
+  });
+  for (const warning of warnings) console.error(`order ${order.id}: ${warning}`);
+  return json(isNew ? 201 : 200, warnings.length > 0 ? { ...order, warnings } : order);
+}
+
+function refuseChange() {
+  const reply = json(405, {
+    error: "an order cannot be changed or cancelled; its link can be paid until it expires",
+  });
+  return { ...reply, headers: { ...reply.headers, allow: "GET" } };
 }
 
 /** @type {(shop: Shop, fields: Fields) => Promise<Reply>} */
@@ -46,14 +58,16 @@ const isCallersFault = (error) =>
  * `POST /orders?usdm=12.5`, `GET /orders/ID` and `GET /statement?period=2026-01`.
  * @type {(shop: Shop, request: import("node:http").IncomingMessage) => Promise<Reply>}
  */
-export async function answer(shop, { method, url = "" }) {
+export async function answer(shop, request) {
+  const { method = "", url = "" } = request;
   try {
     const { pathname, searchParams } = new URL(url, "http://shop");
-    // The first value counts, so a customer's text that was not encoded cannot replace the amount before it.
-    const fields = Object.fromEntries([...searchParams].reverse());
-    if (method === "POST" && pathname === "/orders") return await createOrder(shop, fields);
+    const fields = fieldsOf(searchParams);
+    if (method === "POST" && pathname === "/orders")
+      return await createOrder(shop, await orderFields(fields, request));
     if (pathname === "/statement") return await exportStatement(shop, fields);
     const order = shop.find(pathname.replace("/orders/", ""));
+    if (order && ["DELETE", "PUT", "PATCH"].includes(method)) return refuseChange();
     return order ? json(200, order) : json(404, { error: "there is no such order" });
   } catch (error) {
     if (error instanceof Conflict) return json(409, { error: error.message, reason: error.reason });

@@ -1,8 +1,9 @@
 // Follows a merchant's payments and refunds. Each response may come from another node, and any of them may lag.
 
-import { latestBlock, runQuery, unlessUnknown } from "../../sdk/dist/index.js";
+import { latestBlock, parseLink, runQuery, unlessUnknown, verifyPayment } from "mars-sdk";
+import { isSignedBy } from "./till.mjs";
 
-/** @import { Mars } from "../../sdk/dist/index.js" */
+/** @import { Mars } from "mars-sdk" */
 
 const PAGE = 100;
 /** A node that shows no new block in this many polls gives way to the next in the network file. */
@@ -44,13 +45,23 @@ export function follow(mars, merchant, books) {
     return payments;
   }
 
+  /** @param {import("mars-sdk/schema/payments").PaymentResponse[]} payments */
+  async function book(payments) {
+    const verified = new Set();
+    for (const payment of payments) {
+      const signed = parseLink(books.awaitedLink(payment.invoice) ?? "");
+      if (signed && (await verifyPayment(rpc, payment, signed, isSignedBy))) verified.add(payment.invoice);
+    }
+    books.bookPayments(payments, verified);
+  }
+
   /** @type {(count: number, height: number) => Promise<void>} */
   async function readPayments(count, height) {
     // A node that lags has fewer payments than the books. A practice chain that was reset has other ones.
     const shared = Math.min(count, books.payments.size);
     const [last] = shared > 0 ? await paymentsAfter(shared - 1, height) : [];
     if (last && books.payments.get(last.invoice) !== shared) books.rewind();
-    while (books.payments.size < count) books.bookPayments(await paymentsAfter(books.payments.size, height));
+    while (books.payments.size < count) await book(await paymentsAfter(books.payments.size, height));
   }
 
   /** @type {(total: string, payments: number, height: number) => Promise<void>} */

@@ -1,9 +1,9 @@
 // What a request asks the buyer to pay, and for what.
 
-import { formatUnits, parseUnits, plainPrice, tidyDetails, usdmOf } from "../../sdk/dist/index.js";
+import { formatUnits, parseUnits, plainPrice, tidyDetails, usdmOf } from "mars-sdk";
 import { BadRequest } from "./errors.mjs";
 
-/** @import { InvoiceDetails, Rate } from "../../sdk/dist/index.js" */
+/** @import { InvoiceDetails, Rate } from "mars-sdk" */
 /** @import { Fields } from "./routes.mjs" */
 /** @typedef {InvoiceDetails & { usdm: string }} Terms */
 /** @typedef {(currency: string) => Promise<Rate | undefined> | Rate | undefined} RateOf */

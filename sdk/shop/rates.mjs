@@ -3,10 +3,10 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 
-import { currencyCodes, fetchRates, isCurrentRate } from "../../sdk/dist/index.js";
+import { currencyCodes, fetchRates, isCurrentRate } from "mars-sdk";
 import { replaceFile } from "./disk.mjs";
 
-/** @import { Rate } from "../../sdk/dist/index.js" */
+/** @import { Rate } from "mars-sdk" */
 
 const REFRESH_MS = 3_600_000;
 const LONGEST_RETRY_MS = 600_000;

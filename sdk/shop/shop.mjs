@@ -2,7 +2,7 @@
 
 import { randomUUID } from "node:crypto";
 
-import { DETAILS_MARK, issueInvoice, readStatement } from "../../sdk/dist/index.js";
+import { DETAILS_MARK, issueInvoice, readStatement } from "mars-sdk";
 import { BadRequest, Conflict } from "./errors.mjs";
 import { difference, termsOf } from "./terms.mjs";
 
@@ -19,7 +19,7 @@ const formsOf = (id) => [id, id + DETAILS_MARK];
 
 /**
  * @param {object} settings
- * @param {import("../../sdk/dist/index.js").Mars} settings.mars
+ * @param {import("mars-sdk").Mars} settings.mars
  * @param {number} settings.merchant
  * @param {ReturnType<typeof import("./till.mjs").openTill>} settings.till
  * @param {import("./books.mjs").Books} settings.books
@@ -71,11 +71,7 @@ export function openShop({ mars, merchant, till, books, rates, page, payout: acc
       books.acceptPayout(payout);
       console.error(`payments go to ${payout}, for merchant ${merchant}, called ${JSON.stringify(name)}`);
     }
-    books.add(
-      invoice.id,
-      { ...terms, paid: false, shop: books.shop, expiry },
-      fields.id ? fragment : undefined,
-    );
+    books.add(invoice.id, { ...terms, paid: false, shop: books.shop, expiry }, fragment, Boolean(fields.id));
     return { isNew: true, id: invoice.id, link: page + fragment, usdm, expiry, paid: false };
   }
 
@@ -94,8 +90,8 @@ export function openShop({ mars, merchant, till, books, rates, page, payout: acc
     );
     const other = difference(order, terms);
     if (other) throw new Conflict("other_terms", `order ${id} already exists with ${other}`);
-    if (order.received !== undefined && !paid)
-      throw new Conflict("taken", `the id ${id} was paid with another amount; order again with a new id`);
+    if (order.taken || (order.received !== undefined && !paid))
+      throw new Conflict("taken", `the id ${id} was paid for another invoice; order again with a new id`);
     if (expired) throw new Conflict("expired", `order ${id} has expired unpaid; order again with a new id`);
     return { isNew: false, id, link: page + fragment, usdm, expiry, paid };
   }
@@ -116,8 +112,12 @@ export function openShop({ mars, merchant, till, books, rates, page, payout: acc
    * @param {string} period
    * @param {string | undefined} timeZone
    */
-  const statement = (period, timeZone) =>
-    readStatement(mars, { merchant, period, timeZone, sales: books.orders });
+  function statement(period, timeZone) {
+    const own = Object.entries(books.orders).filter(
+      ([, { taken, shop = books.shop }]) => !taken && shop === books.shop,
+    );
+    return readStatement(mars, { merchant, period, timeZone, sales: Object.fromEntries(own) });
+  }
 
   return { checkMerchant, order, find, statement };
 }
