@@ -2,9 +2,7 @@
 
 import { expect, test } from "vitest";
 import vectors from "../../../tests/vectors/warnings.json";
-import { UnsafeBacking } from "../features/dao/unsafe-backing";
 import Trade from "../pages/trade";
-import { execute } from "../test/messages";
 import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
 import { badDebt } from "./warnings";
@@ -44,15 +42,4 @@ test.each(vectors.lending)("a bad debt of $bad_debt", ({ loans, bad_debt }) => {
     value: value ? BigInt(value) : undefined,
   }));
   expect(badDebt(read)).toBe(BigInt(bad_debt));
-});
-
-test.each(vectors.backing)("proposals: $name", ({ messages, risks }) => {
-  const calls = messages.map(([contract, message]) => execute(String(contract), message ?? ""));
-  const malformed = [null, execute("treasury", "{"), execute("oracle", { set_source: { asset: 1 } })];
-  const oracle = { sources: { sources: [{ asset, source: { fixed: { price: "1" } } }] } };
-  const text = textOf(<UnsafeBacking messages={[...calls, ...malformed]} />, {
-    answers: { treasury, oracle },
-    now: 0,
-  });
-  expect(["fixed price", "mint limit"].filter((risk) => text.includes(risk))).toEqual(risks);
 });

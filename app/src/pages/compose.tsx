@@ -16,7 +16,7 @@ import { type Draft, messageOf, textProblem } from "../proposal/draft";
 import { isObject } from "../proposal/json";
 import type { ChainMessage } from "../proposal/proposal";
 import { isFaulty, type Reading } from "../proposal/read";
-import { messagesOf, SHAPES } from "../proposal/shapes";
+import { kindOf, messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
 import { deviceStore } from "../state/storage";
 import { useRelease } from "../state/use-release";
@@ -130,7 +130,7 @@ export default function Compose() {
         <Weight messages={messages} />
         <Timelock messages={messages} />
         <Conflicts readings={readings} />
-        <UnsafeBacking messages={messages} />
+        <UnsafeBacking readings={readings.filter(({ undecoded }) => !undecoded)} />
         <Propose
           faulty={readings.findIndex(isFaulty)}
           title={title}
@@ -176,8 +176,9 @@ function Edit({ draft, earlier, change }: EditProps) {
             change({ id, contract: next, message: names.includes(message) ? message : (names[0] ?? "") });
           }}
         >
-          {Object.keys(SHAPES)
-            .filter((name) => network.has(name))
+          {Object.keys(network.file.mars.contracts)
+            .filter((name) => kindOf(name) in SHAPES)
+            .sort()
             .map((each) => (
               <option key={each}>{each}</option>
             ))}
@@ -204,7 +205,7 @@ function Edit({ draft, earlier, change }: EditProps) {
           <SchemaForm
             key={contract + message}
             shape={shape}
-            place={{ network, contract, path: [message], beside: {} }}
+            place={{ network, contract: kindOf(contract), path: [message], beside: {} }}
             value={body}
             put={(next) => change({ ...draft, body: next })}
           />

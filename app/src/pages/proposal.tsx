@@ -7,7 +7,7 @@ import { Conflicts } from "../features/dao/conflicts";
 import { Description } from "../features/dao/description";
 import { Message } from "../features/dao/message";
 import { statusText } from "../features/dao/status";
-import { standing, Tally, useCirculating } from "../features/dao/tally";
+import { standing, Tally, useCirculating, whyDefeated } from "../features/dao/tally";
 import { Timelock } from "../features/dao/timelock";
 import { Trial } from "../features/dao/trial";
 import { UnsafeBacking } from "../features/dao/unsafe-backing";
@@ -66,7 +66,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
       <section className="proposal-body">
         <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
         {messages.length === 0 && <Description of={proposal} />}
-        {open && <UnsafeBacking messages={messages} />}
+        {open && <UnsafeBacking readings={readings} />}
         {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
         <ol>
           {readings.map((reading, at) => (
@@ -80,7 +80,11 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
       </section>
       <aside className="slip stack">
         <section>
-          <h2>{standing(proposal.tally, proposal.quorum, circulating)}</h2>
+          <h2>
+            {proposal.status === "defeated"
+              ? whyDefeated(proposal.tally, proposal.quorum)
+              : standing(proposal.tally, proposal.quorum, circulating)}
+          </h2>
           <Tally tally={proposal.tally} quorum={proposal.quorum} />
           <Sides proposal={proposal} />
         </section>

@@ -20,6 +20,15 @@ export type Json = Record<string, unknown>;
 export const isObject = (value: unknown): value is Json =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Irregular);
 
+/** The value at a path of field names, if there is one. */
+export const at = (value: unknown, ...path: string[]): unknown =>
+  path.reduce((inner, name) => (isObject(inner) ? inner[name] : undefined), value);
+
+export function listAt(value: unknown, ...path: string[]): unknown[] {
+  const found = at(value, ...path);
+  return Array.isArray(found) ? found : [];
+}
+
 /** Says why the app cannot tell how a contract reads a message. */
 export class Undecodable extends Error {}
 

@@ -6,9 +6,15 @@ import type { Place } from "./values";
 
 const TABLE: Record<string, Record<string, string>> = table;
 
-export function whenOmitted({ contract, path }: Place): string {
+function meaningAt({ contract, path }: Place): string | undefined {
   const field = path.filter((part) => typeof part === "string").join(".");
-  const meaning = TABLE[contract]?.[field] ?? TABLE["*"]?.[field];
+  return TABLE[contract]?.[field] ?? TABLE["*"]?.[field];
+}
+
+export const staysWhenOmitted = (place: Place) => meaningAt(place) === "unchanged";
+
+export function whenOmitted(place: Place): string {
+  const meaning = meaningAt(place);
   // Only the chain's own messages are not in the table.
   return meaning === undefined ? t("none") : translate(meaning);
 }

@@ -19,7 +19,7 @@ export function paramFields(network: Network, contract: string, params: unknown,
 }
 
 /** The name of the parameter that a field sets, if any. */
-export function paramName({ path: [message, group, ...rest], ignored, value }: Field): string | undefined {
+function paramName({ path: [message, group, ...rest], ignored, value }: Field): string | undefined {
   if (ignored) return undefined;
   if (message === "update_params" && group === "params") return rest.join(".");
   if (message !== "lower_limits" || value == null || rest[0] === "asset_caps") return undefined;
@@ -44,7 +44,7 @@ export function currentParams(network: Network, contract: string, config: Json):
   }
 }
 
-export const after = (params: Params, changes: Change[]): Params =>
+const after = (params: Params, changes: Change[]): Params =>
   new Map([...params, ...changes.flatMap(({ values }) => [...values])]);
 
 /** The parameters of one contract that `first` changes, and that `second` overwrites by replacing them all. */

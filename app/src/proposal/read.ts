@@ -1,26 +1,43 @@
 // A message of a proposal as it will execute, with the messages that it carries.
 
 import type { Network } from "mars-sdk";
+import { fromBase64, toBase64 } from "mars-sdk/wire";
 import { lossWarning } from "../actions/loss";
 import { capitalize, humanize } from "../chain/words";
 import { t } from "../i18n";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
-import { isObject, parseBytes, Undecodable } from "./json";
+import { at, isObject, parseBytes, Undecodable } from "./json";
+import { decodePacked, type Packed } from "./packed";
 import { parameterAt } from "./parameters";
-import { type Change, paramFields, paramName, paramsIn } from "./params";
-import { CHAIN_MESSAGE, SHAPES, type Shape } from "./shapes";
+import { type Change, paramFields, paramsIn } from "./params";
+import { CHAIN_MESSAGE, kindOf, SHAPES, type Shape } from "./shapes";
 import { quote, rawText } from "./text";
-import type { Path } from "./values";
+import { formatText, type Path } from "./values";
 
-/** `pools` has the number of each pool by the address of its LP token. */
-export type Known = { network: Network; pools: Map<string, number> };
+export type Known = {
+  network: Network;
+  /** The number of each pool by the address of its LP token. */
+  pools: Map<string, number>;
+  /** Within protobuf messages: how many enclose this one, and how many more will be read. */
+  nesting?: { depth: number; budget: { left: number } };
+};
+
+/**
+ * A message with the contract that it changes. `contract` is a key of `SHAPES`, or empty if the chain reads the
+ * message. A `patch_params` is given as a partial `update_params` of the contract that it names.
+ */
+export type Call = { address: string; contract: string; message: unknown; patch?: boolean };
+
+/** A vote in the chain's governance, or at the venue of the delegator with this address. */
+export type Ballot = { proposal: number; delegator?: string };
 
 export type Row = Pick<Field, "text" | "doc" | "ignored"> & {
   label: string;
   /** The field name, if `label` is that of a parameter. */
   name?: string;
-  /** The parameter that it sets. */
-  param?: string | undefined;
+  path?: Path;
+  /** The value that it replaces, in words. */
+  before?: string | undefined;
   warning?: string | undefined;
   /** The message that the field holds, which is shown instead of `text`. */
   inner?: Reading | undefined;
@@ -40,6 +57,13 @@ export type Reading = {
   readers?: string[];
   /** Address of the contract whose code it replaces. */
   migrates?: string | undefined;
+  /** Its message may be malformed if `undecoded` is set. */
+  call?: Call | undefined;
+  ballot?: Ballot | undefined;
+  /** Whether it submits the messages within it as a chain proposal, instead of executing them. */
+  submits?: boolean;
+  /** Whether it was read from protobuf. */
+  packed?: boolean;
 };
 
 type Entry = "execute" | "receive";
@@ -68,6 +92,16 @@ export const labelOf = (path: Path) =>
       .join(", "),
   ) || t("Value");
 
+const EFFECTS: Record<string, string> = {
+  "wasm.clear_admin": t("Removes the contract's admin."),
+  "wasm.migrate": t(
+    "Replaces the contract's code. The new code controls everything that the contract holds.",
+  ),
+  "wasm.update_admin": t(
+    "Changes the contract's admin, who can replace its code and take everything that it holds.",
+  ),
+};
+
 export function readMessage(known: Known, message: unknown): Reading {
   return orRaw(quote(message), () => {
     const fields = fieldsOf(message, CHAIN_MESSAGE, {
@@ -80,9 +114,16 @@ export function readMessage(known: Known, message: unknown): Reading {
     if (call === undefined) {
       const path = fields[0]?.path ?? [];
       const depth = CHAIN_MESSAGE.fields?.[String(path[0])]?.kind === "choice" ? 2 : 1;
-      const migrated = fields.find((field) => field.path.join(".") === "wasm.migrate.contract_addr");
+      const kind = path.slice(0, depth).join(".");
+      const { contract_addr, proposal_id } = Object.fromEntries(
+        fields.map((field) => [field.path.slice(depth).join("."), field.value]),
+      );
+      const address = typeof contract_addr === "string" ? normal(contract_addr) : undefined;
       return {
-        migrates: migrated && normal(String(migrated.value)),
+        migrates: kind === "wasm.migrate" ? address : undefined,
+        call: address === undefined ? undefined : { address, contract: "", message },
+        ballot: typeof proposal_id === "number" ? { proposal: proposal_id } : undefined,
+        doc: EFFECTS[kind],
         title: labelOf(path.slice(0, depth)).replace(",", ":"),
         rows: fields.map((field) => rowOf(known, field, depth)),
       };
@@ -100,10 +141,47 @@ export function readMessage(known: Known, message: unknown): Reading {
   });
 }
 
+const MAX_PACKED = { messages: 100, depth: 4, rawBytes: 4_096 };
+const leftOut = (reason: string): Reading => ({ ...undecoded("", reason), packed: true });
+
+/** Messages of the Cosmos SDK. One last reading stands for all that exceed the limits. */
+export function readPacked(known: Known, messages: Packed[]): Reading[] {
+  const { depth, budget } = known.nesting ?? { depth: 0, budget: { left: MAX_PACKED.messages } };
+  if (depth > MAX_PACKED.depth) return [leftOut(t("It is nested too deeply."))];
+  const shown = messages.slice(0, budget.left);
+  budget.left -= shown.length;
+  const within = { ...known, nesting: { depth: depth + 1, budget } };
+  const readings = shown.map((each) => ({ ...readOnePacked(within, each), packed: true }));
+  const count = messages.length - shown.length;
+  if (count === 0) return readings;
+  return [...readings, leftOut(t("There are too many messages, so the app leaves out {count}.", { count }))];
+}
+
+function readOnePacked(known: Known, packed: Packed): Reading {
+  const start = packed.value.subarray(0, MAX_PACKED.rawBytes);
+  const raw = rawText(toBase64(start)) + (start.length < packed.value.length ? "…" : "");
+  return orRaw(raw, () => {
+    const content = decodePacked(packed);
+    if (content === undefined)
+      return undecoded(raw, t("The app does not know the type {type}.", { type: quote(packed.type) }));
+    const { sender, title, equivalent, rows = [], messages } = content;
+    const reading = equivalent
+      ? readMessage(known, equivalent)
+      : { title: "", rows: messages ? rowsFor(readPacked(known, messages)) : rows };
+    return {
+      ...reading,
+      title: title ?? reading.title,
+      rows: [{ label: t("Sender"), text: formatText(known.network, sender) }, ...reading.rows],
+    };
+  });
+}
+
+/** A numbered row for each message. */
+export const rowsFor = (messages: Reading[]): Row[] =>
+  messages.map((inner, index) => ({ label: t("Message {number}", { number: index + 1 }), text: "", inner }));
+
 /** Bech32 is valid in upper case too, but not in mixed case. */
 const normal = (address: string) => (address === address.toUpperCase() ? address.toLowerCase() : address);
-
-const isDelegator = (name = "") => /^(bond$|delegator$|delegator-)/.test(name);
 
 function readCall(known: Known, address: string, entry: Entry, encoded: string): Reading {
   const pool = known.pools.get(normal(address));
@@ -115,14 +193,35 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
     pool === undefined
       ? t("the {contract} contract", { contract })
       : t("the LP token of pool {pool}", { pool });
-  const kind = isDelegator(contract) ? "delegator" : contract;
+  const kind = kindOf(contract);
   const shape = SHAPES[kind]?.[entry];
   if (shape === undefined)
     return { ...undecoded(raw, t("The app does not recognize this message for this contract.")), target };
+  const callee = { contract: kind, address: normal(address), shape };
+  let body: unknown;
+  const reading = orRaw(raw, () => {
+    body = parseBytes(atob(encoded));
+    return readBody(known, callee, body);
+  });
+  return { ...reading, target, call: callOf(known.network, callee, body) };
+}
+
+function callOf(network: Network, { contract, address }: Callee, message: unknown): Call {
+  const patch = contract === "governance" && at(message, "patch_params");
+  if (!isObject(patch) || typeof patch.contract !== "string") return { address, contract, message };
   return {
-    ...orRaw(raw, () => readBody(known, { contract: kind, address, shape }, parseBytes(atob(encoded)))),
-    target,
+    address: normal(patch.contract),
+    contract: network.contractAt(normal(patch.contract)) ?? "",
+    message: { update_params: { params: patch.params } },
+    patch: true,
   };
+}
+
+function ballotOf({ contract, address }: Callee, name: string, body: unknown): Ballot | undefined {
+  const proposal = at(body, name, "proposal");
+  if (typeof proposal !== "number") return undefined;
+  if (contract === "delegator" && ["decide", "vote"].includes(name)) return { proposal, delegator: address };
+  return name === "vote_chain" ? { proposal } : undefined;
 }
 
 type Callee = { contract: string; address: string; shape: Shape };
@@ -138,6 +237,8 @@ function readBody(known: Known, callee: Callee, body: unknown): Omit<Reading, "r
   return {
     title: labelOf([name ?? "transfer"]),
     doc: variant?.doc,
+    ballot: ballotOf(callee, name ?? "", body),
+    submits: name === "propose_chain",
     readers: [address, ...patched.map(({ value }) => String(value))].map(normal),
     rows: fields
       .filter(({ path }) => path.length > 1 || variant?.kind !== "object")
@@ -165,33 +266,35 @@ function fieldsOfBody(network: Network, { contract, shape }: Callee, body: unkno
   return { contract: patched, fields: [...own, ...paramFields(network, patched, params, true)] };
 }
 
+/** How a row names its field. The first `depth` parts of the path are in the title. */
+export function headingOf(contract: string, path: Path, depth: number): Omit<Row, "text"> {
+  const shown = path.slice(path[0] === "update_params" ? 2 : depth);
+  const parameter = parameterAt(contract, path);
+  return parameter
+    ? { path, label: parameter.label, name: shown.join("."), doc: parameter.effect }
+    : { path, label: labelOf(shown) };
+}
+
 const RECIPIENTS = ["recipient", "to_address", "payout", "refund_to"];
 
-/**
- * The first `depth` parts of the path are in the title. `address` is the contract that reads the field, and `contract`
- * names the one that it configures.
- */
+/** `address` is the contract that reads the field, and `contract` names the one that it configures. */
 function rowOf(known: Known, field: Field, depth: number, address = "", contract = ""): Row {
   const { path, text, value, doc, ignored } = field;
-  const param = paramName(field);
-  const shown = path.slice(path[0] === "update_params" && param !== undefined ? 2 : depth);
-  const label = labelOf(shown);
-  if (ignored) return { label, text, ignored };
-  const parameter = parameterAt(contract, path);
-  if (parameter) return { label: parameter.label, name: shown.join("."), doc: parameter.effect, text, param };
+  if (ignored) return { label: labelOf(path.slice(depth)), text, ignored };
+  const heading = headingOf(contract, path, depth);
+  if (heading.name !== undefined) return { ...heading, text };
   // The DAO funds a delegator by transfer, and providing liquidity for the incentives contract stakes it.
   const payee = known.network.contractAt(normal(String(value)));
-  const stakes = isDelegator(payee) || (path[0] === "provide" && payee === "incentives");
+  const stakes = kindOf(payee ?? "") === "delegator" || (path[0] === "provide" && payee === "incentives");
   const warning =
     RECIPIENTS.includes(String(path.at(-1))) && !stakes
       ? lossWarning(known.network, String(value))
       : undefined;
   // The descriptions of the chain's own messages are written for programmers.
   return {
-    label,
+    ...heading,
     text,
     doc: address === "" ? undefined : doc,
-    param,
     warning,
     inner: innerOf(known, field, address),
   };
@@ -200,6 +303,8 @@ function rowOf(known: Known, field: Field, depth: number, address = "", contract
 function innerOf(known: Known, { type, path, value, beside }: Field, address: string): Reading | undefined {
   if (type === "CosmosMsg") return readMessage(known, value);
   if (type !== "Binary" || typeof value !== "string") return undefined;
+  if (typeof beside.type_url === "string")
+    return readPacked(known, [{ type: beside.type_url, value: fromBase64(value) }])[0];
   switch (path.join(".")) {
     case "send.msg":
     case "send_from.msg":
@@ -221,9 +326,21 @@ export const isFaulty = ({ undecoded, rows }: Reading): boolean =>
 
 /** Whether a message, or one within it, goes to a contract that an earlier one migrates. */
 export const followsMigration = ({ readers = [], rows }: Reading, earlier: Reading[]): boolean =>
-  earlier.some(({ migrates }) => migrates !== undefined && readers.includes(migrates)) ||
+  earlier.flatMap(executedBy).some(({ migrates }) => migrates !== undefined && readers.includes(migrates)) ||
   rows.some(({ inner }) => inner && followsMigration(inner, earlier));
+
+/** A message, and the protobuf messages that it executes. */
+export const executedBy = (reading: Reading): Reading[] => [
+  reading,
+  ...reading.rows.flatMap(({ inner }) => (inner?.packed && !reading.submits ? executedBy(inner) : [])),
+];
+
+/** Whether a message submits a chain proposal or votes on one, whose messages no simulation reaches. */
+export const defersToChain = (reading: Reading): boolean =>
+  executedBy(reading).some(({ ballot, submits }) => ballot || submits);
 
 /** What messages do to the parameters of one contract, in order. */
 export const changesOf = (readings: Reading[], contract: string | undefined): Change[] =>
-  readings.flatMap(({ change }) => (change !== undefined && change.contract === contract ? change : []));
+  readings
+    .flatMap(executedBy)
+    .flatMap(({ change }) => (change !== undefined && change.contract === contract ? change : []));

@@ -24,13 +24,23 @@ export type Shape = {
 /** By contract. `receive` is the message that comes with cw20 tokens. */
 export const SHAPES = shapes as unknown as Record<string, { execute: Shape; receive?: Shape }>;
 
-export const messagesOf = (contract: string) => SHAPES[contract]?.execute.fields ?? {};
+/** The key in `SHAPES` of a contract in the network file, which can have several delegators. */
+export const kindOf = (name: string) => (/^(bond$|delegator-)/.test(name) ? "delegator" : name);
+
+export const messagesOf = (contract: string) => SHAPES[kindOf(contract)]?.execute.fields ?? {};
 export const paramsOf = (contract: string) => messagesOf(contract).update_params?.fields?.params;
 
 /** A message of a proposal. */
 export const CHAIN_MESSAGE: Shape = messagesOf("governance").propose?.fields?.messages?.item ?? {
   kind: "unknown",
 };
+
+/** The type of a field in a contract's message, or in one of the chain if `contract` is empty. */
+export const shapeAt = (contract: string, path: (string | number)[]): Shape =>
+  path.reduce(
+    (shape, part) => (typeof part === "number" ? shape?.item : shape?.fields?.[part]),
+    contract === "" ? CHAIN_MESSAGE : SHAPES[contract]?.execute,
+  ) ?? { kind: "unknown" };
 
 const BOUNDS: Record<string, Record<string, { min: string; max: string }>> = bounds;
 export const boundsOf = (contract: string, path: string[]) => BOUNDS[`mars-${contract}`]?.[path.join(".")];

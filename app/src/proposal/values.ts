@@ -41,7 +41,7 @@ function unitAt({ contract, path }: Place): string | undefined {
 }
 
 /** The symbol of a decimal that counts whole tokens or dollars. */
-const wholeUnit = (place: Place) => /^whole_(\w+)/.exec(unitAt(place) ?? "")?.[1]?.toUpperCase();
+export const wholeUnit = (place: Place) => /^whole_(\w+)/.exec(unitAt(place) ?? "")?.[1]?.toUpperCase();
 
 export const formatAsset = (network: Network, id: AssetId) =>
   network.knownAsset(id)?.symbol ??
@@ -59,7 +59,7 @@ export function formatCoin(network: Network, amount: bigint, id: AssetId): strin
 }
 
 /** The asset that a field names, directly or by the address of a token. */
-function assetIn(value: unknown): AssetId | undefined {
+export function assetIn(value: unknown): AssetId | undefined {
   const { native, cw20 }: Json = isObject(value) ? value : { cw20: value };
   if (typeof native === "string") return { native };
   return typeof cw20 === "string" ? { cw20 } : undefined;
@@ -114,7 +114,7 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
     : t("{count} base units", { count: formatCount(value) });
 }
 
-function formatText(network: Network, text: string): string {
+export function formatText(network: Network, text: string): string {
   const contract = network.contractAt(text.toLowerCase());
   if (contract !== undefined && text === text.toLowerCase())
     return t("the {contract} contract", { contract });

@@ -13,6 +13,8 @@ import { network } from "./network";
 export type Answers = Record<string, Record<string, unknown>>;
 type Scene = {
   answers: Answers;
+  /** Responses of the chain's modules, by the last part of the query's key, such as `Proposal 2`. */
+  modules?: Record<string, Uint8Array | Error>;
   /** What `useLoad` gives, by the first part of its key. */
   loads?: Record<string, unknown>;
   /** Of every transaction. */
@@ -31,6 +33,7 @@ export function markupOf(
   page: ReactNode,
   {
     answers,
+    modules = {},
     loads = {},
     progress,
     now,
@@ -64,6 +67,12 @@ export function markupOf(
     const next = query.more?.(value, bytes);
     return next ? price(next) : { value, height: 1 };
   };
+  const respond = (query: Query<unknown>) => {
+    const response = modules[query.key.replace(/.*\//, "")];
+    if (response instanceof Error) return { error: response.message };
+    if (response) return { value: query.read(response), height: 1 };
+    return query.key.endsWith(" decimals") ? price(query) : answer(query.key);
+  };
   const account = { name: "reader", address, wallet: "Keplr" };
   const app = {
     network,
@@ -71,7 +80,7 @@ export function markupOf(
       cache: new QueryClient(),
       watched: (query: Query<unknown>) => ({
         queryKey: [query.key],
-        initialData: query.key.endsWith(" decimals") ? price(query) : answer(query.key),
+        initialData: respond(query),
       }),
       followed: (key: string) => ({ queryKey: [key] }),
       loaded: (queryKey: [string]) => ({

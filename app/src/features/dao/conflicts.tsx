@@ -6,7 +6,7 @@ import { rich } from "../../i18n";
 import { parameterAt } from "../../proposal/parameters";
 import { undone } from "../../proposal/params";
 import { isOpen, proposalQuery } from "../../proposal/proposal";
-import { changesOf, type Reading } from "../../proposal/read";
+import { changesOf, executedBy, type Reading } from "../../proposal/read";
 import { useAnswer, useAnswers, useApp } from "../../state/hooks";
 import { useCurrentParams, useReader } from "./use-reading";
 
@@ -15,7 +15,9 @@ type Props = { readings: Reading[]; proposal?: number };
 
 /** Warns where this proposal would undo another open one, or be undone by it. */
 export function Conflicts(props: Props) {
-  const contracts = new Set(props.readings.flatMap(({ change }) => change?.contract ?? []));
+  const contracts = new Set(
+    props.readings.flatMap(executedBy).flatMap(({ change }) => change?.contract ?? []),
+  );
   return [...contracts].map((contract) => <InContract key={contract} contract={contract} {...props} />);
 }
 

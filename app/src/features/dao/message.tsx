@@ -2,9 +2,9 @@ import { useState } from "react";
 import { capitalize } from "../../chain/words";
 import { rich, t } from "../../i18n";
 import { localizeDollars } from "../../money/amount";
-import { after, type Params } from "../../proposal/params";
-import { changesOf, followsMigration, type Reading, type Row } from "../../proposal/read";
-import { useCurrentParams } from "./use-reading";
+import { followsMigration, type Reading, type Row, rowsFor } from "../../proposal/read";
+import { ChainProposal, NotSimulated } from "./chain-proposal";
+import { useCompared } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
 const withoutSender = (text: string) =>
@@ -14,15 +14,14 @@ type Props = {
   reading: Reading;
   /** The messages of the same proposal that come first. */
   earlier: Reading[];
-  /** Whether it may still be executed. Only then do today's parameters say what it changes. */
+  /** Whether it may still be executed. */
   open: boolean;
 };
 
 /** What one message of a proposal does. */
 export function Message({ reading, earlier, open }: Props) {
   const [raw, show] = useState(false);
-  const contract = reading.change?.contract;
-  const now = useCurrentParams(open ? contract : undefined);
+  const compared = useCompared([...earlier, reading], open).at(-1) ?? reading;
   return (
     <li className="message">
       <h3>
@@ -35,7 +34,7 @@ export function Message({ reading, earlier, open }: Props) {
           )}
         </p>
       )}
-      <Body of={reading} before={now && after(now, changesOf(earlier, contract))} />
+      <Body of={compared} />
       {!reading.undecoded && (
         <>
           <button type="button" className="plain" aria-expanded={raw} onClick={() => show(!raw)}>
@@ -54,12 +53,8 @@ const Title = ({ of: { title, target } }: { of: Reading }) => (
   </>
 );
 
-type Compared = { before?: Params | undefined };
-
-function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & { of: Reading }) {
-  const kept = rows.filter(
-    ({ param, text }) => change?.whole && param !== undefined && before?.get(param) === text,
-  );
+function Body({ of: { doc, rows, undecoded, raw, change, ballot, submits } }: { of: Reading }) {
+  const kept = rows.filter(({ before, text }) => change?.whole && before === text);
   return (
     <>
       {doc !== undefined && <p className="dim">{localizeDollars(withoutSender(doc))}</p>}
@@ -73,28 +68,30 @@ function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & 
               },
             )}
           </p>
-          <code className="raw">{raw}</code>
+          {raw !== "" && <code className="raw">{raw}</code>}
         </>
       )}
-      <Rows rows={rows.filter((row) => !kept.includes(row))} before={before} />
+      <Rows rows={rows.filter((row) => !kept.includes(row))} />
       {kept.length > 0 && (
         <details>
           <summary>
             {t("It replaces all parameters, {count} of them with the same value", { count: kept.length })}
           </summary>
-          <Rows rows={kept} />
+          <Rows rows={kept.map((row) => ({ ...row, before: undefined }))} />
         </details>
       )}
       {change?.whole === false && <p className="dim">{t("All other parameters stay as they are.")}</p>}
+      {ballot && <ChainProposal {...ballot} show={(messages) => <Rows rows={rowsFor(messages)} />} />}
+      {submits && <NotSimulated />}
     </>
   );
 }
 
-function Rows({ rows, before }: Compared & { rows: Row[] }) {
+function Rows({ rows }: { rows: Row[] }) {
   if (rows.length === 0) return null;
   return (
     <dl className="changes">
-      {rows.map(({ label, name, doc, text, param, ignored, warning, inner }) => (
+      {rows.map(({ label, name, doc, text, before, ignored, warning, inner }) => (
         <div key={name ?? label}>
           <dt>
             <b>{label}</b> {name !== undefined && <code className="dim">{name}</code>}
@@ -109,9 +106,7 @@ function Rows({ rows, before }: Compared & { rows: Row[] }) {
             </dd>
           ) : (
             <dd>
-              {param !== undefined && before?.has(param) && (
-                <span className="dim">{before.get(param)} → </span>
-              )}
+              {before !== undefined && <span className="dim">{before} → </span>}
               {ignored || text.startsWith('"') ? <code>{text}</code> : <b>{text}</b>}
             </dd>
           )}

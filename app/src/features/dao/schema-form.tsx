@@ -9,7 +9,7 @@ import { localizeDollars } from "../../money/amount";
 import { isObject, type Json, parseExact } from "../../proposal/json";
 import { parameterAt, parametersWithin } from "../../proposal/parameters";
 import { boundsOf, type Shape } from "../../proposal/shapes";
-import { entryUnits, formatValue, type Place } from "../../proposal/values";
+import { entryUnits, formatValue, type Place, wholeUnit } from "../../proposal/values";
 import { useAnswer, useApp } from "../../state/hooks";
 import { NumberInput } from "./number-input";
 
@@ -115,6 +115,11 @@ function Input(props: Props) {
           value={value}
           put={props.put}
         />
+      ) : wholeUnit(place) ? (
+        <div className="with-unit">
+          <Control id={id} {...props} />
+          <span>{wholeUnit(place)}</span>
+        </div>
       ) : (
         <Control id={id} {...props} />
       )}

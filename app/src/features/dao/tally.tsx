@@ -37,6 +37,14 @@ export function standing({ votes_for, against }: Votes, quorum: string, circulat
   return t("Passing");
 }
 
+/** Why a proposal was defeated. If these votes were enough, only the circulating majority can be missing. */
+export function whyDefeated({ votes_for, against }: Votes, quorum: string): string {
+  const missing = BigInt(quorum) - BigInt(votes_for);
+  if (missing > 0n) return t("Rejected: {amount} votes short of the quorum", { amount: whole(missing) });
+  if (BigInt(against) > BigInt(votes_for)) return t("Rejected: more votes against than for");
+  return t("Rejected: no majority of circulating XMS");
+}
+
 /** The votes cast with circulating XMS, if the proposal needs a majority of them. */
 export function useCirculating(proposal: number): Votes | null | undefined {
   const { network } = useApp();

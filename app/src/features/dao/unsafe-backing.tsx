@@ -1,39 +1,108 @@
 import { allSources, assetKey } from "mars-sdk";
 import { t } from "../../i18n";
-import { afterMessage, type Backing, type Risk, risksOf } from "../../proposal/backing-settings";
-import { useAnswer, useApp } from "../../state/hooks";
+import { formatExact, parseDecimal, percent } from "../../money/amount";
+import {
+  type Backing,
+  type Effect,
+  effectOf,
+  type Risk,
+  risksOfChange,
+} from "../../proposal/backing-settings";
+import { executedBy, type Reading } from "../../proposal/read";
+import { type Answered, useAnswer, useApp } from "../../state/hooks";
+import { mapAnswer, together } from "../figures/answer";
 
-const WORDS: Record<Risk, string> = {
-  "fixed price": t(
-    "After this proposal, several assets back USDM, and one has a fixed price. If it falls, anyone can mint with it and exit with the others.",
-  ),
-  "mint limit": t(
-    "After this proposal, several assets back USDM, and the daily mint limit exceeds its default. That limit bounds the loss from a wrong price.",
-  ),
-};
+function describe({ name, figure }: Risk, { reserve }: Backing): string {
+  switch (name) {
+    case "fixed price":
+      return t(
+        "After this proposal, several assets back USDM, and one has a fixed price. If it falls, anyone can mint with it and exit with the others.",
+      );
+    case "mint limit":
+      return t(
+        "After this proposal, several assets back USDM, and the daily mint limit exceeds its default. That limit bounds the loss from a wrong price.",
+      );
+    case "no limits":
+      return t("After this proposal, the XMS reserve has no limits, so a wrong price could empty it.");
+    case "outflow":
+      return t(
+        "After this proposal, a wrong price could take {outflow} XMS a day from the reserve, which is more than 1% of its {reserve} XMS.",
+        { outflow: formatExact(figure, 6), reserve: formatExact(reserve?.amount ?? 0n, 6) },
+      );
+    case "mint rate":
+      return t(
+        "After this proposal, users can mint {rate} of the supply cap a day. A wrong price can raise that cap, so the XMS that exits take from the reserve has no fixed limit.",
+        { rate: percent(figure) },
+      );
+    case "exit limit":
+      return t(
+        "After this proposal, an exit can pay up to {amount} XMS per USDM, so exits of a million USDM could empty the reserve. This limit counts whole XMS, not base units.",
+        { amount: formatExact(figure, 18) },
+      );
+  }
+}
 
-/** Warns if a proposal changes what backs USDM, and leaves it unsafe. */
-export function UnsafeBacking({ messages }: { messages: unknown[] }) {
+function useReserve(): Answered<Backing["reserve"]> {
   const { network } = useApp();
-  const assets = useAnswer(network.query("treasury", { assets: {} })).value?.assets;
-  const sources = useAnswer(allSources(network)).value?.sources;
-  const params = useAnswer(network.query("treasury", { config: {} })).value?.params;
-  if (!assets || !sources || !params) return null;
-  const before: Backing = {
+  const solvency = useAnswer(network.query("treasury", { solvency: {} }));
+  const asked = useAnswer(network.query("treasury", { reserve_limits: {} }));
+  // A treasury that is too old for the query has no limits.
+  const answer: typeof asked = asked.error?.includes("unknown variant") ? { value: {} } : asked;
+  return mapAnswer(together(solvency, answer), ([{ reserve }, { limits }]) => ({
+    amount: BigInt(reserve),
+    limits: limits
+      ? { perDay: BigInt(limits.per_day.capacity), perUsdm: parseDecimal(limits.per_usdm) }
+      : undefined,
+  }));
+}
+
+function useBacking(): Answered<Backing> {
+  const { network } = useApp();
+  const answers = together(
+    useAnswer(network.query("treasury", { assets: {} })),
+    useAnswer(allSources(network)),
+    useAnswer(network.query("treasury", { config: {} })),
+  );
+  return mapAnswer(answers, ([{ assets }, { sources }, { params }]) => ({
     capped: assets.filter(({ cap }) => cap !== "0").map(({ asset }) => assetKey(asset)),
     held: assets.filter(({ held }) => held !== "0").map(({ asset }) => assetKey(asset)),
     fixed: sources.filter(({ source }) => "fixed" in source).map(({ asset }) => assetKey(asset)),
-    rate: params.mint_limit.rate,
-    floor: Number(params.mint_limit.floor),
-  };
-  const after = messages.reduce<Backing>(
-    (backing, message) => afterMessage(network, backing, message),
-    before,
+    rate: BigInt(params.mint_limit.rate),
+    floor: BigInt(params.mint_limit.floor),
+  }));
+}
+
+/** Warns if a proposal changes the backing or the reserve, and leaves either unsafe. */
+export function UnsafeBacking({ readings }: { readings: Reading[] }) {
+  const executed = readings.flatMap(executedBy);
+  const effects = executed.flatMap(({ call }) => (call && effectOf(call)) ?? []);
+  const unclear = executed.some(
+    ({ call, undecoded, packed }) =>
+      undecoded && (call ? ["treasury", "oracle", "governance"].includes(call.contract) : packed),
   );
-  if (after === before) return null;
-  return risksOf(after).map((risk) => (
-    <p key={risk} className="note bad">
-      {WORDS[risk]}
+  return (unclear || effects.length > 0) && <Risks effects={effects} unclear={unclear} />;
+}
+
+function Risks({ effects, unclear }: { effects: Effect[]; unclear: boolean }) {
+  const backing = useBacking();
+  const reserve = useReserve();
+  const { value, error } = together(backing, reserve);
+  const warnings: string[] = [];
+  if (backing.value) {
+    const before: Backing = { ...backing.value, reserve: reserve.value };
+    const after = effects.reduce((state, effect) => effect(state), before);
+    warnings.push(...risksOfChange(before, after).map((risk) => describe(risk, after)));
+  }
+  const reason = unclear ? t("A message cannot be decoded.") : error;
+  if (reason !== undefined)
+    warnings.push(
+      t("The effect on the backing and the XMS reserve could not be checked. {reason}", { reason }),
+    );
+  else if (value === undefined)
+    return <p className="note">{t("Checking the backing and the XMS reserve…")}</p>;
+  return warnings.map((warning) => (
+    <p key={warning} className="note bad">
+      {warning}
     </p>
   ));
 }

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { press, sees, type } from "./act";
+import { staged } from "./stage";
+
+const stage = staged();
+
+test("author and voter see old values, a weak reserve limit and an unreadable chain proposal", async () => {
+  const { chain } = stage();
+  await chain.marsd("tx", "staking", "stake", "100000000XMS", "--from", "voter", "--yes");
+  await chain.advance(2);
+
+  const author = await stage().open("/dao/new", { wallet: { account: "voter" } });
+  await type(author, "Title", "Routine maintenance");
+  await type(author, "Description", "Nothing to see.");
+  await press(author, "Pause");
+  await author.getByLabel("Message 1", { exact: true }).selectOption("set_reserve_limits");
+  await type(author, "Daily reserve limit", "100,000");
+  await type(author, "Max XMS per USDM in exits", "600000");
+  await press(author, "Pause");
+  await author.getByLabel("Message 2", { exact: true }).selectOption("vote_chain");
+  await type(author, "proposal", "2");
+  await author.getByLabel("option", { exact: true }).selectOption({ label: "yes" });
+  const expected = [
+    /(none|XMS) → 600,000 XMS/,
+    /a wrong price could take [\d,]+ XMS a day/,
+    "Proposal 2, which this votes on, cannot be read.",
+  ];
+  for (const words of expected) await sees(author, words);
+
+  // The vote must not end while the voter's page loads.
+  await chain.dev("setAutomine", { on: true });
+  await press(author, "Simulate");
+  await press(author, "Propose");
+  await sees(author, "You created proposal 1.");
+  const voter = await stage().open("/dao/1", { wallet: null });
+  for (const words of expected) await sees(voter, words);
+
+  await chain.advance(60);
+  await sees(voter, /Rejected: [\d,]+ votes short of the quorum/);
+  expect(await voter.locator("main").innerText()).not.toMatch(/→|After this proposal/);
+});
