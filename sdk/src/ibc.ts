@@ -51,15 +51,6 @@ const channelsAfter = (before: Channel[], key: Uint8Array): Query<Channel[]> => 
 
 export const openChannels: Query<Channel[]> = /* @__PURE__ */ channelsAfter([], new Uint8Array());
 
-/** Whether the chain has any channel. Large chains have too many to list them just for this. */
-export const hasChannels: Query<boolean> = {
-  key: "ibc any channel",
-  path: "/ibc.core.channel.v1.Query/Channels",
-  data: encodeFields(fromHex(encodeFields("", 0, 1))),
-  read: (bytes) => decodeFields(bytes).has(1),
-  shownAs: { message: { ibc: { channels: { limit: 1 } } } },
-};
-
 /** The client that verifies the chain at the other end of a channel. */
 const clientOf = ({ port, channel }: End): Query<{ client: string; chainId: string }> => ({
   key: `ibc client of ${port} ${channel}`,

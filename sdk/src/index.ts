@@ -63,12 +63,12 @@ export {
   maxListedPrice,
 } from "./fees.js";
 export { type GatewayAction, type GatewayOrder, gatewayCall, gatewayOrder } from "./gateway.js";
+export { hasChannels } from "./has-channels.js";
 export {
   type Channel,
   type ConnectedChain,
   connectedChains,
   type End,
-  hasChannels,
   type Origin,
   openChannels,
   originOf,
