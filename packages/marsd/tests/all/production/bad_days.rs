@@ -51,6 +51,7 @@ fn stage_one_survives_bad_days() {
         the_guard_pauses_collateral_only_while_its_wrong_price_is_usable,
         clients_warn_of_losses_in_a_crash,
         xms_sales_leave_minting_open,
+        minting_reopens_within_hours_of_a_dip,
         a_second_asset_needs_other_settings,
         the_guardian_is_replaced,
         a_depeg_and_a_short_lie_raise_alerts,
@@ -216,6 +217,23 @@ fn xms_sales_leave_minting_open(mars: &Protocol) {
     assert_says(mars, "keeper once guard", "far below its daily average");
     assert_redemption_is_paused(mars);
     mars.run("tx treasury mint 100000USDC --from trader");
+}
+
+/// XMS stays 80% down over midnight, so that the ceiling's daily growth starts from its lowest value.
+fn minting_reopens_within_hours_of_a_dip(mars: &Protocol) {
+    let epochs = |count, time| {
+        for _ in 0..count {
+            pass(mars, time, 60_000);
+            mars.run("tx treasury poke --from keeper");
+        }
+    };
+    let mint = "tx treasury mint 100000USDC --from trader";
+    mars.run("tx swap sell 10000000XMS USDC --max-loss 90 --from deployer");
+    epochs(12, "90m");
+    assert_eq!(mars.home.error(6, &mint.split(' ').collect::<Vec<_>>())["code"], "supply_cap");
+    mars.run("tx swap buy 10000000XMS USDC --max-loss 100 --from trader");
+    epochs(18, "5m");
+    mars.run(mint);
 }
 
 fn assert_redemption_is_paused(mars: &Protocol) {
