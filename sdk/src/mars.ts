@@ -129,15 +129,15 @@ export class Mars {
     const { market, ...comparison } = await compareWays(this, this.network, request);
     const { unavailable } = comparison;
     const choice = chooseWay(comparison, { purpose: "trade", maxLoss: request.maxLoss, way });
+    const explained = (error: Error) => withAlternatives(this, this.network, error, comparison);
     if (choice === undefined) {
       const { refusal } = unavailable.find((each) => each.refusal && each.way === (way ?? each.way)) ?? {};
-      if (refusal) throw withAlternatives(new Refused(refusal), comparison);
-      if ((way ?? "swap") === "swap")
-        throw withAlternatives(new NoRoute(request.pay, request.get), comparison);
+      if (refusal) throw await explained(new Refused(refusal));
+      if ((way ?? "swap") === "swap") throw await explained(new NoRoute(request.pay, request.get));
       throw new RangeError(`"${way}" does not turn ${request.pay.symbol} into ${symbol}.`);
     }
     const { quote, limit, passes } = choice;
-    if (!passes) throw withAlternatives(new PoorPrice(quote, limit, comparison), comparison);
+    if (!passes) throw await explained(new PoorPrice(quote, limit, comparison));
     return { ...quote, ...comparison };
   }
 
@@ -150,16 +150,16 @@ export class Mars {
   /**
    * Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. The values and the loss
    * are then those of the part that is paid now or, if there is none, of the whole at today's redemption price.
+   * Nothing limits the price of a queued claim, so with `maxLoss` the whole amount must be paid now.
    */
   async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<AppraisedQuote> {
     const { queue = false } = options;
     const sale = this.sale(usdm, options, "USDM");
-    if (queue && sale.maxLoss !== undefined) {
-      throw new RangeError(
-        "maxLoss cannot be combined with queue, because no minimum protects a queued claim.",
-      );
-    }
     const { offer, receipt } = await redemption(this, this.network, sale, queue);
+    if (queue && sale.maxLoss !== undefined) {
+      if (receipt.queued === "0") return this.redeem(usdm, { ...options, queue: false });
+      throw new RangeError("This redemption would be queued, and maxLoss cannot protect a queued claim.");
+    }
     const part = { ...offer, ...redemptionDeal(this.network, receipt) };
     return { ...(await acceptAlone(this, this.network, part, sale.maxLoss)), ...offer, otherAssets: false };
   }

@@ -11,6 +11,8 @@ const USUAL = {
   treasury: 10_000n,
   pool: 10_000n,
   coverage: 10_000n,
+  /** What an exit also pays in XMS. */
+  xms: 0n,
   /** The part of a redemption that is paid at once. */
   paidNow: 10_000n,
   canMint: true,
@@ -23,7 +25,7 @@ export type State = Partial<typeof USUAL>;
 type Fields = { amount: string; amount_out: string; usdm: string; asset: AssetId };
 
 function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
-  const { treasury, pool, coverage, paidNow, canMint, version } = { ...USUAL, ...state };
+  const { treasury, pool, coverage, xms, paidNow, canMint, version } = { ...USUAL, ...state };
   const times = (amount: string, rate: bigint) => `${(BigInt(amount) * rate) / 10_000n}`;
   const cost = (amount: string, rate: bigint) => `${(BigInt(amount) * 10_000n + rate - 1n) / rate}`;
   const minted = (amount: string, usdm: string) =>
@@ -51,7 +53,10 @@ function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
     simulate_swap_exact_out: ({ amount_out }) => swapped(cost(amount_out, pool), amount_out),
     simulate_claim_basket: ({ amount }) => ({
       receipt: {
-        paid: [{ asset: usdc.id, amount: times(amount, treasury) }],
+        paid: [
+          { asset: usdc.id, amount: times(amount, treasury) },
+          ...(xms ? [{ asset: network.asset("XMS").id, amount: times(amount, xms) }] : []),
+        ],
         external_high: "1",
         user_owned: "1",
       },

@@ -1,6 +1,7 @@
 // No function that quotes may skip the price rule. ways.test.ts tests the rule itself.
 
 import { describe, expect, test } from "vitest";
+import vectors from "../../tests/vectors/orders.json" with { type: "json" };
 import {
   type Appraisal,
   gatewayFeatures,
@@ -113,6 +114,34 @@ test.each([
   });
   await expect(mars.redeem("100 USDM", { queue: true, maxLoss: 9_000n })).rejects.toThrow("queued claim");
 });
+
+test("with maxLoss, a redemption that needs no queue works, and cannot be queued later", async () => {
+  const { calls } = await marsWith({}).redeem("100 USDM", { queue: true, maxLoss: 100n });
+  const messages = (of: typeof calls) => (Array.isArray(of) ? of : of(1));
+  expect(messages(calls)).toEqual(messages((await marsWith({}).redeem("100 USDM")).calls));
+});
+
+test.each(vectors.orders)(
+  "$name",
+  async ({ mint, exit, swap, forfeits, tolerance = 50, max_loss, takes }) => {
+    const rate = (amount = "0") => (BigInt(amount) * 10_000n) / sale.amount;
+    const mars = marsWith({ treasury: rate(mint ?? exit), pool: rate(swap), xms: rate(forfeits) });
+    const limits = { tolerance: BigInt(tolerance), maxLoss: max_loss ? BigInt(max_loss) : undefined };
+    const found = quoteGateway(mars, network, { ...(mint ? purchase : sale), ...limits });
+    if (takes.startsWith("loss"))
+      return expect(found).rejects.toThrow(`maxLoss allows ${Number(max_loss) / 100}%`);
+    const { way, action } = (await found).best ?? expect.unreachable();
+    expect(`${way} ${Object.values(action)[0].min_out}`).toBe(takes);
+  },
+);
+
+test.each(["pay", "get"] as const)(
+  "a sale with an exact %s prefers the exit, and advises no detour",
+  async (exact) => {
+    const { quotes, direct } = await quoteGateway(marsWith({ pool: 10_030n }), network, { ...sale, exact });
+    expect([quotes.map(({ way }) => way), direct]).toEqual([["exit", "swap"], undefined]);
+  },
+);
 
 test.each<[State, object | undefined]>([
   [{}, { mint: { min_out: "99500000" } }],

@@ -67,15 +67,46 @@ test("a large sale exits, for no more than the fee", async () => {
   assert.match(stderr, /you get 289,855 USDC if you exit/);
 });
 
-test("a small sale takes the pool, but cannot slip below the exit", async () => {
-  const quote = await sale("100USDM");
-  assert.deepEqual([quote.way, quote.minReceived[0]?.amount], ["swap", 99_950_000n]);
-  assert.equal(await place(quote, "USDC"), quote.gets[0]?.amount);
+test("sales that were quoted together are all paid, although the pool leads a little", async () => {
+  const quote = await sale("2000USDM");
+  assert("sell" in (await actionOf("sell-memo 2000USDM USDC --slippage 0")));
+  for (let turn = 0; turn < 4; turn++) assert.equal(await place(quote, "USDC"), 1_999_000_000n);
 });
+
+test("a sale takes the pool if only that meets its minimum", async () => {
+  const action = await actionOf("sell-memo 100USDM USDC --min-out 99.951USDC");
+  assert.equal("sell" in action && action.sell.min_out, "99951000");
+});
+
+test("a loose minimum does not cancel --max-loss in any command", async () => {
+  for (const [line, limit] of [
+    ["gateway order 100USDM USDC --min-out 1USDC", /"min_out": ?"985\d{5}"/],
+    ["gateway order 100USDM USDC --way swap --min-out 1USDC", /"min_out": ?"98[45]\d{5}"/],
+    ["swap sell 100USDC USDM --min-out 1USDM", /"min_out": ?"98[45]\d{5}"/],
+    ["swap buy 100USDM USDC --max-in 900USDC", /"amount": ?"1015\d{5}"/],
+    ["treasury mint 100USDC --min-out 1USDM", /"min_out": ?"98505000"/],
+    ["treasury redeem 100USDM --min-out 1XMS", /"min_out": ?"39[34]\d{6}"/],
+    ["treasury exit 100USDM --min-out 1USDC", /"least": ?"985\d{5}"/],
+  ] as const) {
+    const { stdout } = await marsd(`tx ${line} --max-loss 1 --from minter --dry-run --output json`);
+    assert.match(stdout, limit, line);
+  }
+});
+
+test("a swap's minimum replaces the default limit on impact, unless it is only a placeholder", async () => {
+  const swap = (line: string) => marsd(`tx swap ${line} --from minter --dry-run`);
+  await swap("sell 200000USDC XMS --min-out 700000XMS");
+  await swap("buy 700000XMS USDC --max-in 200000USDC");
+  for (const line of ["sell 200000USDC XMS --min-out 1XMS", "buy 700000XMS USDC --max-in 900000USDC"])
+    await assert.rejects(swap(line), { stderr: /price impact .* maximum of 5 %/ });
+});
+
+test("the package says when a trade never fits the treasury's limit", () =>
+  assert.rejects(mars.trade("30000USDM", "XMS"), /Waiting does not help.* 25,?075/));
 
 test("marsd places orders on this chain", async () => {
   const before = await held("USDC");
-  await marsd("tx gateway order 1000USDC USDM --from minter");
+  await marsd("tx gateway order 1000USDC USDM --way exit --from minter");
   await marsd("tx gateway order 1000USDM USDC --way exit --from minter");
   assert.equal(await held("USDC"), before - 500_000n);
   await assert.rejects(marsd("tx gateway order 1USDM USDC --forward noble1a --from minter"), {
@@ -204,6 +235,8 @@ test("with several assets in the treasury", async (t) => {
       code: 6,
       stderr: /treasury exit.*maximum of 1 %; an exit is worth/,
     });
+    for (const limit of ["--max-impact 5", "--min-out 420000USDC"])
+      assert("sell" in (await actionOf(`sell-memo 450000USDM USDC ${limit}`)), limit);
     assert.equal((await sale("450000USDM", 0n)).way, "swap");
     const found = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: 450_000_000_000n });
     assert.equal(lossLimit(found, found.best ?? assert.fail()), 100n);

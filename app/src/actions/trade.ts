@@ -94,7 +94,8 @@ export function trade(
 export function warningAmong(ways: Ways<Appraised>, quote: Appraised, policy: Policy): Outcome["warning"] {
   const warning = quoteWarning(quote, lossLimit(ways, quote, policy));
   const [first = quote] = ways.quotes;
-  if (policy.way || first === quote || chooseWay(ways, policy)?.quote !== quote) return warning;
+  const paysMost = first === quote || quote.lead !== undefined;
+  if (policy.way || paysMost || chooseWay(ways, policy)?.quote !== quote) return warning;
   const text = t("“{way}” has a better price, but exceeds its own loss limit.", {
     way: WAY_NAMES[first.way],
   });

@@ -4,6 +4,7 @@ import { type AssetAmount, formatUnits, showAmount } from "../amount.js";
 import type { Calls } from "../message.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
+import type { Refusal } from "../refusal.js";
 import { type Appraised, appraiseAlone, type Market, readMarket } from "./appraise.js";
 import { chooseWay, lossLimit, type Policy, treasuryRefusal, type Ways } from "./choose.js";
 import type { TradeQuote, Unavailable } from "./compare.js";
@@ -69,9 +70,31 @@ const proceeds = ({ gets }: AnyQuote) => gets.map(showAmount).join(" and ");
 const exitOf = (comparison?: AnyComparison) =>
   comparison?.quotes.find((quote): quote is TradeQuote => quote.way === "exit" && "calls" in quote);
 
+/** The size of a refilling limit that a refused trade exceeds even when it is full. */
+async function exceededCapacity(
+  chain: Querier,
+  network: Network,
+  { code, value }: Refusal,
+): Promise<AssetAmount | undefined> {
+  if (!["mint_limit", "epoch_budget", "day_budget"].includes(code)) return undefined;
+  const epoch = await chain.query(network.query("treasury", { epoch: {} }));
+  const amount = (code === "mint_limit" ? [epoch.mint_limit] : [epoch.epoch_budget, epoch.day_budget])
+    .map(({ capacity }) => BigInt(capacity))
+    .reduce((a, b) => (a < b ? a : b));
+  // A budget of 0 can open with the next epoch.
+  return amount > 0n && BigInt(value) > amount ? { asset: network.asset("USDM"), amount } : undefined;
+}
+
 /** Extends the message of a trade's error with what the treasury offers instead. */
-export function withAlternatives(error: Error, comparison: AnyComparison): Error {
-  const [fits, exit] = [treasuryRefusal(comparison)?.fits, exitOf(comparison)];
+export async function withAlternatives(
+  chain: Querier,
+  network: Network,
+  error: Error,
+  comparison: AnyComparison,
+): Promise<Error> {
+  const [{ fits, refusal } = {}, exit] = [treasuryRefusal(comparison), exitOf(comparison)];
+  const most = refusal && (await exceededCapacity(chain, network, refusal).catch(() => undefined));
+  if (most) error.message += ` Waiting does not help, because the limit refills only to ${showAmount(most)}.`;
   if (fits) error.message += ` The treasury still takes ${showAmount(fits)}.`;
   if (exit) error.message += ` Without maxLoss, Mars.exit accepts any loss, and pays ${proceeds(exit)}.`;
   return error;

@@ -24,7 +24,7 @@ export type GatewayComparison = {
   /** The best first. */
   quotes: GatewayQuote[];
   unavailable: Comparison["unavailable"];
-  /** The best trade on the gateway's chain, if it beats `best`. It takes a separate transfer. */
+  /** The best trade on the gateway's chain, if it beats every order. It takes a separate transfer. */
   direct: TradeQuote | undefined;
 };
 
@@ -34,6 +34,9 @@ export type GatewayWays = Pick<GatewayComparison, "unavailable"> & {
   best: (GatewayQuote & Appraisal) | undefined;
   direct: (TradeQuote & Appraisal) | undefined;
 };
+
+/** The most that an order gives up for the treasury's sure price, in basis points. */
+const MAX_SURE_DISCOUNT = 50n;
 
 /** No smart query tells this. If a `Querier` cannot read raw state, the older orders still work. */
 async function canBuy(chain: Querier, network: Network): Promise<boolean> {
@@ -74,6 +77,7 @@ async function waysFor(chain: Querier, network: Network, { pay, get }: TradeRequ
 
 /**
  * Compares the pools with a mint or an exit. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`.
+ * The treasury's way comes first if it forfeits nothing, and trails by at most the tolerance and 0.5%.
  * Show its `warnings` and `forfeits`.
  * An order spends all that it is sent, so with `exact: "get"` its output may fall short by the tolerance.
  */
@@ -96,28 +100,29 @@ export async function quoteGateway(
       gets: gets.filter(({ asset }) => asset.key === get.key),
       forfeits: gets.filter(({ asset }) => asset.key !== get.key),
     }));
-  const ranked = appraise(here.market, get, offers, request.exact).map((quote) =>
+  const orders = appraise(here.market, get, offers, request.exact).map((quote) =>
     withLimits(network, request, quote),
   );
+  const ranked = surestFirst(orders, request);
   const unavailable = here.unavailable.filter(({ way }) => ways.includes(way));
   const { quotes } = ways.includes("mint")
-    ? withoutPoorPurchase(
-        { quotes: surestFirst(ranked, request), unavailable },
-        { purpose: "trade", maxLoss },
-      )
+    ? withoutPoorPurchase({ quotes: ranked, unavailable }, { purpose: "trade", maxLoss })
     : { quotes: ranked };
   const best = accept({ quotes, unavailable }, { maxLoss });
   const local = chooseWay(here, { maxLoss });
-  const direct = local?.passes && (!best || beats(local.quote, best)) ? local.quote : undefined;
+  const direct =
+    local?.passes && quotes.every((order) => beats(local.quote, order)) ? local.quote : undefined;
   return { best, quotes, unavailable, direct };
 }
 
-/** A purchase must beat the mint by more than the tolerance: arbitrage can erase a small lead while a transfer travels. */
+/** Other trades can erase a swap's small lead while the transfer travels, and the order would then be refunded. */
 function surestFirst<Q extends GatewayQuote>(quotes: Q[], request: TradeRequest): Q[] {
-  const [swap] = quotes;
-  if (swap?.lead === undefined) return quotes;
+  const [swap, sure] = quotes;
+  if (swap?.lead === undefined || sure?.forfeits.length !== 0) return quotes;
   const amount = request.exact === "get" ? swap.pays.amount : amountOf(request.get, swap.gets);
-  return swap.lead * 10_000n > amount * toleranceOf(request) ? quotes : [...quotes].reverse();
+  const tolerance = toleranceOf(request);
+  const discount = tolerance < MAX_SURE_DISCOUNT ? tolerance : MAX_SURE_DISCOUNT;
+  return swap.lead * 10_000n > amount * discount ? quotes : [sure, swap];
 }
 
 /** Whether a trade has a higher net value than the gateway's order. */
@@ -135,8 +140,8 @@ function withLimits(
   const { way, route, pays, gets, lead } = quote;
   // A swap that beats the treasury may slip only by its lead, which `exact: "get"` counts in the paid asset.
   const maxSlip = lead !== undefined && exact === "get" ? (lead * amountOf(get, gets)) / pays.amount : lead;
-  const buys = way === "swap" && get.key === network.asset("USDM").key;
-  const tolerance = buys ? purchaseTolerance(request) : toleranceOf(request);
+  const buys = get.key === network.asset("USDM").key;
+  const tolerance = way === "swap" ? purchaseTolerance(request) : toleranceOf(request);
   const { minReceived } = swapOffer(network, { ...request, tolerance, exact: "pay" }, quote, maxSlip);
   const amount = amountOf(get, minReceived) || 1n;
   const min_out = `${amount}`;

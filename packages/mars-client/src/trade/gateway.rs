@@ -17,6 +17,8 @@ use crate::{Error, Result};
 /// The releases that added the orders to exit, and to buy USDM.
 const EXITS_SINCE: [u32; 3] = [0, 18, 0];
 const BUYS_SINCE: [u32; 3] = [0, 19, 0];
+/// The most that an order gives up for the treasury's sure price.
+const MAX_SURE_DISCOUNT: Decimal = Decimal::permille(5);
 
 /// Whether the network's gateway can buy USDM in a pool.
 pub async fn gateway_buys(chain: &Chain, network: &Network) -> Result<bool> {
@@ -28,7 +30,8 @@ async fn is_at_least(chain: &Chain, network: &Network, release: [u32; 3]) -> Res
 }
 
 /// Compares a mint of USDM with its purchase, or an exit with a sale, as far as the network's gateway has these orders.
-/// With `only`, it quotes that way alone. A purchase comes first only if it beats the mint by more than `slippage`.
+/// With `only`, it quotes that way alone. The treasury's way comes first if it forfeits nothing, and trails by at most
+/// `slippage` and 0.5%.
 pub async fn compare_orders(
     chain: &Chain,
     network: &Network,
@@ -62,19 +65,23 @@ pub async fn compare_orders(
     offers.retain(|offer| !offer.amount_of(&output).is_zero());
     let prices = survey(chain, network, &paid, &mut offers).await?;
     let mut quotes = rank(&prices, &paid, &output, offers);
-    // Arbitrage can erase a small lead while the transfer travels, and the order would then be refunded.
-    if let [swap, mint] = quotes.as_slice()
-        && mint.offer.way == Way::Mint
-        && swap.offer.amount_of(&output).mul_floor(Decimal::one().saturating_sub(slippage))
-            <= mint.offer.amount_of(&output)
-    {
-        quotes.reverse();
-    }
+    surest_first(&mut quotes, slippage);
     Ok(Comparison {
         quotes,
         unavailable: direct.unavailable.iter().filter(|each| ways.contains(&each.way)).cloned().collect(),
         direct: Some(Box::new(direct)),
     })
+}
+
+/// Other trades can erase a swap's small lead while the transfer travels, and the order would then be refunded.
+pub(super) fn surest_first(quotes: &mut [Quote], slippage: Decimal) {
+    if let [swap, sure] = &*quotes
+        && let (Some(lead), [gets]) = (swap.lead, swap.offer.gets.as_slice())
+        && sure.offer.forfeits.is_empty()
+        && lead <= gets.amount.mul_floor(slippage.min(MAX_SURE_DISCOUNT))
+    {
+        quotes.reverse();
+    }
 }
 
 /// The action for a quote of [`compare_orders`]. [`Quote::floors`] gives the usual `min_out`.

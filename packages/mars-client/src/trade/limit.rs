@@ -1,9 +1,13 @@
 //! The limits on a trade's price, and the choice of a way within them.
 
+use std::cmp::Reverse;
+
 use cosmwasm_std::{Decimal, Uint128};
+use mars_types::treasury::AssetFloor;
 use mars_types::{Refusal, RefusalCode};
 
-use super::{Comparison, Quote, Unavailable, Way};
+use super::value::TOTAL_LOSS;
+use super::{Comparison, Quote, Unavailable, Way, floors};
 
 /// The loss beyond which a trade gets a warning, in basis points.
 pub const WARN_LOSS: i64 = 100;
@@ -11,7 +15,9 @@ pub const WARN_LOSS: i64 = 100;
 pub const MAX_LOSS: i64 = 500;
 /// The default limit on the loss of an exit that forfeits assets, in basis points.
 const MAX_FORFEIT: i64 = 50;
-/// The most that a gateway swap may slip if the client chose it in place of the treasury's way.
+/// The slippage on top of `max_loss`, for a user who gives a minimum in place of a tolerance.
+const USUAL_SLIPPAGE: Decimal = Decimal::permille(5);
+/// The most that a gateway swap may slip if the client chose it.
 pub(super) const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
 
 /// What the user asked for, which decides the default limits.
@@ -38,9 +44,11 @@ pub struct Limits {
     pub way: Option<Way>,
     /// Limits every way, and replaces all defaults.
     pub max_loss: Option<i64>,
-    /// Limits a swap's price impact. In a sale or a payment, it also changes the default limit on loss.
+    /// Limits a swap's price impact, and raises a lower default limit on loss to the same figure.
     pub max_impact: Option<i64>,
-    /// Set if the user has named the least amount to receive, which replaces the default limit on a sale's swap.
+    /// The least amount to receive, in base units. It replaces the defaults for a quote that meets it.
+    pub min_out: Option<Uint128>,
+    /// Set if the user has a minimum that `min_out` does not give. A sale then takes the way that pays most.
     pub has_minimum: bool,
 }
 
@@ -60,22 +68,37 @@ pub enum Declined {
 impl Limits {
     /// The defaults.
     pub fn of(purpose: Purpose) -> Self {
-        Self { purpose, way: None, max_loss: None, max_impact: None, has_minimum: false }
+        Self { purpose, way: None, max_loss: None, max_impact: None, min_out: None, has_minimum: false }
     }
 
-    /// The least that a gateway order must demand, however loose the user's minimum or slippage is. Those may have
-    /// been meant for the treasury, whose price no other trader can move.
-    pub fn order_floor(&self, all: &Comparison, quote: &Quote) -> Uint128 {
-        let floors = self.is_unasked_swap(all, quote).then(|| quote.floors(MAX_UNASKED_SLIPPAGE));
-        floors.into_iter().flatten().map(|floor| floor.least).sum()
+    /// The least that a gateway order must demand. A loose minimum or slippage may have been meant for the treasury,
+    /// whose price no other trader can move, so it never exposes a swap that the client chose.
+    pub fn order_floor(&self, _all: &Comparison, quote: &Quote) -> Uint128 {
+        let mut floors =
+            if self.has_minimum || self.min_out.is_some() { self.loss_floors(quote) } else { vec![] };
+        if quote.offer.way == Way::Swap && self.way.is_none() {
+            floors.extend(quote.floors(MAX_UNASKED_SLIPPAGE));
+        }
+        floors.iter().map(|floor| floor.least).max().unwrap_or_default()
     }
 
-    /// Whether the quote is a swap that stands in for a mint, for a declined way, or for an exit in doubt.
-    fn is_unasked_swap(&self, all: &Comparison, quote: &Quote) -> bool {
-        let is_second = all.candidates(None).next().is_some_and(|best| best.offer.way != Way::Swap);
-        quote.offer.way == Way::Swap
-            && self.way.is_none()
-            && (self.purpose == Purpose::Purchase || is_second || all.is_exit_in_doubt())
+    /// The minimums that keep a quote within `max_loss` and the usual slippage. Raise the user's own to these.
+    pub fn loss_floors(&self, quote: &Quote) -> Vec<AssetFloor> {
+        let Some(max_loss) = self.max_loss else { return vec![] };
+        let [allowed, quoted] = [max_loss, quote.distance.unwrap_or(quote.loss())]
+            .map(|loss| TOTAL_LOSS.saturating_sub(loss).max(0).unsigned_abs());
+        let kept = Decimal::checked_from_ratio(allowed, quoted).unwrap_or_default();
+        let slippage =
+            Decimal::one().saturating_sub(kept.saturating_mul(Decimal::one().saturating_sub(USUAL_SLIPPAGE)));
+        floors(&quote.offer.gets, quote.offer.shortfall.as_ref(), slippage)
+    }
+
+    /// Whether the user has said what price to accept. Outside a cash-out, a minimum below half the quote says nothing:
+    /// programs pass one for a mint, and must not buy at any price when minting closes.
+    fn replaces_defaults(&self, quote: &Quote) -> bool {
+        let (gets, takes_any) = (output(quote), matches!(self.purpose, Purpose::Sale | Purpose::Payment));
+        let allows = |least: Uint128| least <= gets && (takes_any || gets <= least.saturating_add(least));
+        self.max_loss.is_some() || self.min_out.map_or(self.has_minimum && takes_any, allows)
     }
 
     /// The table of defaults. None accepts any loss.
@@ -93,32 +116,22 @@ impl Limits {
         }
     }
 
-    /// Sales and payments had `max_impact` and a minimum before they had `max_loss`, so those override defaults too.
     fn on_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
-        if self.max_loss.is_some() {
-            return self.max_loss;
-        }
-        let default = self.default_loss(all, quote)?;
-        let named = self.max_impact.unwrap_or(default);
-        match (self.purpose, quote.offer.way) {
-            (Purpose::Sale | Purpose::Payment, _) if self.is_unasked_swap(all, quote) => {
-                Some(default.min(named))
-            }
-            (Purpose::Sale | Purpose::Payment, Way::Swap) => {
-                (!self.has_minimum).then_some(default.max(named))
-            }
-            (Purpose::Payment, _) => Some(named),
-            _ if !quote.offer.forfeits.is_empty() => Some(default.min(named)),
-            _ => Some(default),
-        }
+        // These two have no price impact, and `max_impact` limited their loss before there was `max_loss`.
+        let counts_as_impact = !quote.offer.forfeits.is_empty()
+            || (self.purpose, quote.offer.way) == (Purpose::Payment, Way::Mint);
+        let explicit = self.max_loss.or(self.max_impact.filter(|_| counts_as_impact));
+        let default = self.default_loss(all, quote).filter(|_| !self.replaces_defaults(quote));
+        explicit.or(default.map(|default| default.max(self.max_impact.unwrap_or(0))))
     }
 
-    fn on_impact(&self) -> Option<i64> {
-        self.max_impact.or((self.purpose != Purpose::Trade && self.max_loss.is_none()).then_some(MAX_LOSS))
+    fn on_impact(&self, quote: &Quote) -> Option<i64> {
+        self.max_impact
+            .or((self.purpose != Purpose::Trade && !self.replaces_defaults(quote)).then_some(MAX_LOSS))
     }
 
     fn check(&self, all: &Comparison, quote: &Quote) -> Result<(), Declined> {
-        if let Some((impact, max_impact)) = quote.offer.impact.zip(self.on_impact())
+        if let Some((impact, max_impact)) = quote.offer.impact.zip(self.on_impact(quote))
             && impact > max_impact
         {
             return Err(Declined::Impact { impact, max_impact });
@@ -132,11 +145,29 @@ impl Limits {
     }
 }
 
+/// What a quote pays, if that is a single asset.
+fn output(quote: &Quote) -> Uint128 {
+    quote.offer.gets.first().map_or(Uint128::zero(), |gets| gets.amount)
+}
+
 impl Comparison {
+    /// The candidates in the order in which they are tried. An order's sure way loses its place if it may miss the minimum.
+    pub fn preferred(&self, limits: &Limits) -> Vec<&Quote> {
+        let mut quotes: Vec<_> = self.candidates(limits.way).collect();
+        let may_miss = |first: &&Quote| match limits.min_out {
+            Some(least) => output(first) < least,
+            None => limits.has_minimum && limits.purpose == Purpose::Sale,
+        };
+        if quotes.first().is_some_and(may_miss) {
+            quotes.sort_by_key(|quote| Reverse(quote.lead));
+        }
+        quotes
+    }
+
     /// The best quote that passes its limits. If none does, the error is about the best.
     pub fn within(&self, limits: &Limits) -> Result<&Quote, Declined> {
         let mut declined = None;
-        for quote in self.candidates(limits.way) {
+        for quote in self.preferred(limits) {
             match limits.check(self, quote) {
                 Ok(()) => return Ok(quote),
                 Err(reason) => declined = declined.or(Some(reason)),
@@ -201,6 +232,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
+    use crate::trade::gateway::surest_first;
     use crate::trade::{Coverage, Offer, Prices, rank};
     use crate::vectors::{cases, field};
 
@@ -256,61 +288,42 @@ mod tests {
         }
     }
 
-    #[test]
-    fn only_max_loss_lets_an_exit_forfeit_more_or_a_purchase_lose_more() {
-        for (purpose, offer, max_loss) in [
-            (Purpose::Sale, json!({"way": "exit", "gets": {"b": "92"}, "forfeits": {"c": "8"}}), 50),
-            (Purpose::Purchase, json!({"way": "swap", "gets": {"b": "92"}}), 500),
-        ] {
-            let prices = json!({"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]});
-            let all =
-                comparison(&json!({"prices": prices, "pays": ["a", "100"], "wants": "b", "offers": [offer]}));
-            let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(purpose) };
-            let expected = Declined::PoorPrice { loss: 800, max_loss };
-            assert_eq!(all.within(&loose).unwrap_err().to_string(), expected.to_string());
+    /// The way and the minimum of a case's order, or why there is none.
+    fn order(case: &Value) -> String {
+        let offers = ["mint", "exit", "swap"].into_iter().filter(|way| !case[way].is_null()).map(|way| {
+            let forfeits = case.get("forfeits").filter(|_| way == "exit").map(|amount| json!({"c": amount}));
+            let impact = case.get("impact").filter(|_| way == "swap");
+            json!({"way": way, "gets": {"b": case[way]}, "forfeits": forfeits, "impact": impact})
+        });
+        let mut all = comparison(&json!({
+            "prices": {"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]}, "status": {"c": case.get("status").unwrap_or(&json!("current"))},
+            "pays": ["a", "100000000"], "wants": "b", "offers": offers.collect::<Vec<_>>(), "treasury": case["treasury"],
+        }));
+        let slippage = Decimal::bps(case["tolerance"].as_u64().unwrap_or(50));
+        surest_first(&mut all.quotes, slippage);
+        let limits = Limits {
+            purpose: if case["exit"].is_null() { Purpose::Purchase } else { Purpose::Sale },
+            way: way(&case["way"]),
+            max_loss: field(case, "max_loss"),
+            max_impact: field(case, "max_impact"),
+            min_out: field(case, "min_out"),
+            has_minimum: case["has_minimum"] == true,
+        };
+        match all.within(&limits) {
+            Ok(quote) => {
+                let own = limits.min_out.unwrap_or(quote.floors(slippage)[0].least);
+                format!("{} {}", quote.offer.way, own.max(limits.order_floor(&all, quote)))
+            }
+            Err(Declined::PoorPrice { max_loss, .. }) => format!("loss above {max_loss}"),
+            Err(Declined::Impact { max_impact, .. }) => format!("impact above {max_impact}"),
+            Err(other) => other.to_string(),
         }
     }
 
     #[test]
-    fn loose_limits_do_not_turn_a_declined_exit_into_a_poor_swap() {
-        let all = comparison(&json!({
-            "prices": {"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]}, "pays": ["a", "100"], "wants": "b",
-            "offers": [{"way": "exit", "gets": {"b": "99"}, "forfeits": {"c": "1"}}, {"way": "swap", "gets": {"b": "80"}}],
-        }));
-        let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(Purpose::Sale) };
-        assert!(matches!(all.within(&loose), Err(Declined::PoorPrice { loss: 100, max_loss: 50 })));
-        assert_eq!(all.within(&Limits { way: Some(Way::Swap), ..loose }).unwrap().loss(), 2_000);
-    }
-
-    #[test]
-    fn loose_limits_do_not_lift_the_limit_of_a_swap_while_the_exit_is_in_doubt() {
-        let all = comparison(&json!({
-            "prices": {"a": [6, "1"], "b": [6, "1"]}, "pays": ["a", "100"], "wants": "b",
-            "offers": [{"way": "exit", "gets": {"b": "92"}, "forfeits": {"c": "8"}}, {"way": "swap", "gets": {"b": "96"}}],
-        }));
-        let loose = Limits { max_impact: Some(500), has_minimum: true, ..Limits::of(Purpose::Sale) };
-        assert!(matches!(all.within(&loose), Err(Declined::PoorPrice { loss: 400, max_loss: 100 })));
-    }
-
-    /// Only `marsd` has limits on price impact.
-    #[test]
-    fn a_limit_on_impact_allows_only_as_much_loss_as_it_names() {
-        let all = comparison(&json!({
-            "prices": {"usdm": [6, "1"], "usdc": [6, "1"]}, "pays": ["usdm", "100"], "wants": "usdc",
-            "offers": [{"way": "swap", "gets": {"usdc": "80"}, "impact": 600}],
-        }));
-        for (max_impact, max_loss, has_minimum, expected) in [
-            (None, None, false, "Err(Impact { impact: 600, max_impact: 500 })"),
-            (None, None, true, "Err(Impact { impact: 600, max_impact: 500 })"),
-            (Some(700), None, false, "Err(PoorPrice { loss: 2000, max_loss: 700 })"),
-            (Some(700), None, true, "Ok(2000)"),
-            (Some(2_000), None, false, "Ok(2000)"),
-            (None, Some(2_000), false, "Ok(2000)"),
-            (Some(599), Some(2_000), false, "Err(Impact { impact: 600, max_impact: 599 })"),
-            (Some(9_000), Some(1_999), true, "Err(PoorPrice { loss: 2000, max_loss: 1999 })"),
-        ] {
-            let limits = Limits { max_impact, max_loss, has_minimum, ..Limits::of(Purpose::Sale) };
-            assert_eq!(format!("{:?}", all.within(&limits).map(Quote::loss)), expected, "{limits:?}");
+    fn shared_vectors_of_orders() {
+        for case in [cases("orders", "orders"), cases("orders", "flags")].concat() {
+            assert_eq!(order(&case), case["takes"], "{case}");
         }
     }
 }

@@ -68,11 +68,14 @@ pub struct Unavailable {
     pub refusal: Option<Refusal>,
     /// The payment that the treasury still takes, in base units, confirmed by a simulation.
     pub fits: Option<Uint128>,
+    /// Set if waiting does not help: the uusdm that the treasury's limits allow at once when they are full.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub capacity: Option<Uint128>,
 }
 
 impl Unavailable {
     fn new(way: Way, refusal: Option<Refusal>) -> Box<Self> {
-        Box::new(Self { way, refusal, fits: None })
+        Box::new(Self { way, refusal, fits: None, capacity: None })
     }
 }
 
@@ -143,6 +146,7 @@ pub async fn compare(
     let mut unavailable: Vec<_> = results.into_iter().filter_map(Result::err).map(|it| *it).collect();
     for each in &mut unavailable {
         each.fits = treasury::fit(chain, network, &prices, pays, wanted, each).await?;
+        each.capacity = treasury::exceeded_capacity(chain, network, each).await;
     }
     Ok(Comparison::new(rank(&prices, pays, wanted, offers), unavailable))
 }

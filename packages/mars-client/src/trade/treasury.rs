@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_types::treasury::{
-    BasketReceipt, BasketTerms, MintReceipt, QueryMsg, RedeemReceipt, SolvencyResponse,
+    BasketReceipt, BasketTerms, EpochResponse, MintReceipt, QueryMsg, RedeemReceipt, SolvencyResponse,
 };
 use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 
@@ -81,6 +81,22 @@ pub async fn fit(
             results.into_iter().filter_map(Result::err).find(|it| it.way == way).and_then(|it| it.refusal);
     }
     Ok(None)
+}
+
+/// The size of a refilling limit that the refused trade exceeds even when it is full. This only explains a refusal, so a
+/// failed query gives None.
+pub async fn exceeded_capacity(chain: &Chain, network: &Network, refused: &Unavailable) -> Option<Uint128> {
+    use RefusalCode::{DayBudget, EpochBudget, MintLimit};
+    let refusal =
+        refused.refusal.as_ref().filter(|it| matches!(it.code, MintLimit | EpochBudget | DayBudget))?;
+    let treasury = &network.contract("treasury").ok()?.address;
+    let epoch: EpochResponse = chain.smart(treasury, &QueryMsg::Epoch {}).await.ok()?;
+    let capacity = match refusal.code {
+        MintLimit => epoch.mint_limit.capacity,
+        _ => epoch.epoch_budget.capacity.min(epoch.day_budget.capacity),
+    };
+    // A budget of 0 can open with the next epoch.
+    (!capacity.is_zero() && refusal.value.parse::<Uint128>().ok()? > capacity).then_some(capacity)
 }
 
 /// The next amount to try, rounded down to six digits. None if a smaller one cannot help.

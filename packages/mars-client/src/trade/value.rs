@@ -12,7 +12,7 @@ use crate::value::{Prices, Status};
 use crate::warnings::is_undercovered;
 
 /// In basis points.
-const TOTAL_LOSS: i64 = 10_000;
+pub(super) const TOTAL_LOSS: i64 = 10_000;
 
 /// What a user should know before taking a quote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

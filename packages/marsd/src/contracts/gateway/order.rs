@@ -3,20 +3,18 @@
 use std::time::Duration;
 
 use clap::Args;
-use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::ibc::TRANSFER_PORT;
 use mars_client::moment::{Moment, seconds};
 use mars_client::network::Asset;
-use mars_client::trade::{Way, order_action};
+use mars_client::trade::order_action;
 use mars_types::AssetUnchecked;
 use mars_types::gateway::{Forward, Order};
 
 use super::quote::{QuoteArgs, Quoted};
 use super::show::terms;
 use crate::context::Context;
-use crate::context::assets::amount_of_asset;
 use crate::cosmos::ibc::receiver::{check_chain, check_owner};
 use crate::failure::Failure;
 use crate::input::percent::{Percent, SLIPPAGE, slippage};
@@ -68,8 +66,7 @@ impl OrderArgs {
                 quoted.gets.asset.symbol
             )));
         }
-        let min_out = self.min_out(context, quoted)?;
-        let action = order_action(context.network()?, &quoted.quote, min_out)?;
+        let action = order_action(context.network()?, &quoted.quote, quoted.min_out)?;
         let now = context.now().await?;
         let deadline = self.deadline.after(now);
         if deadline < now {
@@ -78,34 +75,8 @@ impl OrderArgs {
         let owner = self.gift.holder(context, owner)?;
         let forward = self.forward(context, chain, &owner, quoted).await?;
         let order = Order { action, deadline, owner, forward };
-        let terms = terms(context, &order, quoted, min_out);
+        let terms = terms(context, &order, quoted);
         Ok((order, terms))
-    }
-
-    fn min_out(
-        &self,
-        context: &Context,
-        Quoted { gets, quote, floor, .. }: &Quoted,
-    ) -> Result<Uint128, Failure> {
-        let min_out = match &self.quote.min_out {
-            Some(text) => amount_of_asset(context, text, &(&gets.asset).into())?,
-            None => quote.floors(self.slippage.fraction()).iter().map(|floor| floor.least).sum(),
-        };
-        if min_out > gets.value {
-            context
-                .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
-        }
-        if min_out < *floor {
-            context.say_before_asking(
-                "note: this order swaps, so its minimum was raised; --way swap keeps yours",
-            );
-            return Ok(*floor);
-        }
-        if quote.lead.is_some_and(|lead| min_out < gets.value.saturating_sub(lead)) {
-            context.warn("this order swaps, and its minimum is below what an exit pays; a front-runner can take the rest");
-        }
-        // The gateway rejects an exit without a minimum.
-        Ok(if quote.offer.way == Way::Exit { min_out.max(Uint128::one()) } else { min_out })
     }
 
     async fn forward(

@@ -25,7 +25,7 @@ pub enum Gateway {
         #[command(flatten)]
         memo: MemoArgs,
     },
-    /// Print the memo for an inbound IBC transfer that sells USDM, or exits if that pays more
+    /// Print the memo for an inbound IBC transfer that exits with USDM, or sells it if that pays more
     SellMemo {
         /// Amount transferred, like 100USDM
         amount: String,

@@ -5,9 +5,10 @@ use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
-use mars_client::trade::{Comparison, Purpose, Quote, Way, compare_orders, gateway_buys, trusted};
+use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, gateway_buys, trusted};
 use mars_types::gateway::{PaymentsResponse, QueryMsg};
 
+use crate::context::assets::amount_of_asset;
 use crate::context::names::GATEWAY;
 use crate::context::{Context, ask};
 use crate::contracts::price;
@@ -21,8 +22,7 @@ pub struct Quoted {
     pub pays: Amount,
     pub gets: Amount,
     pub quote: Quote,
-    /// The lowest `min_out` that the order may have.
-    pub floor: Uint128,
+    pub min_out: Uint128,
 }
 
 #[derive(Debug, Args)]
@@ -34,7 +34,7 @@ pub struct QuoteArgs {
     price: PriceArgs,
     /// Minimum to receive, like 99USDM [default: the quote minus slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
-    pub min_out: Option<String>,
+    min_out: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -72,14 +72,23 @@ impl QuoteArgs {
         let buys = asset.base == usdm(context)?.base;
         let mut limits = self.price.limits(if buys { Purpose::Purchase } else { Purpose::Sale });
         limits.way = self.way(context, chain, buys).await?;
-        limits.has_minimum = self.min_out.is_some();
+        limits.min_out = self
+            .min_out
+            .as_deref()
+            .map(|text| amount_of_asset(context, text, &(&asset).into()))
+            .transpose()?;
         let all =
             compare_orders(chain, context.network()?, &pays, &asset, limits.way, slippage.fraction()).await?;
         advise(context, &all);
         let goal = format!("turn {pays} into {} through the gateway", asset.symbol);
         let quote = price::choose(context, &all, &limits, &goal)?.clone();
         let gets = Amount { value: quote.offer.amount_of(&trusted((&asset).into())), asset };
-        Ok(Quoted { pays, gets, floor: limits.order_floor(&all, &quote), quote })
+        let min_out = minimum(context, &all, &quote, &limits, slippage);
+        if min_out > gets.value {
+            context
+                .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
+        }
+        Ok(Quoted { pays, gets, quote, min_out })
     }
 
     /// The way that the user named. Fails if the gateway is too old for it.
@@ -87,6 +96,8 @@ impl QuoteArgs {
         match self.way {
             None => Ok(None),
             Some(WayArg::Mint) => Ok(Some(Way::Mint)),
+            // Programs of 0.18.0 pass it in both directions, to keep out of the pools.
+            Some(WayArg::Exit) if buys => Ok(Some(Way::Mint)),
             Some(WayArg::Exit) => payments(context, chain).await.map(|_| Some(Way::Exit)),
             Some(WayArg::Swap) if buys && !gateway_buys(chain, context.network()?).await? => {
                 Err(Failure::Guarded {
@@ -97,6 +108,25 @@ impl QuoteArgs {
             Some(WayArg::Swap) => Ok(Some(Way::Swap)),
         }
     }
+}
+
+fn minimum(
+    context: &Context,
+    all: &Comparison,
+    quote: &Quote,
+    limits: &Limits,
+    slippage: Percent,
+) -> Uint128 {
+    let own = match limits.min_out {
+        Some(least) => price::strictest(context, least, quote, limits),
+        None => quote.floors(slippage.fraction()).iter().map(|floor| floor.least).sum(),
+    };
+    let floor = limits.order_floor(all, quote);
+    if own < floor {
+        context.say_before_asking("note: this order swaps, so its minimum was raised against front-running; --way swap turns that off");
+    }
+    // The gateway rejects an exit without a minimum.
+    own.max(floor).max(u8::from(quote.offer.way == Way::Exit).into())
 }
 
 /// Says so if a trade on this chain is worth more than any order.

@@ -1,6 +1,5 @@
 //! Shows orders for the gateway, and refunds.
 
-use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
@@ -21,15 +20,15 @@ use crate::output::figures::utc;
 use crate::output::table::fields;
 use crate::output::{Output, escape_json};
 
-pub fn terms(context: &Context, order: &Order, quoted: &Quoted, min_out: Uint128) -> Output {
+pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
     let Order { deadline, owner, forward, .. } = order;
-    let Quoted { pays, gets, quote, .. } = quoted;
+    let Quoted { pays, gets, quote, min_out } = quoted;
     let Offer { way, forfeits, .. } = &quote.offer;
     let mut rows = vec![
         ("transfer", amount_text(pays.value, &pays.asset)),
         ("way", way.to_string()),
         ("expected", amount_text(gets.value, &gets.asset)),
-        ("minimum", amount_text(min_out, &gets.asset)),
+        ("minimum", amount_text(*min_out, &gets.asset)),
     ];
     rows.extend(forfeits.iter().map(|each| ("forfeited", context.show_amount(&each.asset, each.amount))));
     rows.push(("deadline", utc(*deadline)));

@@ -7,6 +7,7 @@ use crate::context::Context;
 use crate::context::assets::amount_text;
 use crate::failure::Failure;
 use crate::failure::refusal::refusal_text_about;
+use crate::output::units::token;
 
 pub(super) fn explain(
     context: &Context,
@@ -65,11 +66,14 @@ pub fn high_impact(impact: i64, max: i64) -> Failure {
     }
 }
 
-pub fn cannot(context: &Context, Unavailable { way, refusal, .. }: &Unavailable) -> String {
+pub fn cannot(context: &Context, Unavailable { way, refusal, capacity, .. }: &Unavailable) -> String {
     let why = refusal.as_ref().map_or("no route can fill this amount".into(), |refusal| {
         refusal_text_about(refusal, &context.subject)
     });
-    format!("cannot {way}: {}", context.with_symbols(&why))
+    let never = capacity
+        .and_then(|most| token(context, "usdm", most).ok())
+        .map(|most| format!("; waiting does not help, because the limit refills only to {most}"));
+    format!("cannot {way}: {}{}", context.with_symbols(&why), never.unwrap_or_default())
 }
 
 fn whole_percent(points: i64) -> u64 {

@@ -4,6 +4,7 @@ pub mod declined;
 pub mod show;
 mod warn;
 
+use cosmwasm_std::Uint128;
 use mars_client::trade::{self, Comparison, Deal, Limits, Prices, Quote};
 use serde_json::json;
 
@@ -19,13 +20,13 @@ pub fn choose<'a>(
     limits: &Limits,
     goal: &str,
 ) -> Result<&'a Quote, Failure> {
-    let (best, chosen) = (all.candidates(limits.way).next(), all.within(limits));
+    let (best, chosen) = (all.preferred(limits).first().copied(), all.within(limits));
     // The warnings of a quote that is declined often give the reason.
     if let Some(quote) = chosen.as_ref().ok().copied().or(best) {
         warn::of(context, quote);
     }
     let chosen = chosen.map_err(|reason| declined::explain(context, reason, all, limits, goal))?;
-    if let Some(best) = best.filter(|best| best.offer.way != chosen.offer.way) {
+    if let Some(best) = best.filter(|best| best.offer.way != chosen.offer.way && chosen.lead.is_none()) {
         context.warn(format!(
             "you would get {} for {} if you {}, but that can lose {} and is over its limit; see --max-loss",
             amounts(context, &best.offer.gets),
@@ -45,6 +46,14 @@ pub async fn check(context: &Context, deal: Deal, mut limits: Limits) -> Result<
         None => appraise_if_possible(context, deal).await?,
     };
     choose(context, &quote.into(), &limits, "make this trade").cloned()
+}
+
+/// The stricter of the user's minimum and the one that `--max-loss` implies, for a quote that pays one asset.
+pub fn strictest(context: &Context, own: Uint128, quote: &Quote, limits: &Limits) -> Uint128 {
+    let Some(floor) = limits.loss_floors(quote).pop().filter(|floor| floor.least > own) else { return own };
+    let least = context.show_amount(&floor.asset, floor.least);
+    context.say(format!("note: --max-loss raises your minimum to {least}"));
+    floor.least
 }
 
 /// For a query that simulates a trade: prints its warnings, and adds them to the output. A refused one has no `deal`.

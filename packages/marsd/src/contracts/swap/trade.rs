@@ -1,7 +1,7 @@
 //! Sells and buys assets.
 
 use mars_client::route::Goal;
-use mars_client::trade::{Purpose, SwapQuote, WARN_LOSS};
+use mars_client::trade::{Limits, Purpose, Quote, SwapQuote, WARN_LOSS};
 use mars_types::AssetUnchecked;
 use mars_types::swap::SwapReceipt;
 
@@ -15,7 +15,6 @@ use crate::context::assets::amount_of_asset;
 use crate::contracts::price;
 use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::PriceArgs;
 use crate::output::Output;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
@@ -33,9 +32,15 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
     let (offer, chain) = (AssetUnchecked::from(&amount.asset), context.chain()?);
     let quote =
         quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128()), &args.routing).await?;
-    let (receipt, expected) = checked(context, &quote, &args.price).await?;
+    let receipt = receipt_or_refusal(quote.simulation.clone())?;
+    let mut limits = args.price.limits(Purpose::Direct);
+    limits.min_out = requested;
+    let (appraised, expected) = checked(context, &quote, &receipt, limits).await?;
     let terms = &args.terms;
-    let min_out = requested.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
+    let min_out = match requested {
+        Some(least) => price::strictest(context, least, &appraised, &limits),
+        None => terms.limits.slippage.below(receipt.ask.amount),
+    };
     let mut order = terms.order(context).await?;
     order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
     let message = order.sell(&offer, amount.value, quote.route, min_out)?;
@@ -51,10 +56,18 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let goal = Goal::Buy(target.value.u128());
     let quote =
         quote(context, &chain, &offer, &AssetUnchecked::from(&target.asset), goal, &args.routing).await?;
-    let (receipt, expected) = checked(context, &quote, &args.price).await?;
-    let terms = &args.terms;
-    let cost = receipt.offer.amount;
-    let max = requested.unwrap_or_else(|| terms.limits.slippage.above(cost));
+    let receipt = receipt_or_refusal(quote.simulation.clone())?;
+    let (terms, cost) = (&args.terms, receipt.offer.amount);
+    // Converts between a maximum input and the minimum output at the same price.
+    let inverse = |limit| cost.checked_multiply_ratio(target.value, limit).ok();
+    let mut limits = args.price.limits(Purpose::Direct);
+    limits.min_out = requested.and_then(inverse);
+    let (appraised, expected) = checked(context, &quote, &receipt, limits).await?;
+    let by_loss = limits.loss_floors(&appraised).pop().and_then(|floor| inverse(floor.least));
+    let max = match requested {
+        Some(most) => most.min(by_loss.unwrap_or(most)),
+        None => terms.limits.slippage.above(cost),
+    };
     let value = Funds::query(context, &terms.tx, &offer).await?.affordable(cost, max);
     let mut order = terms.order(context).await?;
     order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
@@ -63,19 +76,19 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     submit(context, chain, &terms.tx, draft).await
 }
 
-/// The swap's receipt and its preview, if its price is within the limits.
+/// The swap's appraisal and its preview, if its price is within the limits.
 async fn checked(
     context: &Context,
     swap: &SwapQuote,
-    args: &PriceArgs,
-) -> Result<(SwapReceipt, Output), Failure> {
-    let receipt = receipt_or_refusal(swap.simulation.clone())?;
+    receipt: &SwapReceipt,
+    limits: Limits,
+) -> Result<(Quote, Output), Failure> {
     let deal = swap.deal().ok_or_else(|| Failure::internal("the swap has no result"))?;
-    let quote = price::check(context, deal, args.limits(Purpose::Direct)).await?;
+    let quote = price::check(context, deal, limits).await?;
     let has_warned_of_impact = quote.loss() > WARN_LOSS && quote.distance <= Some(WARN_LOSS);
     if !has_warned_of_impact {
         context.say(format!("price impact: {}", points(quote.offer.impact)));
     }
-    let expected = swap_expected(context, &receipt, swap.price_impact)?;
-    Ok((receipt, price::with_loss(expected, Some(&quote))))
+    let expected = price::with_loss(swap_expected(context, receipt, swap.price_impact)?, Some(&quote));
+    Ok((quote, expected))
 }

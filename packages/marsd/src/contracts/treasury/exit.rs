@@ -25,10 +25,10 @@ pub async fn exit(context: &Context, args: Exit) -> Outcome {
 
 async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draft, Failure> {
     let usdm = of_token(context, amount, "usdm")?.value;
-    let (basket, receipt) = args.basket.simulate(context, None, Some(usdm)).await?;
+    let (mut basket, receipt) = args.basket.simulate(context, None, Some(usdm)).await?;
     let expected = match receipt {
         Some(receipt) => {
-            let quote = args.basket.check(context, &basket, &receipt).await?;
+            let quote = args.basket.check(context, &mut basket, &receipt).await?;
             let exit = ExpectedExit::query(context, receipt, quote).await?;
             Some(Output::new(json_of(&exit)?, expected_exit(context, &exit)?))
         }
@@ -42,10 +42,10 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
         Some(text) => Some(of_token(context, text, "usdm")?.value),
         None => None,
     };
-    let (basket, receipt) = args.basket.simulate(context, args.claim, amount).await?;
+    let (mut basket, receipt) = args.basket.simulate(context, args.claim, amount).await?;
     let expected = match &receipt {
         Some(receipt) => {
-            let quote = args.basket.check(context, &basket, receipt).await?;
+            let quote = args.basket.check(context, &mut basket, receipt).await?;
             Some(price::with_loss(
                 Output::new(json_of(receipt)?, basket_receipt(context, receipt)?),
                 Some(&quote),
@@ -81,13 +81,24 @@ fn draft_claim(
 }
 
 impl BasketArgs {
+    /// Applies `--max-loss` to the quote, and to minimums that the caller gave.
     async fn check(
         &self,
         context: &Context,
-        terms: &BasketTerms,
+        terms: &mut BasketTerms,
         receipt: &BasketReceipt,
     ) -> Result<Quote, Failure> {
-        price::check(context, Deal::exit(context.network()?, terms, receipt)?, self.loss.limits()).await
+        let limits = self.loss.limits();
+        let quote = price::check(context, Deal::exit(context.network()?, terms, receipt)?, limits).await?;
+        if !self.min_out.is_empty() {
+            for floor in limits.loss_floors(&quote) {
+                match terms.min_out.iter_mut().find(|own| own.asset == floor.asset) {
+                    Some(own) => own.least = own.least.max(floor.least),
+                    None => terms.min_out.push(floor),
+                }
+            }
+        }
+        Ok(quote)
     }
 
     /// Simulates the claim. Returns its terms and the expected receipt, from which minimums are derived

@@ -8,6 +8,7 @@ use mars_types::treasury::{
 use serde_json::json;
 
 use super::call::{expected, send, simulate};
+use super::warn;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::figures::{count, utc};
@@ -33,6 +34,9 @@ pub async fn settle(context: &Context, limit: u32, tx: &TxArgs) -> Outcome {
 
 pub async fn cancel(context: &Context, id: u64, tx: &TxArgs) -> Outcome {
     let receipt: Option<CancelReceipt> = simulate(context, tx, &QueryMsg::SimulateCancel { id }).await?;
+    if let Some(receipt) = receipt.as_ref().filter(|receipt| !receipt.fee.is_zero()) {
+        warn::of_cancelling(context, receipt).await;
+    }
     let expected = expected(receipt.as_ref(), |receipt| cancel_receipt(context, receipt))?;
     send(context, tx, &ExecuteMsg::Cancel { id }, expected, Box::new(cancelled)).await
 }

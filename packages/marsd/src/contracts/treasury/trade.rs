@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::network::Asset;
-use mars_client::trade::Deal;
+use mars_client::trade::{Deal, Quote};
 use mars_client::{Any, message};
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Refusal, RefusalCode, Simulation};
@@ -38,16 +38,15 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         deadline: Some(order.deadline),
     };
     let simulation: Simulation<MintReceipt> = trade.simulate(context, &query).await?;
-    let min_out = trade.min_out(requested, simulation.receipt.as_ref().map(|receipt| receipt.usdm));
-    let mint = order.mint(&(&amount.asset).into(), amount.value, min_out)?;
+    let mut min_out = trade.min_out(requested, simulation.receipt.as_ref().map(|receipt| receipt.usdm));
+    let mint = |min_out| order.mint(&(&amount.asset).into(), amount.value, min_out);
     if let Some(refusal) = simulation.refusal {
-        trade.show_message(context, &mint);
+        trade.show_message(context, &mint(min_out)?);
         return Err(Failure::would_refuse(refusal));
     }
     let expected = match &simulation.receipt {
         Some(receipt) => {
-            let quote =
-                price::check(context, Deal::mint(context.network()?, receipt)?, trade.loss.limits()).await?;
+            let quote = trade.check(context, Deal::mint(context.network()?, receipt)?, &mut min_out).await?;
             Some(price::with_loss(
                 Output::new(json_of(receipt)?, mint_receipt(context, receipt)?),
                 Some(&quote),
@@ -55,7 +54,7 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         }
         None => None,
     };
-    Ok(Draft { messages: vec![mint], expected, receipt: Box::new(minted) })
+    Ok(Draft { messages: vec![mint(min_out)?], expected, receipt: Box::new(minted) })
 }
 
 pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
@@ -88,18 +87,17 @@ async fn draft_redemption(
         true => Uint128::zero(),
         false => receipt.xms.multiply_ratio(amount.value, receipt.usdm),
     };
-    let min_out = trade.min_out(requested, simulation.receipt.as_ref().map(whole));
-    let redeem = order.redeem(amount.value, min_out, queue)?;
+    let mut min_out = trade.min_out(requested, simulation.receipt.as_ref().map(whole));
+    let redeem = |min_out| order.redeem(amount.value, min_out, queue);
     if let Some(refusal) = &simulation.refusal {
         let advice = budget_advice(context, amount.value, refusal).await?;
-        trade.show_message(context, &redeem);
+        trade.show_message(context, &redeem(min_out)?);
         return Err(Failure::WouldRefuse { refusal: Box::new(refusal.clone()), advice });
     }
     let expected = match &simulation.receipt {
         Some(receipt) => {
             let quote =
-                price::check(context, Deal::redemption(context.network()?, receipt)?, trade.loss.limits())
-                    .await?;
+                trade.check(context, Deal::redemption(context.network()?, receipt)?, &mut min_out).await?;
             warn::of_claim(context, receipt).await;
             Some(price::with_loss(
                 Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?),
@@ -108,7 +106,7 @@ async fn draft_redemption(
         }
         None => None,
     };
-    Ok(Draft { messages: vec![redeem], expected, receipt: Box::new(redeemed) })
+    Ok(Draft { messages: vec![redeem(min_out)?], expected, receipt: Box::new(redeemed) })
 }
 
 fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {
@@ -126,6 +124,15 @@ impl Trade {
             return Ok(Simulation { receipt: None, refusal: None });
         }
         ask(context, &context.chain()?, TREASURY, query).await
+    }
+
+    /// Applies `--max-loss` to the quote, and to a minimum that the caller gave.
+    async fn check(&self, context: &Context, deal: Deal, min_out: &mut Uint128) -> Result<Quote, Failure> {
+        let quote = price::check(context, deal, self.loss.limits()).await?;
+        if self.min_out.is_some() {
+            *min_out = price::strictest(context, *min_out, &quote, &self.loss.limits());
+        }
+        Ok(quote)
     }
 
     /// In a dry run, shows the message even if the contract would refuse it.

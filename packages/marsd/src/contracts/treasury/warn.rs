@@ -1,15 +1,20 @@
 //! Tells a holder why a redemption pays little, or late. A query that fails never stops it.
 
 use mars_client::chain::Chain;
+use mars_client::trade::{Deal, appraise};
 use mars_client::warnings::redemption_lags;
-use mars_types::AssetUnchecked;
 use mars_types::oracle::{self, MarketResponse};
-use mars_types::treasury::{EpochResponse, QueryMsg, Queue, RedeemReceipt};
+use mars_types::treasury::{
+    BasketReceipt, BasketTerms, CancelReceipt, EpochResponse, QueryMsg, Queue, RedeemReceipt,
+};
+use mars_types::{AssetUnchecked, Simulation};
 
 use crate::context::names::{ORACLE, TREASURY};
 use crate::context::{Context, ask};
+use crate::contracts::price::show::{amounts, dollars};
 use crate::failure::Failure;
 use crate::output::figures::{count, decimal};
+use crate::output::units::token;
 
 /// Explains a redemption's loss after XMS has fallen.
 pub async fn of_redemption(context: &Context, chain: &Chain) {
@@ -32,6 +37,34 @@ pub async fn of_claim(context: &Context, receipt: &RedeemReceipt) {
             count(days, "day")
         ));
     }
+}
+
+/// Puts the fee for cancelling a claim beside the cost of exiting with it.
+pub async fn of_cancelling(context: &Context, receipt: &CancelReceipt) {
+    if let Ok(note) = exit_instead(context, receipt).await {
+        context.say(note);
+    }
+}
+
+async fn exit_instead(
+    context: &Context,
+    &CancelReceipt { id, fee, .. }: &CancelReceipt,
+) -> Result<String, Failure> {
+    let (chain, network) = (context.chain()?, context.network()?);
+    let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: u32::MAX.into(), recipient: None };
+    let query = QueryMsg::SimulateClaimBasket { id: Some(id), amount: None, basket: basket.clone() };
+    let simulation: Simulation<BasketReceipt> = ask(context, &chain, TREASURY, &query).await?;
+    let Deal { pays, offer, .. } =
+        Deal::exit(network, &basket, &simulation.result().map_err(Failure::would_refuse)?)?;
+    let exit = appraise(&chain, network, &pays, offer).await?;
+    let worth = exit.gets_value.filter(|_| exit.unpriced.is_empty() && exit.stale.is_empty());
+    let cost = worth.map(|worth| format!("costs {} and ", dollars(Some(pays.amount.saturating_sub(worth)))));
+    Ok(format!(
+        "note: cancelling costs {}; exiting {}pays {}: marsd tx treasury claim-basket --claim {id}",
+        token(context, "usdm", fee)?,
+        cost.unwrap_or_default(),
+        amounts(context, &exit.offer.gets)
+    ))
 }
 
 async fn days_to_pay(context: &Context, receipt: &RedeemReceipt) -> Result<u64, Failure> {

@@ -19,11 +19,18 @@ pub fn clients_show_the_daily_limit(mars: &Protocol) {
     );
     let refusal = mars.home.error(6, &["tx", "treasury", "redeem", "60000USDM", "--from", "minter"]);
     assert!(refusal["hint"].as_str().unwrap().starts_with("at most 25,075.2"), "{refusal}");
+    let trade = |amount| mars.home.error(6, &["tx", "trade", amount, "XMS", "--from", "minter"]).to_string();
+    let never = trade("30000USDM");
+    assert!(never.contains("waiting does not help, because the limit refills only to 25,075.2"), "{never}");
     assert_says(
         mars,
         "tx treasury redeem 60000USDM --queue --from minter",
         "warning: at today's limits, the claim waits at least 1 day",
     );
+    assert!(!trade("25000USDM").contains("waiting does not help"));
+    for cost in ["cancelling costs 104.77", "exiting costs 17.46"] {
+        assert_says(mars, "tx treasury cancel 0 --from minter --dry-run", cost);
+    }
     let available =
         || units(&mars.run("query treasury reserve-limits")["limits"]["per_day"]["level"]) / 1_000_000;
     assert!(available() < 5);
