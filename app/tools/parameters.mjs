@@ -46,7 +46,6 @@ const UNIT_NAMES = {
   lp: "LP base units",
   "of:asset": "base units",
   "of:token": "base units",
-  Decimal: "USD",
   whole_usd: "USD",
   whole_xms: "XMS",
   AssetBase: "asset",

@@ -72,6 +72,7 @@ func open(
 	))
 	app.SetAnteHandler(inOrder(
 		n.afterRestart,
+		n.simulateAsGovernance,
 		n.weighAsSigned,
 		n.queue.admit, // which runs the checks above
 		n.gasPrice.noteFee,

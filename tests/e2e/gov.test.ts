@@ -142,7 +142,7 @@ describe("the MarsDAO", () => {
     const template = /^```toml\n(.*?)^```$/ms.exec(page)?.[1] ?? assert.fail("the page has no proposal");
     const reporter = chain.address("guardian");
     const before = await chain.tokens(reporter, protocol.xms);
-    await pass(await propose(template.replace("AMOUNT", "1000000000").replace("ADDRESS", reporter)));
+    await pass(await propose(template.replace("AMOUNT", "1000XMS").replace("ADDRESS", reporter)));
     assert.equal(await chain.tokens(reporter, protocol.xms), before + 1_000_000_000n);
   });
 

@@ -8,9 +8,9 @@ use cosmrs::proto::cosmos::gov::v1 as gov;
 use prost::Message;
 
 use crate::chain::{Chain, first_page, next_page};
-use crate::{Kind, Result, message};
+use crate::{Error, Kind, Result, message};
 
-/// An open proposal.
+/// A proposal to the chain.
 #[derive(Clone, PartialEq, Message)]
 #[non_exhaustive]
 pub struct Proposal {
@@ -18,14 +18,23 @@ pub struct Proposal {
     pub id: u64,
     #[prost(message, repeated, tag = "2")]
     pub messages: Vec<Any>,
+    #[prost(enumeration = "gov::ProposalStatus", tag = "3")]
+    pub status: i32,
     #[prost(message, optional, tag = "9")]
     voting_end_time: Option<Timestamp>,
     /// The chain stores texts that are not UTF-8. As a string, one of them would make the whole list unreadable.
     #[prost(bytes = "vec", tag = "11")]
     title: Vec<u8>,
+    #[prost(bool, tag = "14")]
+    pub expedited: bool,
 }
 
 impl Proposal {
+    /// One that has not been submitted.
+    pub fn draft(messages: Vec<Any>, expedited: bool) -> Self {
+        Self { messages, expedited, ..Self::default() }
+    }
+
     /// When the vote ends, in seconds since 1970.
     pub fn ends(&self) -> u64 {
         self.voting_end_time.and_then(|time| u64::try_from(time.seconds).ok()).unwrap_or(0)
@@ -56,7 +65,31 @@ struct Page {
     pagination: Option<PageResponse>,
 }
 
+#[derive(Clone, PartialEq, Message)]
+struct One {
+    #[prost(message, optional, tag = "1")]
+    proposal: Option<Proposal>,
+}
+
 impl Chain {
+    /// Queries a proposal in any state.
+    pub async fn proposal(&self, proposal_id: u64) -> Result<Proposal> {
+        let One { proposal } =
+            self.query("/cosmos.gov.v1.Query/Proposal", &gov::QueryProposalRequest { proposal_id }).await?;
+        proposal.ok_or_else(|| Error::NotFound(format!("the chain has no proposal {proposal_id}")))
+    }
+
+    /// How many seconds a vote lasts.
+    pub async fn voting_period(&self, expedited: bool) -> Result<u64> {
+        let request = gov::QueryParamsRequest { params_type: "voting".into() };
+        let gov::QueryParamsResponse { params, .. } =
+            self.query("/cosmos.gov.v1.Query/Params", &request).await?;
+        let period =
+            params.and_then(|it| if expedited { it.expedited_voting_period } else { it.voting_period });
+        let seconds = period.and_then(|period| u64::try_from(period.seconds).ok());
+        seconds.ok_or_else(|| Error::NotFound("the chain has no voting period".into()))
+    }
+
     /// Queries the proposals that are being voted on.
     pub async fn open_proposals(&self) -> Result<Vec<Proposal>> {
         let (mut proposals, mut pagination) = (Vec::new(), first_page());

@@ -75,7 +75,7 @@ impl Refused {
     }
 
     /// Whether a message failed, and not the checks of fee and signatures that come first.
-    pub(crate) fn is_of_a_message(&self) -> bool {
+    pub fn is_of_a_message(&self) -> bool {
         self.log.contains("failed to execute message")
     }
 

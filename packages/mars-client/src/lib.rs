@@ -39,6 +39,7 @@ pub mod pauses;
 pub mod pools;
 pub mod proposal;
 pub mod queue;
+pub mod reserve_risk;
 mod response;
 pub mod route;
 pub mod rpc;
@@ -48,6 +49,7 @@ pub mod text;
 pub mod trade;
 mod transport;
 pub mod tx;
+pub mod units;
 mod validators;
 pub mod value;
 #[cfg(test)]

@@ -65,6 +65,11 @@ fn unlisted_messages_are_heavy() {
 }
 
 #[test]
+fn a_light_proposal_can_only_lower_a_debt_cap() {
+    assert_eq!(Vec::from_iter(light(Role::FixedIncome)), ["lower_cap", "pause", "unpause", "update_params"]);
+}
+
+#[test]
 fn every_light_message_exists() {
     for (role, contract) in [
         (Role::Treasury, "mars-treasury"),

@@ -19,21 +19,34 @@ impl Chain {
     pub(crate) async fn blocks_within(&self, status: &Status, time: Duration) -> u64 {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs();
         let lag = Duration::from_secs(now.saturating_sub(status.block_time));
+        blocks(&self.recent_times().await, time.saturating_add(lag))
+    }
+
+    /// The height that the chain will have at `time`, in seconds since 1970, if it keeps its pace.
+    pub async fn height_at(&self, status: &Status, time: u64) -> u64 {
+        let ahead = Duration::from_secs(time.saturating_sub(status.block_time));
+        status.height.saturating_add(at_pace(&self.recent_times().await, ahead))
+    }
+
+    async fn recent_times(&self) -> Vec<Time> {
         let recent = self.call::<Blockchain>("blockchain", json!({})).await;
         let metas = recent.map(|recent| recent.block_metas).unwrap_or_default();
-        let times: Vec<Time> = metas.iter().map(|meta| meta.header.time).collect();
-        blocks(&times, time.saturating_add(lag))
+        metas.iter().map(|meta| meta.header.time).collect()
     }
 }
 
-/// `times` are those of the latest blocks, newest first. The median of their intervals ignores a halt.
 fn blocks(times: &[Time], time: Duration) -> u64 {
+    at_pace(times, time).clamp(MIN_BLOCKS, MAX_BLOCKS)
+}
+
+/// `times` are those of the latest blocks, newest first. The median of their intervals ignores a halt.
+fn at_pace(times: &[Time], time: Duration) -> u64 {
     let pairs = times.iter().zip(times.iter().skip(1));
     let mut intervals: Vec<Duration> = pairs.filter_map(|(new, old)| new.duration_since(*old).ok()).collect();
     intervals.sort_unstable();
     let interval = intervals.get(intervals.len() / 2).unwrap_or(&DEFAULT_INTERVAL);
     let count = time.as_millis().div_ceil(interval.as_millis().max(1));
-    u64::try_from(count).unwrap_or(MAX_BLOCKS).clamp(MIN_BLOCKS, MAX_BLOCKS)
+    u64::try_from(count).unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]

@@ -1,7 +1,9 @@
 //! Proposals of the MarsDAO: parses proposal files, converts them to messages and simulates these as the DAO.
 
 mod params;
+mod quantity;
 mod simulation;
+mod units;
 
 use std::path::Path;
 
@@ -13,13 +15,16 @@ use serde_json::Value;
 
 pub use params::current_params;
 pub use simulation::{DryRun, Simulated, dry_run};
+pub use units::Units;
 
 use crate::amount::Amount;
+use crate::decode::{self, Form};
 use crate::network::Asset;
 use crate::substitution::substitute_all;
 use crate::{Error, Result, document, hyperlane, text};
 
-/// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key.
+/// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key, and
+/// numbers can have units, like `"100000XMS"`, `"7d"` and `"0.5%"`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Proposal {
@@ -92,17 +97,30 @@ impl Proposal {
 
     /// The messages to submit.
     pub fn messages(&self, names: &Names<'_>, assets: &[Asset]) -> Result<Vec<CosmosMsg>> {
-        self.messages.iter().map(|action| action.message(names, assets)).collect()
+        self.encode(&Units::new(names, assets))
+    }
+
+    fn encode(&self, units: &Units<'_>) -> Result<Vec<CosmosMsg>> {
+        let message = |(number, action): (u64, &Action)| {
+            action.message(units).map_err(|error| match error {
+                Error::Usage(reason) => Error::Usage(format!("message {number}: {reason}")),
+                other => other,
+            })
+        };
+        (1..).zip(&self.messages).map(message).collect()
     }
 }
 
 impl Action {
-    fn message(&self, names: &Names<'_>, assets: &[Asset]) -> Result<CosmosMsg> {
+    fn message(&self, units: &Units<'_>) -> Result<CosmosMsg> {
+        let Units { names, assets, .. } = *units;
+        let read =
+            |contract: &str, form, msg: &Value| units.read(contract, form, &substitute_all(msg, names)?);
         let json =
             |msg: &Value| Ok::<_, Error>(Binary::from(substitute_all(msg, names)?.to_string().into_bytes()));
         Ok(match self {
             Self::Execute { contract, msg, funds } => {
-                let (contract_addr, mut msg) = (names(contract)?, msg.clone());
+                let (contract_addr, mut msg) = (names(contract)?, read(contract, Form::Execute, msg)?);
                 if let Some(terms) = msg.get_mut("set_route")
                     && names(hyperlane::KEY).is_ok_and(|address| address == contract_addr)
                 {
@@ -118,6 +136,7 @@ impl Action {
             }
             Self::Send { to, amount, msg } => {
                 let amount_of = Amount::parse(amount, assets)?;
+                let msg = msg.as_ref().map(|msg| read(to, Form::Hook, msg)).transpose()?;
                 let to = names(to)?;
                 match (amount_of.asset.cw20_address(), msg) {
                     (None, None) => BankMsg::Send { to_address: to, amount: coins(amount, assets)? }.into(),
@@ -130,7 +149,7 @@ impl Action {
                         let amount = amount_of.value;
                         let send = match msg {
                             None => Cw20ExecuteMsg::Transfer { recipient: to, amount },
-                            Some(msg) => Cw20ExecuteMsg::Send { contract: to, amount, msg: json(msg)? },
+                            Some(msg) => Cw20ExecuteMsg::Send { contract: to, amount, msg: json(&msg)? },
                         };
                         WasmMsg::Execute { contract_addr: token.into(), msg: binary(&send)?, funds: vec![] }
                             .into()
@@ -142,9 +161,15 @@ impl Action {
                     .into()
             }
             Self::PatchParams { contract, params, baseline } => {
-                let params = params::edited(contract, params, baseline.as_deref())?;
-                let params = governance::ParamValue::deserialize(params)
-                    .map_err(|error| Error::Usage(format!("the parameters of {contract}: {error}")))?;
+                let params = params::edited(units, contract, params, baseline.as_deref())?;
+                let params = governance::ParamValue::deserialize(&params).map_err(|error| {
+                    let reason =
+                        units.contract(contract).and_then(|kind| decode::patch(kind, &params).message.err());
+                    Error::Usage(format!(
+                        "the parameters of {contract}: {}",
+                        reason.unwrap_or(error.to_string())
+                    ))
+                })?;
                 let patch = governance::ExecuteMsg::PatchParams { contract: names(contract)?, params };
                 WasmMsg::Execute { contract_addr: names("governance")?, msg: binary(&patch)?, funds: vec![] }
                     .into()
@@ -241,202 +266,4 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
 ];
 
 #[cfg(test)]
-mod tests {
-    use std::fs;
-
-    use mars_types::{airdrop, genesis, incentives, membership, vesting};
-    use serde_json::json;
-
-    use super::*;
-
-    fn names(name: &str) -> Result<String> {
-        Ok(format!("mars1{name}"))
-    }
-
-    fn assets() -> Vec<Asset> {
-        vec![Asset::native("uusdc", "USDC", 6), Asset::cw20("mars1xms", "XMS", 6)]
-    }
-
-    fn messages(text: &str) -> Result<Vec<CosmosMsg>> {
-        toml::from_str::<Proposal>(text).unwrap().messages(&names, &assets())
-    }
-
-    #[test]
-    fn templates_are_valid_proposals() {
-        for (kind, text) in TEMPLATES {
-            let messages = messages(text);
-            assert!(messages.is_ok(), "{kind}: {messages:?}");
-            assert_eq!(messages.unwrap().is_empty(), *kind == "text");
-        }
-    }
-
-    #[test]
-    fn names_are_resolved_and_tokens_are_sent_with_a_message() {
-        let (_, text) = TEMPLATES.iter().find(|(kind, _)| *kind == "send").unwrap();
-        let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = &messages(text).unwrap()[0] else {
-            panic!("a call");
-        };
-        assert_eq!(contract_addr, "mars1xms");
-        let sent: Cw20ExecuteMsg = cosmwasm_std::from_json(msg).unwrap();
-        let Cw20ExecuteMsg::Send { contract, amount, msg } = sent else { panic!("a send") };
-        assert_eq!((contract.as_str(), amount.u128()), ("mars1staking", 1_000_000_000));
-        assert_eq!(msg.as_slice(), br#"{"fund_emission":{}}"#);
-
-        let (_, text) = TEMPLATES.iter().find(|(kind, _)| *kind == "spend").unwrap();
-        let CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) = &messages(text).unwrap()[0] else {
-            panic!("a call");
-        };
-        let msg: Value = serde_json::from_slice(msg).unwrap();
-        assert_eq!(msg, json!({"withdraw_reserve": {"amount": "1000000", "recipient": "mars1voter"}}));
-    }
-
-    #[test]
-    fn templates_have_valid_messages() {
-        let messages_of = |kind: &str| -> Vec<(String, Binary)> {
-            let (_, text) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();
-            let message = |message: CosmosMsg| {
-                let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else {
-                    panic!("a call");
-                };
-                match cosmwasm_std::from_json(&msg) {
-                    Ok(Cw20ExecuteMsg::Send { contract, msg, .. }) => (contract, msg),
-                    _ => (contract_addr, msg),
-                }
-            };
-            messages(text).unwrap().into_iter().map(message).collect()
-        };
-        let vesting = messages_of("vesting");
-        assert!(cosmwasm_std::from_json::<vesting::Cw20HookMsg>(&vesting[0].1).is_ok());
-        assert!(cosmwasm_std::from_json::<vesting::ExecuteMsg>(&vesting[1].1).is_ok());
-        assert!(cosmwasm_std::from_json::<airdrop::Cw20HookMsg>(&messages_of("airdrop")[0].1).is_ok());
-        assert!(cosmwasm_std::from_json::<airdrop::Cw20HookMsg>(&messages_of("airdrop-fund")[0].1).is_ok());
-        assert!(cosmwasm_std::from_json::<airdrop::ExecuteMsg>(&messages_of("airdrop-cancel")[0].1).is_ok());
-        let recover = messages_of("incentives-recover");
-        assert!(cosmwasm_std::from_json::<incentives::ExecuteMsg>(&recover[0].1).is_ok());
-        let incentives = messages_of("incentives");
-        assert!(cosmwasm_std::from_json::<incentives::ExecuteMsg>(&incentives[0].1).is_ok());
-        for (_, hook) in &incentives[1..3] {
-            assert!(cosmwasm_std::from_json::<incentives::Cw20HookMsg>(hook).is_ok());
-        }
-        for (_, msg) in &incentives[3..] {
-            assert!(cosmwasm_std::from_json::<mars_types::swap::ExecuteMsg>(msg).is_ok());
-        }
-        assert!(cosmwasm_std::from_json::<treasury::ExecuteMsg>(&messages_of("surplus")[0].1).is_ok());
-        let launch = messages_of("launch");
-        assert!(cosmwasm_std::from_json::<treasury::ExecuteMsg>(&launch[0].1).is_ok());
-        assert!(cosmwasm_std::from_json::<vesting::ExecuteMsg>(&launch[1].1).is_ok());
-        assert!(cosmwasm_std::from_json::<genesis::Cw20HookMsg>(&launch[2].1).is_ok());
-        let membership::ExecuteMsg::CreateDrop { drop } =
-            cosmwasm_std::from_json(&messages_of("drop")[0].1).unwrap()
-        else {
-            panic!("a drop");
-        };
-        assert_eq!(drop.check(1_800_000_000), Ok(()));
-    }
-
-    #[test]
-    fn the_dao_creates_and_owns_a_delegator() {
-        let (_, text) = TEMPLATES.iter().find(|(kind, _)| *kind == "delegator").unwrap();
-        let CosmosMsg::Wasm(WasmMsg::Instantiate { admin, msg, .. }) = &messages(text).unwrap()[0] else {
-            panic!("a new contract");
-        };
-        let msg: mars_types::delegator::InstantiateMsg = cosmwasm_std::from_json(msg).unwrap();
-        assert_eq!((admin.as_deref(), msg.owner.as_str()), (Some("mars1governance"), "mars1governance"));
-    }
-
-    #[test]
-    fn treasury_calls_another_dao() {
-        let (_, text) = TEMPLATES.iter().find(|(kind, _)| *kind == "vote").unwrap();
-        let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = &messages(text).unwrap()[0]
-        else {
-            panic!("a call");
-        };
-        assert_eq!((contract_addr.as_str(), funds.as_slice()), ("mars1treasury", &[][..]));
-        let call: treasury::ExecuteMsg = cosmwasm_std::from_json(msg).unwrap();
-        let treasury::ExecuteMsg::CallDao { contract, msg } = call else { panic!("a call of another DAO") };
-        assert_eq!(contract, "mars1mars1address-of-the-other-dao");
-        assert_eq!(msg.as_slice(), br#"{"vote":{"choice":"for","proposal":1}}"#);
-    }
-
-    #[test]
-    fn coins_are_sent_without_a_message() {
-        let text = "title = 't'\ndescription = 'd'\n[[messages]]\nsend = { to = 'voter', amount = '5USDC' }";
-        let sent: CosmosMsg = BankMsg::Send {
-            to_address: "mars1voter".into(),
-            amount: cosmwasm_std::coins(5_000_000, "uusdc"),
-        }
-        .into();
-        assert_eq!(messages(text).unwrap(), [sent]);
-        let with = text.replace("'5USDC'", "'5USDC', msg = { x = 1 }");
-        assert!(messages(&with).is_err());
-    }
-
-    #[test]
-    fn the_coin_of_a_token_is_attached_by_its_id() {
-        let attached = coins("5native:uxms, 7native:uusdc", &assets()).unwrap();
-        assert_eq!(attached, [cosmwasm_std::coin(5, "uxms"), cosmwasm_std::coin(7, "uusdc")]);
-        assert!(coins("5XMS", &assets()).is_err());
-    }
-
-    #[test]
-    fn saved_proposals_can_be_loaded() {
-        let text = |text: &str| text.to_string();
-        let written = Proposal {
-            title: text("Changes"),
-            description: text("So that:\n\n- \"treasury\": at most 5 BTC"),
-            messages: vec![
-                Action::Execute {
-                    contract: text("treasury"),
-                    msg: json!({"update_asset": {"asset": {"native": "sats"}, "cap": "5", "list": [{"a": 1}, 2]}}),
-                    funds: None,
-                },
-                Action::Migrate { contract: text("oracle"), code_id: 7, msg: json!({}) },
-                Action::Send { to: text("staking"), amount: text("5XMS"), msg: None },
-                Action::SetAdmin { contract: text("oracle"), admin: text("mars1a") },
-            ],
-        };
-        let folder = tempfile::tempdir().unwrap();
-        let path = folder.path().join("p.toml");
-        fs::write(&path, written.to_toml().unwrap()).unwrap();
-        assert_eq!(Proposal::load(&path).unwrap(), written);
-        let null =
-            Action::Execute { contract: text("x"), msg: json!({"a": {"guardian": null}}), funds: None };
-        fs::write(&path, Proposal { messages: vec![null], ..written }.to_toml().unwrap()).unwrap();
-        let read = Proposal::load(&path).unwrap().messages.remove(0);
-        assert!(matches!(read, Action::Execute { msg, .. } if msg == json!({"a": {}})));
-    }
-
-    #[test]
-    fn encoding_and_line_endings_do_not_matter() {
-        let folder = tempfile::tempdir().unwrap();
-        let load = |name: &str, bytes: &[u8]| {
-            let path = folder.path().join(name);
-            fs::write(&path, bytes).unwrap();
-            Proposal::load(&path).unwrap()
-        };
-        let toml = "title = \"A well\"\ndescription = \"\"\"\nFor the\nvillage.\"\"\"\n";
-        let expected = load("p.toml", toml.as_bytes());
-        assert_eq!(expected.description, "For the\nvillage.");
-        assert_eq!(load("windows.txt", toml.replace('\n', "\r\n").as_bytes()), expected);
-        let json = "\u{feff}{\"title\": \"A well\", \"description\": \"For the\\r\\nvillage.\"}";
-        for name in ["p.json", "P.JSON", "p.txt"] {
-            assert_eq!(load(name, json.as_bytes()), expected, "{name}");
-        }
-    }
-
-    #[test]
-    fn errors_name_the_mistake() {
-        let folder = tempfile::tempdir().unwrap();
-        let refused = |name: &str, text: &str| {
-            let file = folder.path().join(name);
-            fs::write(&file, text).unwrap();
-            Proposal::load(&file).map(|_| ()).unwrap_err().to_string()
-        };
-        assert!(refused("a.toml", "title = 't'\ndescripton = 'd'").contains("descripton"));
-        assert!(
-            refused("a.json", r#"{"title": "t", "description": "d", "messages": [{"burn": {}}]}"#)
-                .contains("burn")
-        );
-        assert!(Proposal::load(&folder.path().join("none.toml")).is_err());
-    }
-}
+mod tests;

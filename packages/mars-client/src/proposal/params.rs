@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::CosmosMsg;
 use mars_types::governance::{QueryMsg, TimelockResponse};
+use mars_types::{Contract, delegator};
 use serde_json::{Value, json};
 
-use super::{Action, Names, Proposal};
+use super::{Action, Names, Proposal, Units};
 use crate::chain::Chain;
+use crate::decode::Form;
 use crate::network::Asset;
 use crate::{Error, Result, decode};
 
@@ -18,11 +20,17 @@ pub async fn current_params(chain: &Chain, contract: &str) -> Result<Value> {
 }
 
 /// The parameters that differ from the baseline, or all of them if there is none.
-pub(super) fn edited(contract: &str, params: &Value, baseline: Option<&str>) -> Result<Value> {
-    let Some(baseline) = baseline else { return Ok(params.clone()) };
+pub(super) fn edited(
+    units: &Units<'_>,
+    contract: &str,
+    params: &Value,
+    baseline: Option<&str>,
+) -> Result<Value> {
+    let params = units.read(contract, Form::Params, params)?;
+    let Some(baseline) = baseline else { return Ok(params) };
     let baseline = crate::json::parse(baseline)
         .map_err(|error| Error::Usage(format!("the baseline of {contract}: {error}")))?;
-    changes(params, &baseline).ok_or_else(|| {
+    changes(&params, &baseline).ok_or_else(|| {
         Error::Usage(format!(
             "no parameter of {contract} has been edited, so the proposal would change nothing"
         ))
@@ -38,29 +46,43 @@ impl Proposal {
         names: &Names<'_>,
         assets: &[Asset],
     ) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>)> {
-        let messages = self.messages(names, assets)?;
+        let units = self.units(chain, names, assets).await?;
+        let messages = self.encode(&units)?;
         let query = QueryMsg::Timelock { messages: messages.clone() };
         match chain.smart_if_known(&names("governance")?, &query).await {
             Ok(Some(timelock)) => Ok((messages, Some(timelock))),
-            Ok(None) => {
-                Ok((self.clone().without_patches(chain, names).await?.messages(names, assets)?, None))
-            }
+            Ok(None) => Ok((self.clone().without_patches(chain, &units).await?.encode(&units)?, None)),
             // Simulating the messages gives a more useful error.
             Err(Error::Rejected(_)) => Ok((messages, None)),
             Err(error) => Err(error),
         }
     }
 
-    async fn without_patches(mut self, chain: &Chain, names: &Names<'_>) -> Result<Self> {
+    /// Asks the delegators in the messages what they stake. One that does not answer only takes base units.
+    async fn units<'a>(&self, chain: &Chain, names: &'a Names<'a>, assets: &'a [Asset]) -> Result<Units<'a>> {
+        let mut units = Units::new(names, assets);
+        for action in &self.messages {
+            if let Action::Execute { contract, .. } = action
+                && units.contract(contract) == Some(Contract::Delegator)
+                && let Ok(delegator::ConfigResponse { asset, .. }) =
+                    chain.smart(&names(contract)?, &delegator::QueryMsg::Config {}).await
+            {
+                units.staked.insert(contract.clone(), asset.into());
+            }
+        }
+        Ok(units)
+    }
+
+    async fn without_patches(mut self, chain: &Chain, units: &Units<'_>) -> Result<Self> {
         let mut earlier = BTreeMap::new();
         for action in &mut self.messages {
             let Action::PatchParams { contract, params, baseline } = action else { continue };
-            let address = names(contract)?;
+            let address = (units.names)(contract)?;
             let before = match earlier.remove(&address) {
                 Some(params) => params,
                 None => current_params(chain, &address).await?,
             };
-            let after = decode::patched(&before, &edited(contract, params, baseline.as_deref())?)
+            let after = decode::patched(&before, &edited(units, contract, params, baseline.as_deref())?)
                 .map_err(|error| Error::Usage(format!("the parameters of {contract}: {error}")))?;
             let msg = json!({"update_params": {"params": after}});
             *action = Action::Execute { contract: contract.clone(), msg, funds: None };
@@ -95,10 +117,11 @@ mod tests {
 
     #[test]
     fn only_a_baseline_leaves_values_out() {
+        let units = Units::new(&|name| Ok(name.into()), &[]);
         let params = json!({"a": 1, "b": 2});
-        assert_eq!(edited("c", &params, None).unwrap(), params);
-        assert_eq!(edited("c", &params, Some(r#"{"a":1,"b":1}"#)).unwrap(), json!({"b": 2}));
-        let unedited = edited("c", &params, Some(&params.to_string())).unwrap_err();
+        assert_eq!(edited(&units, "c", &params, None).unwrap(), params);
+        assert_eq!(edited(&units, "c", &params, Some(r#"{"a":1,"b":1}"#)).unwrap(), json!({"b": 2}));
+        let unedited = edited(&units, "c", &params, Some(&params.to_string())).unwrap_err();
         assert!(unedited.to_string().contains("would change nothing"));
     }
 }

@@ -24,7 +24,7 @@ use crate::cosmos::{status, wasm};
 use crate::failure::{Outcome, explain};
 use crate::local::{app, dev, start, up};
 use crate::operate::{deploy, doctor, keeper, mars_chain, network};
-use crate::output::{OutputFormat, Style};
+use crate::output::{Output, OutputFormat, Style};
 
 pub const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Yellow.on_default().bold())
@@ -182,6 +182,8 @@ pub enum Command {
     Completions(completions::Completions),
     /// Write manual pages, one per command
     Man(man::Man),
+    /// Print the version
+    Version,
 }
 
 /// Runs the command, and leaves its context in `used`, for explaining a failure.
@@ -209,5 +211,6 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Explain(explain) => explain.run(),
         Command::Completions(completions) => completions.run(),
         Command::Man(man) => man.run(),
+        Command::Version => Ok(Output::plain(env!("CARGO_PKG_VERSION"))),
     }
 }

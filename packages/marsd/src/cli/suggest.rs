@@ -5,6 +5,32 @@ use clap::error::{ContextKind, ContextValue, Error};
 
 use super::STYLES;
 
+/// Commands of other Cosmos programs, and what to use instead. `marschaind` has the chain's own modules.
+const FROM_COSMOS: &[(&str, &[&str])] = &[
+    ("marsd init", &["marsd up", "marschaind init"]),
+    ("marsd config", &["marsd network --help"]),
+    ("marsd comet", &["marschaind comet"]),
+    ("marsd tendermint", &["marschaind comet"]),
+    ("marsd tx sign", &["marschaind tx sign"]),
+    ("marsd tx multisign", &["marschaind tx multisign"]),
+    ("marsd tx ibc-transfer", &["marsd tx ibc transfer"]),
+    ("marsd tx distribution", &["marsd tx staking claim", "marschaind tx distribution"]),
+    ("marsd tx slashing", &["marschaind tx slashing"]),
+    ("marsd tx upgrade", &["marschaind tx upgrade"]),
+    ("marsd tx gov deposit", &["marschaind tx gov deposit"]),
+    ("marsd tx gov submit-legacy-proposal", &["marsd tx gov propose"]),
+    ("marsd tx gov weighted-vote", &["marsd tx gov vote"]),
+    ("marsd tx staking unbond", &["marsd tx staking unstake", "marschaind tx staking unbond"]),
+    ("marsd tx staking redelegate", &["marschaind tx staking redelegate"]),
+    ("marsd tx staking create-validator", &["marschaind tx staking create-validator"]),
+    ("marsd query distribution", &["marsd query account", "marschaind query distribution"]),
+    ("marsd query upgrade", &["marschaind query upgrade"]),
+    ("marsd query gov deposits", &["marschaind query gov deposits"]),
+    ("marsd query staking delegations", &["marsd query account", "marschaind query staking delegations"]),
+    ("marsd query staking params", &["marsd query staking config"]),
+    ("marsd query staking validators", &["marschaind query staking validators"]),
+];
+
 /// A command with the words that run it.
 struct Located<'a> {
     path: String,
@@ -33,6 +59,10 @@ fn candidates(root: &Command, usage: &str, word: &str) -> Vec<String> {
     let root = Located { path: root.get_name().into(), command: root };
     let everywhere = root.descendants();
     let group = usage.split_whitespace().fold(root, |group, name| group.child(name).unwrap_or(group));
+    let typed = format!("{} {word}", group.path);
+    if let Some((_, instead)) = FROM_COSMOS.iter().find(|(command, _)| *command == typed) {
+        return instead.iter().map(ToString::to_string).collect();
+    }
     let (children, below) = (group.children().collect(), group.descendants());
 
     let is_word = |text: &str| text.trim_end_matches('s').eq_ignore_ascii_case(word.trim_end_matches('s'));

@@ -40,7 +40,7 @@ pub enum Tx {
     #[command(subcommand)]
     Collector(collector::tx::Collector),
     /// Submit, vote on and execute MarsDAO proposals
-    #[command(subcommand)]
+    #[command(subcommand, after_help = gov::args::EXAMPLE)]
     Gov(gov::args::Gov),
     /// Swap, provide liquidity, and manage the pools
     #[command(subcommand)]

@@ -1,18 +1,21 @@
 //! Puts messages into words, without querying the chain.
 
 use std::collections::BTreeMap;
-use std::mem;
+use std::{iter, mem};
 
 use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
 use mars_client::decode::{self, Decoded};
+use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
 use mars_types::Contract;
 use mars_types::hyperlane::RouteTerms;
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use super::changes::{self, Change};
 use super::parameters::{Parameter, without_indexes};
+use super::settings::{Replaced, merge};
 use super::text::{quoted, raw};
-use super::values::{all_params, coins, leaves, leaves_in, word};
+use super::values::{NONE, all_params, coins, leaves, leaves_in, word};
 use super::{Description, Facts, Settings, omitted, routes};
 use crate::context::Context;
 use crate::context::names::{HYPERLANE, INCENTIVES};
@@ -53,26 +56,55 @@ impl Writer<'_> {
                 self.code(*code_id),
                 with(funds),
                 quoted(label),
-                admin.as_deref().map_or(super::values::NONE.into(), name),
+                admin.as_deref().map_or(NONE.into(), name),
                 undecoded(msg)
             ),
             CosmosMsg::Wasm(WasmMsg::Migrate { contract_addr, new_code_id, msg }) => {
                 self.facts.migrated.insert(canonical(contract_addr));
+                let old = self.info(contract_addr).map(|info| mem::replace(&mut info.code_id, *new_code_id));
+                let change = old.map(|old| format!(", code: {old} → {new_code_id}")).unwrap_or_default();
                 format!(
-                    "{} is migrated to {} with {}",
+                    "{} is migrated to {} with {}{change}",
                     name(contract_addr),
                     self.code(*new_code_id),
                     undecoded(msg)
                 )
             }
             CosmosMsg::Wasm(WasmMsg::UpdateAdmin { contract_addr, admin }) => {
-                format!("{} becomes the admin of {}", name(admin), name(contract_addr))
+                format!(
+                    "{} becomes the admin of {}{}",
+                    name(admin),
+                    name(contract_addr),
+                    self.admin(contract_addr, admin)
+                )
             }
             CosmosMsg::Wasm(WasmMsg::ClearAdmin { contract_addr }) => {
-                format!("{} can never be migrated again", name(contract_addr))
+                format!(
+                    "{} can never be migrated again{}",
+                    name(contract_addr),
+                    self.admin(contract_addr, "")
+                )
             }
-            other => undecoded(&serde_json::to_vec(other).unwrap_or_default()),
+            other => {
+                self.notes
+                    .warnings
+                    .push("marsd cannot check this kind of message, which could change any setting".into());
+                undecoded(&serde_json::to_vec(other).unwrap_or_default())
+            }
         }
+    }
+
+    fn info(&mut self, address: &str) -> Option<&mut ContractInfo> {
+        self.notes.contracts.push(canonical(address));
+        self.facts.contracts.get_mut(&canonical(address))
+    }
+
+    /// Compares a contract's new admin with its old one, if that is known.
+    fn admin(&mut self, address: &str, new: &str) -> String {
+        let old = self.info(address).map(|info| mem::replace(&mut info.admin, new.into()));
+        let name =
+            |admin: &str| if admin.is_empty() { NONE.into() } else { word(self.context, &canonical(admin)) };
+        old.map(|old| format!(", admin: {} → {}", name(&old), name(new))).unwrap_or_default()
     }
 
     fn check_payee(&mut self, address: &str) {
@@ -151,6 +183,7 @@ impl Writer<'_> {
             self.notes.ignored.extend(unknown);
         } else {
             self.notes.refused.extend(unknown);
+            self.notes.malformed = message.clone().err();
         }
         Some((contract, message.ok()?))
     }
@@ -191,14 +224,14 @@ impl Writer<'_> {
             self.notes.delegators.push(address.into());
         }
         let staked = self.facts.staked.get(address).and_then(Option::as_ref);
-        let fields = leaves_in(self.context, contract.info().key, staked, &call);
-        self.note_parameters(contract.info().key, &fields);
+        let key = contract.info().key;
+        let replaced = Replaced::find(key, address, &mut call, &mut self.facts.responses);
+        let fields = changes::in_call(&call, &replaced, |call| leaves_in(self.context, key, staked, call));
+        self.notes.queries.extend(replaced.missing);
+        self.note_parameters(key, &fields);
         // The bridge's hook message is the only one without a name.
         let verb = call.as_object().filter(|call| call.len() == 1).and_then(|call| call.keys().next());
-        let fields = fields.iter().map(|(path, text)| {
-            let path = verb.and_then(|verb| path.strip_prefix(verb)).unwrap_or(path).trim_start_matches('.');
-            format!("{path} {text}").trim_start().to_string()
-        });
+        let fields = iter::once(changes::listed(&fields, verb.map_or("", String::as_str)));
         let fields = fields.chain(shop).chain(nested).collect::<Vec<_>>().join(", ");
         match verb {
             Some(verb) if fields == "{}" => verb.clone(),
@@ -208,8 +241,10 @@ impl Writer<'_> {
     }
 
     /// Adds the parameters among a call's fields to the legend, each once.
-    fn note_parameters(&mut self, contract: &str, fields: &[(String, String)]) {
-        for (path, _) in fields.iter().filter(|(_, value)| !omitted::is_meaning(value)) {
+    fn note_parameters(&mut self, contract: &str, fields: &[Change]) {
+        for Change { path, .. } in
+            fields.iter().filter(|field| !field.is_unchanged() && !omitted::is_meaning(&field.new))
+        {
             let Some(parameter) = Parameter::find(contract, path) else { continue };
             let field = path.split_once('.').map_or(path.as_str(), |(_, field)| field);
             let explanation = parameter.explain(&without_indexes(field), None);
@@ -251,9 +286,18 @@ impl Writer<'_> {
         let contract = self.context.name(address);
         let read = if replaces_all { all_params } else { leaves };
         let values = read(self.context, &contract, params);
-        let in_force = self.facts.params.entry(address.into()).or_default();
-        let before = in_force.clone();
-        in_force.extend(values.clone());
+        let query = (address.to_string(), json!({"config": {}}).to_string());
+        let mut before = BTreeMap::new();
+        match self.facts.responses.get_mut(&query).map(|config| config.as_mut()?.get_mut("params")) {
+            Some(Some(in_force)) => {
+                before.extend(all_params(self.context, &contract, in_force));
+                if replaces_all { *in_force = params.clone() } else { merge(in_force, params) }
+            }
+            Some(None) => {
+                before.extend(values.iter().map(|(name, _)| (name.clone(), changes::UNKNOWN.into())))
+            }
+            None => self.notes.queries.push(query),
+        }
         let text = self.changes(&contract, "params", &before, &values);
         self.notes.settings.push(Settings { contract: address.into(), values });
         text
@@ -282,25 +326,17 @@ impl Writer<'_> {
         in_force: &BTreeMap<String, String>,
         values: &[(String, String)],
     ) -> String {
-        let (mut changed, mut same) = (Vec::new(), Vec::new());
-        for (name, new) in values {
-            let old = in_force.get(name);
-            if old != Some(new)
-                && let Some(parameter) = Parameter::find(contract, &format!("{path}.{name}"))
-            {
-                let change = old.map_or_else(|| new.clone(), |old| format!("{old} → {new}"));
-                self.notes.parameters.push(parameter.explain(name, Some(change.as_str())));
-            }
-            match old {
-                Some(old) if old == new => same.push(format!("{name} {new}")),
-                Some(old) => changed.push(format!("{name}: {old} → {new}")),
-                None => changed.push(format!("{name} {new}")),
-            }
+        let compare = |(name, new): &(String, String)| Change {
+            path: name.clone(),
+            old: in_force.get(name).cloned(),
+            new: new.clone(),
+        };
+        let fields: Vec<Change> = values.iter().map(compare).collect();
+        for field in fields.iter().filter(|field| !field.is_unchanged()) {
+            let parameter = Parameter::find(contract, &format!("{path}.{}", field.path));
+            self.notes.parameters.extend(parameter.map(|it| it.explain(&field.path, Some(&field.values()))));
         }
-        if !same.is_empty() {
-            changed.push(format!("unchanged: {}", same.join(", ")));
-        }
-        changed.join(", ")
+        changes::listed(&fields, "")
     }
 }
 

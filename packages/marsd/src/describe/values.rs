@@ -1,17 +1,17 @@
 //! Formats the fields of messages and configurations. Nothing is rounded, so different values never look alike.
 
-use cosmwasm_std::{Coin, Uint128};
+use cosmwasm_std::{Coin, Decimal, Uint128};
 use mars_client::network::Asset;
+use mars_client::units::{asset_beside, unit};
 use mars_types::AssetUnchecked;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::omitted;
 use super::text::quoted;
-use super::units::unit;
 use crate::context::Context;
 use crate::context::assets::amount_text;
-use crate::output::figures::{decimal, exact_span, lp_text, percent, usd, utc};
+use crate::output::figures::{decimal, exact_span, grouped, lp_text, percent, usd, utc};
 
 /// How a configuration or a message of the chain shows a field without a value.
 pub const NONE: &str = "none";
@@ -125,6 +125,11 @@ impl Field<'_> {
     }
 
     fn with_unit(&self, digits: &str) -> Option<String> {
+        let unit = unit(self.contract, &self.path)?;
+        if let Some(symbol) = unit.strip_prefix("whole_") {
+            let is_decimal = digits.parse::<Decimal>().is_ok();
+            return is_decimal.then(|| format!("{} {}", grouped(digits), symbol.to_uppercase()));
+        }
         let number = digits.parse::<Uint128>().ok().filter(|number| number.to_string() == digits)?;
         let small = u64::try_from(number.u128()).ok();
         let of = |asset: Option<AssetUnchecked>| match asset {
@@ -134,28 +139,17 @@ impl Field<'_> {
         let token = |name: &str| {
             Some(AssetUnchecked::cw20(&self.context.network().ok()?.contract(name).ok()?.address))
         };
-        Some(match unit(self.contract, &self.path)? {
+        Some(match unit {
+            "number" => return None,
             "bps" => percent(Some(number)),
             "duration" => exact_span(small?),
             "time" => utc(small.filter(|time| (1..=LAST_DATE).contains(time))?),
             "nanos" => mars_node::time::rfc3339(small?),
             "usd" => usd(number),
             "lp" => lp_text(number),
-            "base" => of(self.end_of_route().or_else(|| self.base.cloned())),
             "token" => of(token(self.contract)),
             name @ ("usdm" | "xms") => of(token(name)),
-            other => of(self.asset_in(other.strip_prefix("of:")?)),
+            other => of(asset_beside(other, self.parent).or_else(|| self.base.cloned())),
         })
-    }
-
-    /// The amounts next to a swap's route are of its last asset.
-    fn end_of_route(&self) -> Option<AssetUnchecked> {
-        AssetUnchecked::deserialize(self.parent.get("route")?.as_array()?.last()?.get("ask")?).ok()
-    }
-
-    /// The asset or the address of a token in a field next to this one.
-    fn asset_in(&self, sibling: &str) -> Option<AssetUnchecked> {
-        let value = self.parent.get(sibling)?;
-        value.as_str().map(AssetUnchecked::cw20).or_else(|| AssetUnchecked::deserialize(value).ok())
     }
 }

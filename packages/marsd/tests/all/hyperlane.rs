@@ -96,7 +96,7 @@ fn open_route(mars: &Protocol) {
             (ZERO, TREE),
             (blank.as_str(), validators.as_str()),
             ("threshold = 1", "threshold = 3"),
-            ("fee = \"5000000\"", "fee = \"500000\""),
+            ("fee = \"5USDM\"", "fee = \"0.5USDM\""),
             ("mars1address-of-the-relayer", "${keeper}"),
         ];
         write(mars, "hyperlane-route", &edits)
@@ -124,7 +124,7 @@ fn raise_limit(mars: &Protocol) {
         &["can no longer be changed", "without new validators", "is open too"],
     );
 
-    let raise = change(&[("out = \"0\"", "out = \"1000000000\"")]);
+    let raise = change(&[("out = \"0USDM\"", "out = \"1000USDM\"")]);
     let shown = ["out: 0 USDM → 1,000 USDM, unchanged", "makes the router permanent"];
     says(mars, &format!("{raise} --dry-run"), &shown);
     mars.enact("proposal.toml");

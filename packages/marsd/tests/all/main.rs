@@ -12,6 +12,7 @@ mod dev;
 mod doctor;
 mod failures;
 mod fees;
+mod gov;
 mod help;
 mod hyperlane;
 mod json;

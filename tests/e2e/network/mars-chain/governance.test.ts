@@ -1,17 +1,49 @@
 // The DAO's bond decides the chain's proposals, against all validators.
 
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, test } from "node:test";
 
+import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
+import { MsgSoftwareUpgrade } from "cosmjs-types/cosmos/upgrade/v1beta1/tx";
+
 import * as chain from "../../chain.ts";
+import { withVotes } from "../../dao.ts";
+import { home, output } from "../../marsd.ts";
 import * as protocol from "../../protocol.ts";
 import { network, until } from "../control.ts";
 import { bond, execute } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import * as gov from "./proposals.ts";
 
+async function preview(proposal: string): Promise<string> {
+  const file = join(home, "bond.toml");
+  writeFileSync(file, proposal);
+  return output("tx", "gov", "propose", file, "--from", "voter", "--dry-run", "--allow-failing");
+}
+
 describe("the bond", () => {
+  test("an author learns whether a chain proposal would fail after its vote", async () => {
+    await withVotes();
+    const template = await output("tx", "gov", "template", "bond-propose");
+    const propose = (type: string, bytes: Uint8Array) =>
+      preview(template.replace("messages = []", `messages = [{ type_url = "${type}", value = "${Buffer.from(bytes).toString("base64")}" }]`));
+    const upgradeIn = async (blocks: number) => {
+      const plan = { name: "next", height: BigInt((await chain.reader.getHeight()) + blocks) };
+      return propose(MsgSoftwareUpgrade.typeUrl, MsgSoftwareUpgrade.encode(MsgSoftwareUpgrade.fromPartial({ authority: gov.authority, plan })).finish());
+    };
+    const early = await upgradeIn(20);
+    assert.match(early, /the upgrade height \S+ will pass during the chain's vote/);
+    assert.doesNotMatch(early, /succeed/);
+    assert.match(await upgradeIn(10_000_000), /its simulation succeeds/);
+    const send = { fromAddress: gov.authority, toAddress: gov.proposer, amount: [{ denom: "absent", amount: "1" }] };
+    assert.match(await propose(MsgSend.typeUrl, MsgSend.encode(send).finish()), /would fail today: .*insufficient funds/);
+    assert.match(await propose("/unknown.Msg", Uint8Array.of(1)), /cannot be read.*was not simulated/s);
+  });
+
   test("the validators' proposal to take the treasury fails, also after its votes were erased", async (t) => {
+    await withVotes();
     // It would cast the bond's vote before the test can look.
     await network("kill", "keeper");
     t.after(() => network("start", "keeper"));
@@ -21,6 +53,9 @@ describe("the bond", () => {
       contract: protocol.treasury,
       new_admin: gov.proposer,
     });
+    const takeover = new RegExp(`${gov.proposer} becomes the admin of treasury, admin: governance → `);
+    assert.match(await output("query", "gov", "chain-proposals"), takeover);
+    assert.match(await preview(await output("tx", "gov", "template", "delegator-vote", `${id}`)), takeover);
     await gov.validatorsVote(id, "yes");
     assert.deepEqual(
       await gov.tally(id),

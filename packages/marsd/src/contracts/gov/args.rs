@@ -6,18 +6,39 @@ use mars_types::governance::Choice;
 use crate::contracts::staking::tx::Delegate;
 use crate::submit::flags::TxArgs;
 
+pub const EXAMPLE: &str = r#"Example, on the practice chain of marsd up. Its votes last only 12 seconds, so paste these together:
+  marsd tx staking stake 100000000XMS --from voter
+  marsd tx gov template params > proposal.toml
+  marsd tx gov propose proposal.toml --from voter
+  marsd tx gov vote 1 yes --wait --from voter
+  marsd tx gov queue 1 --wait --from voter
+  marsd tx gov execute 1 --wait --from voter
+
+That stake reaches the quorum alone. Stake first, because only earlier stake counts for a proposal.
+Edit the file before you propose it, with values like "100000XMS", "7d" and "0.5%".
+'template params treasury' lists all parameters of a contract, and 'marsd query gov proposal 1'
+shows what a proposal does and what comes next.
+
+The chain has its own governance, where marschaind submits proposals. To have the DAO's bond vote
+on one, pass this file instead:
+  marsd query gov chain-proposals
+  marsd tx gov template delegator-vote ID > proposal.toml"#;
+
 #[derive(Debug, Subcommand)]
 pub enum Gov {
     /// Print a proposal template
+    #[command(alias = "draft-proposal")]
     Template {
         kind: Kind,
         /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
         /// ibc/HASH. For fees: the coin to pay, like USDC. For stage-2: the asset to add, like BTC. For guardian: its
-        /// successor. For hyperlane: this network's permanent domain. For hyperlane-route: the chain whose route changes
+        /// successor. For hyperlane: this network's permanent domain. For hyperlane-route: the chain whose route changes.
+        /// For delegator-vote: the id of the proposal to vote on
         #[arg(value_name = "CONTRACT|COIN|ADDRESS")]
         about: Option<String>,
     },
     /// Simulate a proposal as the DAO, and submit it
+    #[command(alias = "submit-proposal")]
     Propose(Propose),
     /// Vote on a proposal; a vote is final
     Vote(VoteArgs),
@@ -36,6 +57,7 @@ pub enum Gov {
         tx: TxArgs,
     },
     /// Cancel your own proposal, or one whose proposer has fallen below the proposal threshold
+    #[command(alias = "cancel-proposal")]
     Cancel(ProposalArgs),
     /// Delegate the voting power of your stake
     Delegate(Delegate),

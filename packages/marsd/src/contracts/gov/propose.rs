@@ -1,18 +1,16 @@
 //! Simulates a proposal's messages as the DAO, and submits it.
 
-use cosmwasm_std::CosmosMsg;
-use mars_client::backing_settings::Backing;
-use mars_client::chain::Chain;
 use mars_client::proposal::{self, Action, Proposal, Simulated};
-use mars_client::{Error, message};
-use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, QueryMsg, TimelockResponse, WeightResponse};
+use mars_client::{Error, Kind, message};
+use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN};
 use serde_json::json;
 
 use super::args::Propose;
-use super::show::{in_lines, numbered, proposed, timelock_text};
+use super::hurdles::{self, Hurdles};
+use super::show::{in_lines, numbered, proposed};
+use crate::context::Context;
 use crate::context::names::{DAO, FIXED_INCOME, ORACLE};
-use crate::context::{Context, ask};
-use crate::describe::{self, Description, Timing, conflicts};
+use crate::describe::{self, Description, conflicts, risks, venues};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::submit::gifts::{assert_not_lost, lost_in_proposal};
@@ -21,14 +19,14 @@ use crate::submit::{Draft, submit};
 impl Propose {
     pub async fn run(self, context: &Context) -> Outcome {
         let file = Proposal::load(&self.file)?;
-        let names = |name: &str| match context.address(name) {
-            Ok(address) => Ok(address),
-            Err(Failure::Client(error)) => Err(*error),
-            Err(_) => Err(Error::Usage(format!("{name:?} is not an account"))),
-        };
+        let names = names(context);
         let chain = context.chain()?;
         let dao = context.network()?.contract(DAO)?.address.clone();
-        let (messages, timelock) = file.for_dao(&chain, &names, context.assets()).await?;
+        let (messages, timelock) =
+            file.for_dao(&chain, &names, context.assets()).await.map_err(|error| match error.kind() {
+                Kind::Usage => Error::Usage(format!("{}: {error}", self.file.display())),
+                _ => error,
+            })?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {
                 let to = context.address(to)?;
@@ -37,18 +35,26 @@ impl Propose {
             }
         }
         warn_of_partial_upgrade(context, &file).await?;
-        warn_of_unsafe_backing(context, &chain, &messages).await;
-        let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;
+        let warnings = risks::warnings(context, &chain, &messages).await;
+        warnings.iter().for_each(|warning| context.say_before_asking(format_args!("warning: {warning}")));
+        // A mistake in the file is more useful to report than the DAO's refusal to weigh it.
+        let hurdles = Hurdles::query(context, &chain, &messages, timelock).await;
+        let executable = context.now().await?.saturating_add(hurdles.as_ref().map_or(0, Hurdles::duration));
+        let mut descriptions = describe::messages(context, &messages, Some(executable)).await?;
         self.refuse_unknown_fields(&descriptions)?;
         conflicts::warn(context, None, &mut descriptions).await;
-        let dry_run = proposal::dry_run(&chain, &dao, &messages).await?;
+        let mut dry_run = proposal::dry_run(&chain, &dao, &messages).await?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
-            return Err(Failure::Proposal(Box::new(dry_run)));
+            return Err(self.malformed(&descriptions).unwrap_or(Failure::Proposal(Box::new(dry_run))));
         }
-        let weight: WeightResponse =
-            ask(context, &chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
-        let timelock = timelock.filter(|_| !messages.is_empty());
-        let expected = expected(descriptions, &weight, timelock, &dry_run.text);
+        if dry_run.outcome == Simulated::Succeeds && venues::are_involved(context, &messages) {
+            dry_run.text =
+                "the DAO's own messages are accepted today; they do not execute the other proposal".into();
+        }
+        let (hurdles, sender) = (hurdles?, self.tx.sender(context)?);
+        let power = hurdles::power(context, &chain, sender.as_ref()).await.ok();
+        let expected = expected(descriptions, &hurdles, &hurdles.text(context, power)?, &dry_run.text);
+        let expected = expected.with_field("warnings", warnings.into());
         if !self.tx.flags.dry_run {
             context.say(expected.text());
         }
@@ -59,7 +65,6 @@ impl Propose {
             true => ExecuteMsg::Propose { title, description, messages, dry_run },
             false => ExecuteMsg::ProposeWithout { sources, title, description, messages, dry_run },
         };
-        let sender = self.tx.sender(context)?;
         let message = message::execute(sender.as_ref(), &dao, &propose, vec![])?;
         let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(proposed) };
         submit(context, chain, &self.tx, draft).await
@@ -74,6 +79,25 @@ impl Propose {
             }
         }
         Ok(())
+    }
+
+    /// A contract's own error does not say which field has a wrong type.
+    fn malformed(&self, descriptions: &[Description]) -> Option<Failure> {
+        let (number, reason) =
+            (1u64..).zip(descriptions).find_map(|(number, it)| Some((number, it.malformed.as_ref()?)))?;
+        Some(Failure::Guarded {
+            message: format!("message {number} of {}: {reason}", self.file.display()),
+            hint: r#"correct the file; values can have units, like "100000XMS", "7d" or "0.5%""#.into(),
+        })
+    }
+}
+
+/// Resolves the names in a proposal file.
+pub fn names(context: &Context) -> impl Fn(&str) -> mars_client::Result<String> + Sync {
+    |name| match context.address(name) {
+        Ok(address) => Ok(address),
+        Err(Failure::Client(error)) => Err(*error),
+        Err(_) => Err(Error::Usage(format!("{name:?} is not an account"))),
     }
 }
 
@@ -97,42 +121,14 @@ async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(
     Ok(())
 }
 
-/// Never fails, because the proposal may be the one that repairs the treasury or the oracle.
-async fn warn_of_unsafe_backing(context: &Context, chain: &Chain, messages: &[CosmosMsg]) {
-    let Ok(network) = context.network() else { return };
-    let before = match Backing::of(chain, network).await {
-        Ok(backing) => backing,
-        Err(error) => {
-            return context.say(format!("warning: the effect on USDM's backing cannot be checked: {error}"));
-        }
-    };
-    let after = before.clone().after(network, messages);
-    if after != before {
-        for risk in after.risks(context.assets()) {
-            context.say_before_asking(format!("warning: after this proposal, {risk}"));
-        }
-    }
-}
-
-/// The messages in plain text, the required quorum, the timelock and the result of the simulation.
-fn expected(
-    descriptions: Vec<Description>,
-    weight: &WeightResponse,
-    timelock: Option<TimelockResponse>,
-    dry_run: &str,
-) -> Output {
+/// The messages in plain text, what the proposal needs, and the result of the simulation.
+fn expected(descriptions: Vec<Description>, hurdles: &Hurdles, needs: &str, dry_run: &str) -> Output {
+    let Hurdles { weight, quorum, timelock, .. } = hurdles;
     let legend = describe::legend(&descriptions);
     let actions = numbered(descriptions, weight);
     let json = json!({"would_do": actions, "heavy": weight.heavy, "heavy_messages": weight.heavy_messages,
-        "beyond_veto": weight.beyond_veto, "timelock": timelock, "simulation": dry_run});
-    let quorum = if weight.heavy {
-        "heavy: needs the high quorum and a majority of the circulating votes"
-    } else {
-        "light: needs the low quorum"
-    };
-    let timelock =
-        timelock.map(|timelock| format!("timelock: {}\n", timelock_text(&timelock))).unwrap_or_default();
-    Output::new(json, format!("{}{legend}\n{quorum}\n{timelock}simulation: {dry_run}", in_lines(&actions)))
+        "beyond_veto": weight.beyond_veto, "quorum": quorum, "timelock": timelock, "simulation": dry_run});
+    Output::new(json, format!("{}{legend}\n{needs}\nsimulation: {dry_run}", in_lines(&actions)))
 }
 
 /// Truncates to at most `max` bytes without splitting a character.

@@ -3,18 +3,19 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::list::{PAGE, proposals};
 use mars_types::governance::{
-    Ballot, CirculatingVotesResponse, ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse,
-    Status, Tally, TimelockResponse, VoteResponse, VotesResponse, WeightResponse,
+    Ballot, ProposalsResponse, QueryMsg, ReceiptsResponse, Tally, VoteResponse, VotesResponse, WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
 use serde_json::json;
 
+use super::open::is_open;
 use super::show::{in_lines, numbered, row, timelock_text};
+use super::standing::Standing;
 use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
-use crate::describe;
 use crate::describe::text::{block_quote, one_line};
+use crate::describe::{self, chain_proposal, risks};
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
 use crate::output::figures::utc;
@@ -33,10 +34,13 @@ pub enum Gov {
         limit: Limit,
     },
     /// Show a proposal: its status, votes and messages
+    #[command(alias = "tally")]
     Proposal {
         /// Proposal id
         proposal: u64,
     },
+    /// Show the open proposals of the chain's own governance, on which the DAO's bond votes
+    ChainProposals,
     /// Show how an account voted
     Vote {
         /// Proposal id
@@ -68,6 +72,7 @@ pub enum Gov {
         after_block: Option<u64>,
     },
     /// Show guardian, parameters, sources of voting power and contracts
+    #[command(alias = "params")]
     Config,
     /// Check the contract's invariants
     Invariants,
@@ -87,6 +92,7 @@ impl Gov {
                 Ok(Output::new(json_of(&answer)?, table).with_more(more))
             }
             Self::Proposal { proposal } => show_proposal(context, chain, proposal).await,
+            Self::ChainProposals => chain_proposals(context, chain).await,
             Self::Vote { proposal, voter } => {
                 let query = QueryMsg::Vote { proposal, voter: context.address(&voter)? };
                 let answer: VoteResponse = ask(context, chain, DAO, &query).await?;
@@ -134,21 +140,16 @@ impl Gov {
 }
 
 async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outcome {
-    let answer: ProposalResponse = ask(context, chain, DAO, &QueryMsg::Proposal { proposal }).await?;
-    let messages = answer.messages.clone();
+    let standing = Standing::query(context, chain, proposal).await?;
+    let (descriptions, outlook) = (describe::proposal(context, &standing).await?, standing.explain(context)?);
+    let Standing { proposal: answer, circulating, timelock } = standing;
     let weight: WeightResponse =
-        ask(context, chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
-    let descriptions = describe::proposal(context, &answer).await?;
+        ask(context, chain, DAO, &QueryMsg::Weight { messages: answer.messages.clone() }).await?;
     let legend = describe::legend(&descriptions);
     let actions = numbered(descriptions, &weight);
-    // A DAO from before 0.16.0 knows neither of these queries.
-    let circulating: Option<CirculatingVotesResponse> =
-        ask(context, chain, DAO, &QueryMsg::CirculatingVotes { proposal }).await.ok();
-    let circulating = circulating.and_then(|response| response.tally);
-    let unqueued = matches!(answer.status, Status::Pending | Status::Active | Status::Succeeded);
-    let timelock: Option<TimelockResponse> = match unqueued && !messages.is_empty() {
-        true => ask(context, chain, DAO, &QueryMsg::Timelock { messages }).await.ok(),
-        false => None,
+    let warnings = match is_open(answer.status) {
+        true => risks::warnings(context, chain, &answer.messages).await,
+        false => Vec::new(),
     };
     let Tally { votes_for, against, abstain } = answer.tally;
     let xms = |value: Uint128| token(context, "xms", value);
@@ -183,9 +184,29 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         object.insert("would_do".into(), json!(actions));
         object.insert("circulating".into(), json!(circulating));
         object.insert("timelock".into(), json!(timelock));
+        object.insert("warnings".into(), json!(warnings));
     }
     let actions = in_lines(&actions);
     let description = block_quote(&answer.description);
-    let text = format!("{}\n\n{description}\n\nmessages\n{actions}{legend}", fields(rows));
+    let warnings =
+        warnings.iter().map(|warning| format!("\nwarning: {warning}")).collect::<Vec<_>>().concat();
+    let text =
+        format!("{}\n{outlook}\n\n{description}\n\nmessages\n{actions}{legend}{warnings}", fields(rows));
     Ok(Output::new(json, text))
+}
+
+async fn chain_proposals(context: &Context, chain: &Chain) -> Outcome {
+    let (now, mut entries, mut texts) = (context.now().await?, Vec::new(), Vec::new());
+    for proposal in chain.open_proposals().await? {
+        let found = chain_proposal::describe(context, chain, &proposal, Some(now)).await;
+        texts.push(format!(
+            "{found}\nto have the bond vote on it: marsd tx gov template delegator-vote {}",
+            proposal.id
+        ));
+        entries.push(json!({"proposal": proposal.id, "title": proposal.title(), "ends": proposal.ends(),
+            "would_do": found.details, "warnings": found.warnings}));
+    }
+    let text =
+        if texts.is_empty() { "the chain is not voting on any proposal".into() } else { texts.join("\n\n") };
+    Ok(Output::new(json!({"proposals": entries}), text))
 }

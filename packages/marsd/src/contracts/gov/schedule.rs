@@ -1,6 +1,7 @@
 //! Steps of a proposal that are only possible at certain times. If it is too early, the command says when to
 //! come back, or waits.
 
+use std::fmt::Display;
 use std::time::Duration;
 
 use mars_types::governance::{ProposalResponse, QueryMsg, Status, TIMELOCK_BLOCKS};
@@ -106,12 +107,21 @@ impl Step {
             (Self::Queue | Self::Execute, Status::Pending | Status::Active) => {
                 Some(TooEarly::Until("voting ends", proposal.ends))
             }
-            (Self::Execute, Status::Succeeded) => Some(TooEarly::NotQueued),
+            (Self::Execute, Status::Succeeded) if !proposal.messages.is_empty() => Some(TooEarly::NotQueued),
             (Self::Execute, Status::Queued) => {
                 proposal.eta.map(|eta| TooEarly::Until("its timelock ends", eta))
             }
             _ => None,
         }
+    }
+
+    pub fn command(self, proposal: impl Display) -> String {
+        let (name, choice) = match self {
+            Self::Vote => ("vote", " yes"),
+            Self::Queue => ("queue", ""),
+            Self::Execute => ("execute", ""),
+        };
+        format!("marsd tx gov {name} {proposal}{choice} --wait --from KEY")
     }
 
     /// The status that the contract requires for the step.

@@ -4,6 +4,7 @@ use mars_client::chain::Included;
 use mars_types::events;
 use mars_types::governance::{ProposalSummary, TimelockReason, TimelockResponse, WeightResponse};
 
+use super::schedule::Step;
 use crate::context::Context;
 use crate::describe::Description;
 use crate::describe::text::one_line;
@@ -58,6 +59,7 @@ pub fn proposed(_: &Context, tx: &Included) -> Option<Output> {
         ("proposal", receipt.text("proposal").to_string()),
         ("weight", if receipt.text("heavy") == "true" { "heavy" } else { "light" }.to_string()),
         ("voting", format!("{} to {}", receipt.moment("starts"), receipt.moment("ends"))),
+        ("next", Step::Vote.command(receipt.text("proposal"))),
     ];
     Some(receipt.with(fields(rows)))
 }
@@ -79,6 +81,7 @@ pub fn queued(_: &Context, tx: &Included) -> Option<Output> {
         ("proposal", receipt.text("proposal").to_string()),
         ("timelock", format!("{}{doubled}", span(receipt.text("timelock").parse().unwrap_or_default()))),
         ("can be executed", format!("{} to {}", receipt.moment("eta"), receipt.moment("expires"))),
+        ("next", Step::Execute.command(receipt.text("proposal"))),
     ];
     Some(receipt.with(fields(rows)))
 }

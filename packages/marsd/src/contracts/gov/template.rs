@@ -1,22 +1,25 @@
 //! Templates of proposal files.
 
 use clap::ValueEnum;
+use mars_client::decode::Form;
 use mars_client::hyperlane::registry::is_registered;
-use mars_client::proposal::{Action, Proposal, TEMPLATES, current_params};
+use mars_client::proposal::{Action, Proposal, TEMPLATES, Units, current_params};
 use mars_client::{Error, guardian};
 use mars_types::AssetUnchecked;
 use mars_types::collector::{QueryMsg, RoutesResponse};
 use mars_types::governance::MAX_MESSAGES;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::args::Kind;
-use crate::context::names::{BRIDGE, COLLECTOR, HYPERLANE};
+use super::propose::names;
+use crate::context::names::{BRIDGE, COLLECTOR, HYPERLANE, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::client;
 use crate::contracts::hyperlane;
 use crate::contracts::oracle::reports::sources;
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::describe::parameters::Parameter;
+use crate::describe::settings::at;
 use crate::describe::values::leaves;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -42,13 +45,23 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> O
         (Kind::Guardian, Some(successor)) => with_guardian(context, &context.address(&successor)?).await,
         (Kind::Fees, Some(asset)) => paid_in(context, &asset).await,
         (Kind::Stage2, Some(asset)) => with_backing(context, &asset).await,
+        (Kind::DelegatorVote, Some(id)) => {
+            let id: u64 =
+                id.parse().map_err(|_| Failure::usage(format!("{id:?} is not the id of a proposal")))?;
+            Ok(Output::plain(blank(kind)?.text().replace("proposal = 1", &format!("proposal = {id}"))))
+        }
         (Kind::Hyperlane, Some(domain)) => {
             hyperlane::template::creation(context, blank(kind)?.text(), &domain).await
         }
         _ => Err(Failure::usage(
-            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset, fees, hyperlane and hyperlane-route, like: template params treasury",
+            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset, fees, delegator-vote, hyperlane and hyperlane-route, like: template params treasury",
         )),
     }
+}
+
+/// A message with its numbers in units.
+pub fn in_units(context: &Context, contract: &str, form: Form, message: &Value) -> Result<Value, Failure> {
+    Ok(Units::new(&names(context), context.assets()).written(contract, form, message)?)
 }
 
 async fn has_registered_hyperlane(context: &Context) -> Result<bool, Failure> {
@@ -94,7 +107,10 @@ async fn with_backing(context: &Context, name: &str) -> Outcome {
         .and_then(|entry| entry.source.feeders())
         .ok_or_else(|| Failure::usage(format!("{name} has no feeders; name an asset that does, like BTC")))?;
     let mut text = blank(Kind::Stage2)?.text().to_string();
+    let update = json!({"update_asset": {"asset": added, "cap": "15000000"}});
+    let update = in_units(context, TREASURY, Form::Execute, &update)?;
     for (example, value) in [
+        (r#""0.15BTC""#, at(&update, "update_asset.cap").clone()),
         (r#"{ native = "sats" }"#, json!(added)),
         (r#"{ native = "uusdc" }"#, json!(coin.asset)),
         (r#"["${feeder1}", "${feeder2}", "${feeder3}", "${feeder4}", "${feeder5}"]"#, json!(feeders)),
@@ -118,6 +134,7 @@ async fn with_guardian(context: &Context, address: &str) -> Outcome {
             );
         } else if messages.len() < MAX_MESSAGES {
             let msg = json!({"set_guardian": {"guardian": {"address": address, "sunset": old.sunset}}});
+            let msg = in_units(context, name, Form::Execute, &msg)?;
             messages.push(Action::Execute { contract: name.into(), msg, funds: None });
         } else {
             rest.push(name);
@@ -153,10 +170,11 @@ async fn with_params(context: &Context, contract: &str) -> Outcome {
         };
         text.extend(comment.lines().map(|line| format!("#   {line}\n")));
     }
+    let written = in_units(context, contract, Form::Params, params)?;
     let proposal = json!({
         "title": format!("Change the parameters of {contract}"),
         "description": "Explain your proposal here.",
-        "messages": [{"patch_params": {"contract": contract, "baseline": params.to_string(), "params": params}}],
+        "messages": [{"patch_params": {"contract": contract, "baseline": params.to_string(), "params": written}}],
     });
     let proposal = toml::to_string(&proposal).map_err(|error| Error::Internal(error.to_string()))?;
     Ok(Output::plain(format!("{text}\n{proposal}")))

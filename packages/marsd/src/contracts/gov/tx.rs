@@ -1,15 +1,18 @@
+use mars_client::Error;
 use mars_client::chain::Included;
-use mars_types::events;
-use mars_types::governance::{ExecuteMsg, QueryMsg};
+use mars_types::governance::ExecuteMsg;
+use mars_types::{RefusalCode, events};
 
 use super::args::{Gov, ProposalArgs, SourceArgs, StepArgs, VoteArgs};
+use super::open::is_open;
 use super::schedule::Step;
 use super::show::{queued, voted};
+use super::standing::Standing;
 use super::template;
+use crate::context::Context;
 use crate::context::names::DAO;
-use crate::context::{Context, ask};
 use crate::contracts::standard::roles::delegate;
-use crate::describe;
+use crate::describe::{self, risks};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::event::show_event;
@@ -18,6 +21,23 @@ use crate::submit::flags::TxArgs;
 
 impl Gov {
     pub async fn run(self, context: &Context) -> Outcome {
+        match (self.proposal(), self.submit(context).await) {
+            (Some(id), Err(failure)) => Err(explain_status(context, id, &failure).await.unwrap_or(failure)),
+            (_, outcome) => outcome,
+        }
+    }
+
+    fn proposal(&self) -> Option<u64> {
+        match self {
+            Self::Vote(VoteArgs { proposal, .. })
+            | Self::Queue(StepArgs { proposal, .. })
+            | Self::Execute(StepArgs { proposal, .. })
+            | Self::Cancel(ProposalArgs { proposal, .. }) => Some(*proposal),
+            _ => None,
+        }
+    }
+
+    async fn submit(self, context: &Context) -> Outcome {
         match self {
             Self::Template { kind, about } => template::template(context, kind, about).await,
             Self::Propose(args) => args.run(context).await,
@@ -62,25 +82,45 @@ impl SourceArgs {
     }
 }
 
-/// Repeats the warnings of `query gov proposal`, which may be newer than the sender's last look at it.
+/// Adds the reason and the tally to a refusal because of the proposal's status.
+async fn explain_status(context: &Context, id: u64, failure: &Failure) -> Option<Failure> {
+    let Failure::Client(error) = failure else { return None };
+    let Error::Rejected(refused) = error.as_ref() else { return None };
+    let refusal = refused.refusal().filter(|refusal| refusal.code == RefusalCode::WrongStatus)?;
+    let standing = Standing::query(context, &context.chain().ok()?, id).await.ok()?;
+    Some(Failure::WouldRefuse { refusal: Box::new(refusal), advice: standing.explain(context).ok() })
+}
+
+/// Repeats the chain proposals and warnings of `query gov proposal`, which may be newer than the sender's last look at it.
 /// It cannot fail, so that nobody can block a vote by making the checks fail.
 async fn warn(context: &Context, proposal: u64, tx: &TxArgs) {
     if !tx.flags.simulates() {
         return;
     }
-    let described = async {
-        let found = ask(context, &context.chain()?, DAO, &QueryMsg::Proposal { proposal }).await?;
-        describe::proposal(context, &found).await
-    };
-    let descriptions = described.await.unwrap_or_else(|failure| {
-        context.say_before_asking(format_args!("warning: the messages were not checked: {}", failure.text()));
-        Vec::new()
-    });
-    for (number, description) in (1u64..).zip(descriptions) {
-        for warning in description.warnings {
-            context.say_before_asking(format_args!("warning: message {number}: {warning}"));
+    match remarks(context, proposal).await {
+        Ok(remarks) => remarks.iter().for_each(|remark| context.say_before_asking(remark)),
+        Err(failure) => {
+            context.say_before_asking(format_args!(
+                "warning: the messages were not checked: {}",
+                failure.text()
+            ));
         }
     }
+}
+
+async fn remarks(context: &Context, proposal: u64) -> Result<Vec<String>, Failure> {
+    let (chain, mut remarks) = (context.chain()?, Vec::new());
+    let standing = Standing::query(context, &chain, proposal).await?;
+    if !is_open(standing.proposal.status) {
+        return Ok(remarks);
+    }
+    for (number, description) in (1u64..).zip(describe::proposal(context, &standing).await?) {
+        remarks.extend(description.details.iter().map(|text| format!("message {number} is about {text}")));
+        remarks.extend(description.warnings.iter().map(|text| format!("warning: message {number}: {text}")));
+    }
+    let risks = risks::warnings(context, &chain, &standing.proposal.messages).await;
+    remarks.extend(risks.iter().map(|risk| format!("warning: {risk}")));
+    Ok(remarks)
 }
 
 /// Sends one message to the DAO.

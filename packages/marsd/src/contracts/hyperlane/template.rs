@@ -3,6 +3,7 @@
 use std::num::NonZeroU32;
 
 use mars_client::chain::Chain;
+use mars_client::decode::Form;
 use mars_client::guardian;
 use mars_client::hyperlane::registry::is_registered;
 use mars_client::hyperlane::{Hyperlane, terms, usdm_denom};
@@ -12,6 +13,8 @@ use serde_json::{Value, json};
 
 use crate::context::Context;
 use crate::context::names::{DAO, HYPERLANE};
+use crate::contracts::gov::template::in_units;
+use crate::describe::settings::at;
 use crate::failure::{Failure, Outcome};
 use crate::operate::deploy::built_in::CONTRACTS;
 use crate::output::Output;
@@ -57,7 +60,9 @@ pub async fn route(context: &Context, blank: &str, name: Option<&str>) -> Outcom
         let contract = Hyperlane::query(&context.chain()?, context.network()?).await?;
         let current = &contract.route(name)?.terms;
         let title = format!("Change the Hyperlane route to {}", current.name);
-        text = fill(&text, &terms::written(current))?;
+        let message =
+            in_units(context, HYPERLANE, Form::Execute, &json!({"set_route": terms::written(current)}))?;
+        text = fill(&text, at(&message, "set_route"))?;
         text = fill(&text, &json!({"title": title}))?;
     }
     if let Ok(network) = context.network()

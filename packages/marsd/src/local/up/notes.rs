@@ -1,14 +1,16 @@
 //! What a newcomer should know about the practice chain, because it differs from the launch.
 
+use mars_types::governance;
 use mars_types::treasury::{AssetsResponse, Level, QueryMsg};
 
-use crate::context::names::TREASURY;
+use crate::context::names::{DAO, TREASURY};
 use crate::context::{Context, ask};
 use crate::failure::Failure;
+use crate::output::figures::span;
 
 /// One line each. A note is left out if it cannot be determined, since a deployment may lack its contracts.
 pub async fn notes(context: &Context) -> String {
-    let notes = [fees(context), stage(context).await];
+    let notes = [fees(context), stage(context).await, votes(context).await];
     notes.into_iter().flatten().flatten().map(|note| note + "\n").collect()
 }
 
@@ -20,6 +22,12 @@ fn fees(context: &Context) -> Result<Option<String>, Failure> {
         [] => format!("Network fees are paid in {first}."),
         _ => format!("Network fees are paid in {first}, or else in {}.", others.join(" or ")),
     }))
+}
+
+async fn votes(context: &Context) -> Result<Option<String>, Failure> {
+    let governance::ConfigResponse { params, .. } =
+        ask(context, &context.chain()?, DAO, &governance::QueryMsg::Config {}).await?;
+    Ok(Some(format!("A vote of the DAO lasts {}; marsd tx gov --help has an example.", span(params.voting))))
 }
 
 async fn stage(context: &Context) -> Result<Option<String>, Failure> {

@@ -24,10 +24,12 @@ use crate::tx_file::message_json;
 type Action = (String, String);
 
 pub async fn explained(context: &Context, facts: &mut Facts, message: &Any) -> String {
-    match action(context, facts, message).await {
-        Some((sender, text)) => format!("from {}: {text}", account(context, &sender)),
-        None => raw(message),
-    }
+    in_words(context, facts, message).await.unwrap_or_else(|| raw(message))
+}
+
+pub async fn in_words(context: &Context, facts: &mut Facts, message: &Any) -> Option<String> {
+    let (sender, text) = action(context, facts, message).await?;
+    Some(format!("from {}: {text}", account(context, &sender)))
 }
 
 pub fn raw(message: &Any) -> String {

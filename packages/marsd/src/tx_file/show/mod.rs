@@ -1,6 +1,6 @@
 //! Explains everything in a transaction file that a signature covers. Whoever wrote the file is not trusted.
 
-mod message;
+pub mod message;
 
 use mars_client::AccountId;
 use mars_client::proto::cosmos::base::v1beta1::Coin;

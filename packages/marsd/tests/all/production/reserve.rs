@@ -71,11 +71,14 @@ pub fn other_limits_are_proposed(mars: &Protocol) {
 }
 
 pub fn exits_in_stage_two_get_limited_xms(mars: &Protocol) {
-    let template: serde_json::Value = toml::from_str(&mars.text("tx gov template stage-2 BTC")).unwrap();
+    let mut template: serde_json::Value = toml::from_str(&mars.text("tx gov template stage-2 BTC")).unwrap();
     let doctor_warns =
         || text(&mars.home.run(&["doctor"]).output().unwrap().stderr).contains("mint_limit.rate");
     assert!(!doctor_warns());
-    as_dao(mars, "oracle", &template["messages"][1]["execute"]["msg"]);
+    let message = &mut template["messages"][1]["execute"]["msg"];
+    message["set_source"]["source"]["feeders"]["rules"] =
+        json!({"max_age": 120, "deviation": 200, "memory": 600, "min_fresh": 3});
+    as_dao(mars, "oracle", message);
     assert!(doctor_warns());
     mars.run("tx treasury lower-limits --mint-rate 0 --from guardian");
     assert!(!doctor_warns());

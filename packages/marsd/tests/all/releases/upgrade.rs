@@ -16,10 +16,9 @@ pub enum Limits {
     SetAtLaunch,
 }
 
-/// Its contracts are today's, so there is nothing to propose.
 #[test]
 fn production_of_the_last_release_continues_with_its_loans_and_auction() {
-    upgrade_production(LAST, "XMS=0.25", Limits::SetAtLaunch, 0);
+    upgrade_production(LAST, "XMS=0.25", Limits::SetAtLaunch, 2);
 }
 
 /// The stored chain has two loans against BTC, which has no price. The late one has been in auction for two hours.
@@ -61,10 +60,6 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
         let sets_limits = limits != Limits::Omitted;
         let found = if sets_limits { "100,000 XMS a day" } else { "template reserve-limits" };
         assert_limits_check(&mars, sets_limits, found);
-    }
-    if proposals == 0 {
-        mars.run("dev mine 2 --step 1d");
-        mars.feed(prices);
     }
     assert_nothing_is_left(&mars, "launch");
     assert_eq!(books(), before);

@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, Uint128};
+use cosmwasm_std::{Addr, BankMsg, Uint128};
 use mars_types::governance::{ProposalResponse, Status, Tally};
 use marsd::tested::schedule::{Step, TooEarly};
 
@@ -11,7 +11,7 @@ fn each_status_determines_what_to_wait_for() {
         proposer: Addr::unchecked("mars1"),
         title: String::new(),
         description: String::new(),
-        messages: vec![],
+        messages: vec![BankMsg::Burn { amount: vec![] }.into()],
         dry_run: None,
         heavy: false,
         snapshot_height: 1,

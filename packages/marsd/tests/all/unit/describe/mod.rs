@@ -1,5 +1,6 @@
 mod decisions;
 mod schemas;
+mod settings;
 mod text;
 mod vectors;
 
@@ -20,6 +21,8 @@ fn context() -> Context {
         .collect();
     let assets = [
         Asset::native("uusdc", "USDC", 6),
+        Asset::native("ubusd", "BUSD", 6),
+        Asset::native("sats", "BTC", 8),
         Asset::cw20("mars1xms", "XMS", 6),
         Asset::cw20("mars1usdm", "USDM", 6),
     ];
@@ -153,8 +156,9 @@ fn what_cannot_be_decoded_is_raw_and_marked() {
 fn parameters_are_compared_with_those_in_force() {
     let patch =
         |params| call("governance", json!({"patch_params": {"contract": "mars1staking", "params": params}}));
-    let today = [("unbonding".into(), "7 days".into()), ("buy_back_window".into(), "1 day".into())].into();
-    let mut facts = Facts { params: [("mars1staking".into(), today)].into(), ..Facts::default() };
+    let today = json!({"params": {"unbonding": 604_800, "buy_back_window": 86_400}});
+    let responses = [(("mars1staking".into(), r#"{"config":{}}"#.into()), Some(today))].into();
+    let mut facts = Facts { responses, ..Facts::default() };
     let replace = call(
         "staking",
         json!({"update_params": {"params": {"unbonding": 604_801, "buy_back_window": 86_400}}}),

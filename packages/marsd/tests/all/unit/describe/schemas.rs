@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use mars_client::decode;
-use marsd::tested::unit;
+use mars_client::units::unit;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
@@ -35,6 +35,14 @@ const TEXTS: [&str; 18] = [
 fn schema(name: &str) -> Value {
     let file = format!("{}/../../schema/{name}.json", env!("CARGO_MANIFEST_DIR"));
     serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
+}
+
+fn name_of(contract: Contract) -> String {
+    contract.info().wasm.trim_end_matches(".wasm").replace('_', "-")
+}
+
+pub fn schema_of(contract: Contract) -> Value {
+    schema(&name_of(contract))
 }
 
 struct Generator<'a> {
@@ -144,8 +152,8 @@ fn every_number_has_a_unit_and_different_messages_never_look_alike() {
     let mut seen = HashMap::new();
     for (seed, contract) in (0..).zip(Contract::ALL) {
         let key = contract.info().key;
-        let name = contract.info().wasm.trim_end_matches(".wasm").replace('_', "-");
-        let schemas = [(false, &schema(&name)["execute"]), (true, &protocol["receive"][&name])];
+        let schemas =
+            [(false, &schema_of(contract)["execute"]), (true, &protocol["receive"][name_of(contract)])];
         for (is_hook, root) in schemas.into_iter().filter(|(_, root)| !root.is_null()) {
             for message in
                 (Generator { contract: key, root, random: StdRng::seed_from_u64(seed) }).values(root, "")

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"path"
+	"slices"
+
+	storetypes "cosmossdk.io/store/types"
+	"github.com/cosmos/cosmos-sdk/crypto/keys/secp256k1"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+	authsigning "github.com/cosmos/cosmos-sdk/x/auth/signing"
+	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
+	govtypes "github.com/cosmos/cosmos-sdk/x/gov/types"
+)
+
+// stateOnly names the messages that anyone may simulate as governance. They change nothing but the state, which a
+// simulation discards. Pinning code changes the virtual machine too, and authz could lead to it.
+var stateOnly = []string{
+	".MsgUpdateParams", ".MsgSend", ".MsgSetSendEnabled", ".MsgCommunityPoolSpend",
+	".MsgSoftwareUpgrade", ".MsgCancelUpgrade", ".MsgIBCSoftwareUpgrade", ".MsgRecoverClient",
+	".MsgUpdateAdmin", ".MsgClearAdmin", ".MsgMigrateContract", ".MsgExecuteContract", ".MsgSudoContract",
+	".MsgInstantiateContract", ".MsgUpdateInstantiateConfig",
+	".MsgAddCodeUploadParamsAddresses", ".MsgRemoveCodeUploadParamsAddresses",
+}
+
+// simulateAsGovernance lets voters try a proposal's messages. The SDK gives a simulated signer a made-up key if it has
+// none, which fails for a module's account, so this gives it one first.
+func (n *node) simulateAsGovernance(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
+	if !simulate {
+		return ctx, nil
+	}
+	governance := authtypes.NewModuleAddress(govtypes.ModuleName)
+	// After an error, the SDK refuses the transaction.
+	signers, _ := tx.(authsigning.Tx).GetSigners()
+	reachesFurther := func(message sdk.Msg) bool { return !slices.Contains(stateOnly, path.Ext(sdk.MsgTypeURL(message))) }
+	if len(signers) != 1 || !slices.Equal(signers[0], governance) || slices.ContainsFunc(tx.GetMsgs(), reachesFurther) {
+		return ctx, nil
+	}
+	free := ctx.WithGasMeter(storetypes.NewInfiniteGasMeter())
+	account, found := n.AccountKeeper.GetAccount(free, governance).(*authtypes.ModuleAccount)
+	if !found {
+		return ctx, nil
+	}
+	if err := account.BaseAccount.SetPubKey(&secp256k1.PubKey{Key: make([]byte, secp256k1.PubKeySize)}); err != nil {
+		return ctx, err
+	}
+	n.AccountKeeper.SetAccount(free, account)
+	return ctx, nil
+}

@@ -1,0 +1,92 @@
+//! Says why a proposal has its status, and what happens next.
+
+use mars_client::chain::Chain;
+use mars_types::governance::{
+    CirculatingVotesResponse, ProposalResponse, QueryMsg, Status, Tally, TimelockResponse,
+};
+
+use super::schedule::Step;
+use crate::context::names::DAO;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+use crate::output::figures::utc;
+use crate::output::units::token;
+
+/// A proposal, with what decides its outcome.
+pub struct Standing {
+    pub proposal: ProposalResponse,
+    /// The votes of circulating XMS, if they need a majority of their own.
+    pub circulating: Option<Tally>,
+    /// Until it is queued.
+    pub timelock: Option<TimelockResponse>,
+}
+
+impl Standing {
+    pub async fn query(context: &Context, chain: &Chain, id: u64) -> Result<Self, Failure> {
+        let proposal: ProposalResponse =
+            ask(context, chain, DAO, &QueryMsg::Proposal { proposal: id }).await?;
+        // A DAO from before 0.16.0 knows neither of these queries.
+        let circulating: Option<CirculatingVotesResponse> =
+            ask(context, chain, DAO, &QueryMsg::CirculatingVotes { proposal: id }).await.ok();
+        let unqueued = matches!(proposal.status, Status::Pending | Status::Active | Status::Succeeded);
+        let timelock = match unqueued && !proposal.messages.is_empty() {
+            true => ask(context, chain, DAO, &QueryMsg::Timelock { messages: proposal.messages.clone() })
+                .await
+                .ok(),
+            false => None,
+        };
+        Ok(Self { proposal, circulating: circulating.and_then(|response| response.tally), timelock })
+    }
+
+    /// The earliest time at which an open proposal can be executed.
+    pub fn executable(&self, now: u64) -> u64 {
+        let timelock = self.timelock.as_ref().map_or(0, |timelock| timelock.seconds);
+        self.proposal.eta.unwrap_or(self.proposal.ends).max(now).saturating_add(timelock)
+    }
+
+    pub fn explain(&self, context: &Context) -> Result<String, Failure> {
+        let ProposalResponse { proposal: id, status, quorum, tally, starts, ends, expires, .. } =
+            self.proposal;
+        let votes = |Tally { votes_for, against, .. }| -> Result<String, Failure> {
+            Ok(format!(
+                "{} for and {} against",
+                token(context, "xms", votes_for)?,
+                token(context, "xms", against)?
+            ))
+        };
+        let ended = format!("voting ended at {} with {}", utc(ends), votes(tally)?);
+        let next = |step: Step| format!("next: {}", step.command(id));
+        Ok(match status {
+            Status::Pending => format!("voting begins at {}; see marsd tx gov vote --help", utc(starts)),
+            Status::Active => format!("voting ends at {}; see marsd tx gov vote --help", utc(ends)),
+            Status::Defeated if tally.votes_for < quorum => {
+                format!("{ended}, so it missed the quorum of {} in favor", token(context, "xms", quorum)?)
+            }
+            Status::Defeated => match self.circulating.filter(|_| tally.votes_for >= tally.against) {
+                Some(circulating) => format!(
+                    "{ended}, but a heavy proposal also needs a majority of the circulating votes, which were {}",
+                    votes(circulating)?
+                ),
+                None => format!("{ended}, so it had no majority"),
+            },
+            Status::Succeeded if self.proposal.messages.is_empty() => {
+                format!("{ended}; it passed, and has no messages to queue or execute")
+            }
+            Status::Succeeded => format!("{ended}; it passed; {}", next(Step::Queue)),
+            Status::Queued | Status::Ready => {
+                format!("{ended}; it is already queued; {}", next(Step::Execute))
+            }
+            Status::Expired => {
+                let step = if self.proposal.eta.is_some() { "executed" } else { "queued" };
+                format!(
+                    "{ended}; it passed, but nobody {step} it by {}, so it must be proposed again",
+                    utc(expires)
+                )
+            }
+            Status::Executed | Status::Vetoed | Status::Cancelled => {
+                let when = self.proposal.closed_at.map(|time| format!(" at {}", utc(time)));
+                format!("it was {status}{}, with {}", when.unwrap_or_default(), votes(tally)?)
+            }
+        })
+    }
+}
