@@ -64,9 +64,7 @@ export class ShopServer {
     return JSON.parse(body);
   }
 
-  async booked({
-    id,
-  }: Order): Promise<{
+  async booked({ id }: Order): Promise<{
     paid: boolean;
     expired?: boolean;
     taken?: boolean;
