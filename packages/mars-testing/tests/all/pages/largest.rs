@@ -135,7 +135,8 @@ fn deposits(storage: &mut dyn Storage, invariants: usize) -> Vec<Page> {
 fn merchants(storage: &mut dyn Storage) -> Vec<Page> {
     use mars_types::payments::{MAX_ID, MAX_KEYS, MAX_NAME, Merchant};
     use payments::state::{
-        COUNT, MERCHANTS, PAYMENTS, PROPOSED_OWNERS, Payment, REFUNDS, Refund, TOTALS, Totals,
+        COUNT, MERCHANTS, PAYMENTS, PROPOSED_OWNERS, Payment, PaymentRecord, REFUNDS, Refund, Signed, TOTALS,
+        Totals,
     };
     for (id, owner) in accounts() {
         let (name, keys) = ("x".repeat(MAX_NAME), vec![[2; 33].into(); MAX_KEYS]);
@@ -150,7 +151,8 @@ fn merchants(storage: &mut dyn Storage) -> Vec<Page> {
         let [usdm, fee, refunded, amount] = [u128::MAX; 4];
         let payment =
             Payment { invoice, payer, refund_to, usdm, fee, refunded, asset, amount, time: u64::MAX };
-        PAYMENTS.save(storage, (1, id.into()), &payment).unwrap();
+        let signed = Some(Signed { key: vec![2; 33], expiry: u64::MAX });
+        PAYMENTS.save(storage, (1, id.into()), &PaymentRecord { payment, signed }).unwrap();
         let refund = Refund { payment: id.into(), usdm, refunded, time: u64::MAX };
         REFUNDS.save(storage, (1, id.into()), &refund).unwrap();
     }
