@@ -19,7 +19,7 @@ export function useOwnIds(list: keyof typeof LISTS): number[] {
     const { searchTransactions } = await import("../chain/history");
     const found = await searchTransactions(
       live,
-      `message.sender='${you}' AND wasm-${event}.${role}='${you}'`,
+      `wasm-${event}.${role}='${you}' AND wasm-${event}._contract_address='${network.address(contract)}'`,
     );
     const events: Record<string, string>[] = found.flatMap(({ tx_result }) =>
       findEvents(tx_result.events, network.address(contract), event),

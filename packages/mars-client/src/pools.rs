@@ -79,7 +79,7 @@ pub async fn shown(chain: &Chain, network: &Network, account: Option<&str>) -> R
     let mut ids = index::pools_of(chain, swap, &tokens.0).await?;
     if let Some(account) = account {
         let kind = "wasm-mars_liquidity_added";
-        let search = format!("message.sender='{account}' AND {kind}.sender='{account}'");
+        let search = format!("{kind}.sender='{account}' AND {kind}._contract_address='{swap}'");
         let deposits = chain.latest_events(&search, swap, kind).await;
         ids.extend(deposits.iter().filter_map(|event| event.attribute("pool")?.parse::<u32>().ok()));
     }

@@ -23,6 +23,7 @@ pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
     for id in (first..=first + 62).filter(|id| *id != first + 31) {
         mars.run(&format!("tx treasury cancel {id} --from minter"));
     }
+    pass(mars, "1s", 60_000);
     assert_eq!(mars.doctor_check("redemption queue")["ok"], true);
 
     pass(mars, "30m", 60_000);
