@@ -26,7 +26,7 @@ pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
     pass(mars, "1s", 60_000);
     assert_eq!(mars.doctor_check("redemption queue")["ok"], true);
 
-    pass(mars, "30m", 60_000);
+    pass(mars, "1h", 60_000);
     assert_eq!(mars.doctor_check("redemption queue")["ok"], false);
     let alert = Service::start(&mars.home, &["keeper", "run", "guard"]).logs("alert: queue treasury");
     assert!(alert.contains("5010 USDM wait") && alert.contains("ahead: 31"), "{alert}");
@@ -34,8 +34,8 @@ pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
     assert!(settle() > 1_000);
     assert_eq!(mars.doctor_check("redemption queue")["ok"], true);
 
-    pass(mars, "30s", 60_000);
+    pass(mars, "1m", 60_000);
     assert_eq!(settle(), 0, "a minute's budget is not worth a fee");
-    pass(mars, "3m", 60_000);
+    pass(mars, "5m", 60_000);
     assert!(settle() >= 100);
 }
