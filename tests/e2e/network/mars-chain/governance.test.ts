@@ -28,17 +28,34 @@ describe("the bond", () => {
     await withVotes();
     const template = await output("tx", "gov", "template", "bond-propose");
     const propose = (type: string, bytes: Uint8Array) =>
-      preview(template.replace("messages = []", `messages = [{ type_url = "${type}", value = "${Buffer.from(bytes).toString("base64")}" }]`));
+      preview(
+        template.replace(
+          "messages = []",
+          `messages = [{ type_url = "${type}", value = "${Buffer.from(bytes).toString("base64")}" }]`,
+        ),
+      );
     const upgradeIn = async (blocks: number) => {
       const plan = { name: "next", height: BigInt((await chain.reader.getHeight()) + blocks) };
-      return propose(MsgSoftwareUpgrade.typeUrl, MsgSoftwareUpgrade.encode(MsgSoftwareUpgrade.fromPartial({ authority: gov.authority, plan })).finish());
+      return propose(
+        MsgSoftwareUpgrade.typeUrl,
+        MsgSoftwareUpgrade.encode(
+          MsgSoftwareUpgrade.fromPartial({ authority: gov.authority, plan }),
+        ).finish(),
+      );
     };
     const early = await upgradeIn(20);
     assert.match(early, /the upgrade height \S+ will pass during the chain's vote/);
     assert.doesNotMatch(early, /succeed/);
     assert.match(await upgradeIn(10_000_000), /its simulation succeeds/);
-    const send = { fromAddress: gov.authority, toAddress: gov.proposer, amount: [{ denom: "absent", amount: "1" }] };
-    assert.match(await propose(MsgSend.typeUrl, MsgSend.encode(send).finish()), /would fail today: .*insufficient funds/);
+    const send = {
+      fromAddress: gov.authority,
+      toAddress: gov.proposer,
+      amount: [{ denom: "absent", amount: "1" }],
+    };
+    assert.match(
+      await propose(MsgSend.typeUrl, MsgSend.encode(send).finish()),
+      /would fail today: .*insufficient funds/,
+    );
     assert.match(await propose("/unknown.Msg", Uint8Array.of(1)), /cannot be read.*was not simulated/s);
   });
 

@@ -62,7 +62,7 @@ fn stage_one_survives_bad_days() {
         reserve::other_limits_are_proposed,
         reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 16]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 17]);
     chain.stop();
 }
 
