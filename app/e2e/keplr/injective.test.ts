@@ -10,6 +10,7 @@ import {
   MsgTransfer as TheirTransfer,
 } from "@injectivelabs/sdk-ts";
 import { BaseAccount } from "cosmjs-types/cosmos/auth/v1beta1/auth";
+import { QueryBalanceRequest } from "cosmjs-types/cosmos/bank/v1beta1/query";
 import { Tx } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
 import type { NetworkFile } from "mars-sdk";
@@ -84,12 +85,11 @@ async function mockInjective(page: Page, sent: string[]): Promise<void> {
     ChannelClientState: clientOf("injective-1"),
     ClientStatus: message([1, "Active"]),
   };
+  const held: Record<string, bigint> = { inj: 10n ** 18n, [DENOM]: 250_000_000n };
+  const coin = (denom: string): [number, Uint8Array] => [1, message([1, denom], [2, `${held[denom] ?? 0}`])];
   const there: Record<string, Uint8Array> = {
     Account: message([1, message([1, "/injective.types.v1beta1.EthAccount"], [2, account])]),
-    AllBalances: message(
-      [1, message([1, "inj"], [2, `${10n ** 18n}`])],
-      [1, message([1, DENOM], [2, "250000000"])],
-    ),
+    AllBalances: message(...Object.keys(held).map(coin)),
     Simulate: message([1, message([2, 150_000])]),
   };
   const methods: Record<string, (params: Request["params"]) => unknown> = {
@@ -97,7 +97,10 @@ async function mockInjective(page: Page, sent: string[]): Promise<void> {
       node_info: { network: "injective-1" },
       sync_info: { latest_block_height: "5", latest_block_time: new Date().toISOString() },
     }),
-    abci_query: ({ path = "" }) => found(there[path.split("/")[2] ?? ""]) ?? { response: { code: 6 } },
+    abci_query: ({ path = "", data = "" }) =>
+      path.endsWith("/Balance")
+        ? found(message(coin(QueryBalanceRequest.decode(Buffer.from(data, "hex")).denom)))
+        : (found(there[path.split("/")[2] ?? ""]) ?? { response: { code: 6 } }),
     broadcast_tx_sync: ({ tx = "" }) => sent.push(tx) && { code: 0 },
     tx_search: () => ({ txs: [] }),
   };
