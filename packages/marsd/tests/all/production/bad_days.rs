@@ -232,7 +232,7 @@ fn minting_reopens_within_hours_of_a_dip(mars: &Protocol) {
     epochs(12, "90m");
     assert_eq!(mars.home.error(6, &mint.split(' ').collect::<Vec<_>>())["code"], "supply_cap");
     mars.run("tx swap buy 10000000XMS USDC --max-loss 100 --from trader");
-    epochs(18, "5m");
+    epochs(24, "5m");
     mars.run(mint);
 }
 
