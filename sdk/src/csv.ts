@@ -1,7 +1,7 @@
 // CSV files that are safe to print, and to open in a spreadsheet.
 
 /** Where a formula could begin. A spreadsheet that expects another separator starts a cell after it. */
-const BEFORE_FORMULA = /(^|[;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/gu;
+const BEFORE_FORMULA = /(^|[;\t\r\n])(?=(?:[^\S\t\r\n]|")*[=+\-@＝＋－＠])/gu;
 const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 /** Excel shows a longer number with an exponent. */
 const MAX_DIGITS = 11;

@@ -104,3 +104,17 @@ test.each([1_000, 10_000])("%d payments take one query per hundred", async (leng
 test("toCsv keeps line breaks and tabs, but lets no formula or terminal escape through", () => {
   expect(toCsv([["a\r\nb", "a\tb", "a\n=1", "\u001b[2J"]])).toBe(`"a\r\nb","a\tb","a\n'=1",\\u001b[2J\n`);
 });
+
+test("toCsv puts one apostrophe before a formula, and none between line breaks", () => {
+  expect(toCsv([["a\r\n\r\n-b", "a\t\t =1"]])).toBe(`"a\r\n\r\n'-b","a\t\t' =1"\n`);
+});
+
+test("a till adds nothing to another till's payment of the same id and amount", async () => {
+  const publicKey = vectors.payments.find(({ invoice }) => invoice === "summer")?.key;
+  const sales = {
+    summer: { usdm: "1000000", reference: "own", expiry: 1792888500, publicKey },
+    winter: { usdm: "2000000", reference: "other", expiry: 1792892100, publicKey },
+  };
+  const { rows } = await read({ period: "2026-10", sales }, { now: 1798761600 });
+  expect(rows.map(({ reference }) => reference)).toEqual(["own", null]);
+});

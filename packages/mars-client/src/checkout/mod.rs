@@ -13,4 +13,3 @@ pub use self::error::CheckoutError;
 pub use self::payment::{Funding, Payment, cheaper_mint};
 pub use self::price::{Currency, LocalPrice};
 pub use self::rate::Rate;
-pub(crate) use self::settlement::settles;

@@ -10,7 +10,7 @@ mod tests;
 
 use std::collections::HashMap;
 
-use cosmwasm_std::{HexBinary, Int256, Uint128};
+use cosmwasm_std::{Int256, Uint128};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use serde::{Deserialize, Serialize, Serializer};
@@ -19,7 +19,7 @@ pub use self::files::Format;
 use self::ledger::{Entry, Ledger};
 pub use self::period::{InvalidPeriod, Period, Zone};
 use crate::chain::Chain;
-use crate::checkout::{LocalPrice, settles};
+use crate::checkout::LocalPrice;
 use crate::network::Network;
 use crate::{Error, Result};
 
@@ -34,14 +34,9 @@ pub struct Request {
 
 /// What a till knows about an invoice, and the chain does not.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Sale {
     /// The amount that it charged, in uusdm.
     pub usdm: Uint128,
-    /// With this and `public_key`, a payment of another invoice with the same id and amount gets no details.
-    pub expiry: Option<u64>,
-    /// That of the till that signed the invoice.
-    pub public_key: Option<HexBinary>,
     pub reference: Option<String>,
     pub price: Option<LocalPrice>,
 }
@@ -188,11 +183,8 @@ impl Row {
             RowKind::Refund | RowKind::UndatedRefund => (zero, zero, usdm, &payment.refund_to),
         };
         let is_dated = kind != RowKind::UndatedRefund;
-        let sale = sale.filter(|sale| {
-            settles(payment, sale.usdm, sale.expiry, |key| {
-                sale.public_key.as_ref().is_none_or(|own| own == key)
-            })
-        });
+        // Any till of the merchant can sign the same id for another amount.
+        let sale = sale.filter(|sale| sale.usdm == payment.usdm);
         let price = sale.and_then(|sale| sale.price.as_ref());
         Self {
             time: is_dated.then(|| format!("{} {}", local.date(), local.time())),

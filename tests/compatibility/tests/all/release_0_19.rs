@@ -1,4 +1,5 @@
-//! What release 0.19.0 offers beyond 0.18.0: the contracts' new messages, and the additions to `mars_client::trade`.
+//! What release 0.19.0 offers beyond 0.18.0: the contracts' new messages, statements, and the additions to
+//! `mars_client::trade`.
 
 mod types {
     use cosmwasm_std::{Decimal, HexBinary, Uint128};
@@ -176,5 +177,18 @@ mod trade {
         Offer::amount_of(&Offer, &Asset) -> Uint128;
         Offer::exit(&Network, &BasketReceipt) -> Result<Offer, Error>;
         SwapQuote::deal(&SwapQuote) -> Option<Deal>;
+    }
+}
+
+mod statement {
+    use std::collections::HashMap;
+
+    use cosmwasm_std::Uint128;
+    use mars_client::checkout::LocalPrice;
+    use mars_client::statement::{Period, Request, Sale, Zone};
+
+    constructs! {
+        Request { merchant: u32, period: Period, time_zone: Zone, sales: HashMap<String, Sale> }
+        Sale { usdm: Uint128, reference: Option<String>, price: Option<LocalPrice> }
     }
 }
