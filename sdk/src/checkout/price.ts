@@ -15,6 +15,8 @@ const MAX_CENTS = 100_000_000_000n;
 const GROUPED = /^[1-9]\d{0,2}\.(\d{3})$/;
 /** In USDM. */
 const SMALL_SALE = 2;
+/** These have no customary decimal mark, and some of their users group with a point. */
+const SOMETIMES_GROUPED = "BND BOB EUR XCG";
 /** A dollar buys about a thousand or more of these. */
 const THOUSANDS_PER_DOLLAR =
   "ARS BIF CDF CLP COP GNF IDR IQD IRR KHR KRW LAK LBP MGA MMK MNT MWK NGN PYG RWF SSP TZS UGX UZS VND";
@@ -47,12 +49,12 @@ const twoReadings = (plain: string, currency: string) =>
 function looksGrouped(plain: string, currency: string, rate: string, { decimals, mark }: Notation): boolean {
   const group = GROUPED.exec(plain)?.[1];
   if (group === undefined || decimals === 3) return false;
-  const groupsWithPoint = mark !== "." && currency !== "USD";
-  if (decimals === 0 && groupsWithPoint) return true;
-  // An ordinary total with tax, such as 21.638 USD.
-  if (decimals > 0 && !groupsWithPoint) return false;
+  const small = SMALL_SALE * Number(rate);
+  // Elsewhere, this is an ordinary total with tax, such as 21.638 USD.
+  const mayBeThousands =
+    decimals === 0 || small >= 1000 || mark === "," || SOMETIMES_GROUPED.includes(currency);
   // Programs pad prices with zeros, but seldom sell for so little.
-  return Number(group.slice(decimals)) > 0 || Number(plain) < SMALL_SALE * Number(rate);
+  return mayBeThousands && (Number(group.slice(decimals)) > 0 || Number(plain) < small);
 }
 
 function priceAt(rate: Rate, now: number | undefined, read: (notation: Notation) => string): LocalPrice {

@@ -146,6 +146,18 @@ test("an order that 0.19.0 left open is not settled by another till", async () =
   await expect.poll(() => shop.get("A-2")).toMatchObject({ paid: false, taken: true });
 });
 
+test("an order of 0.19.0 can be repeated although its numbers are now ambiguous", async () => {
+  const shop = await copyOf(WITH_JOURNAL);
+  const price = { currency: "ARS", amount: "1.50", rate: "1.500" };
+  const order = { usdm: "1000000", price, paid: false, shop: "mars-test-1/mars1payments/1" };
+  appendFileSync(shop.journal, `${JSON.stringify([{ id: "7._d", order, fragment: "#first" }])}\n`);
+  await shop.start();
+  const ask = (query: string) => shop.order(`currency=ARS&amount=1.500&${query}`);
+  for (const query of ["id=7&rate=1.500", "id=7"])
+    expect(await ask(query)).toMatchObject({ status: 200, link: expect.stringContaining("#first") });
+  expect((await ask("id=8&rate=1.500")).error).toContain("ambiguous");
+});
+
 test("an expiry that 0.19.0 withdrew stays withdrawn", async () => {
   const shop = await copyOf(WITH_JOURNAL);
   for (const [order, event] of [
