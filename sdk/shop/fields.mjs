@@ -55,7 +55,8 @@ function parseBody(body) {
 /** @type {(query: Fields, request: IncomingMessage) => Promise<{ fields: Fields, warnings: string[] }>} */
 export async function orderFields(query, request) {
   const hasPrice = Boolean(query.usdm || query.amount);
-  const fields = hasPrice ? query : { ...parseBody(await readBody(request)), ...query };
+  const filled = Object.fromEntries(Object.entries(query).filter(([, value]) => value));
+  const fields = hasPrice ? query : { ...parseBody(await readBody(request)), ...filled };
   const warnings = Object.keys(fields)
     .filter((name) => !KNOWN.includes(name))
     .map((name) => `the field ${JSON.stringify(name)} was ignored; an order has ${KNOWN.join(", ")}`);

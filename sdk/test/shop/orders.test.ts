@@ -58,6 +58,7 @@ test("an order can be JSON or a form, whose numbers count as they were written",
   const order = await shop.order("", `{"id": ${id}, "usdm": 4.5, "reference": "7\\" x 2", "rate": null}`);
   expect(order).toMatchObject({ status: 201, id, usdm: "4500000" });
   expect(await shop.order(`id=${id}`, "usdm=4.50&reference=7%22+x+2")).toEqual({ ...order, status: 200 });
+  expect(await shop.order("id=&usdm=", "usdm=1&id=77")).toMatchObject({ status: 201, id: "77" });
   for (const [body, cause] of [
     ['{"amount": 25.500, "currency": "ARS", "rate": 1450}', "Write 25500 if you mean thousands"],
     ['{"usdm": 4,5}', "not valid JSON"],
