@@ -87,7 +87,7 @@ async function prepare(folder, earlier, webhook) {
   const books = await openBooks(folder, SHOP, { webhook });
   const mars = standIn(till.publicKey, paid);
   const shop = openShop({ mars, merchant: 1, till, books, page: "/" });
-  const collect = follow(mars, 1, books);
+  const collect = follow(mars, 1, books, till.publicKey);
   new Notifier(books, webhook, secret).start();
   books.acceptPayout(PAYOUT);
   await collect();

@@ -227,10 +227,6 @@ export class Books {
       const { received, usdm, payer, refunded } = order;
       if (received)
         console.log(`order ${id}: ${received} of ${usdm} uusdm paid by ${payer}, ${refunded} refunded`);
-      else if (order.taken && !order.expired)
-        console.error(
-          `order ${id} cannot be paid: another invoice with its id was; give each till its own ids`,
-        );
       if (events?.length) this.onNotification(id);
     }
   }

@@ -4,6 +4,7 @@ import { latestBlock, parseLink, runQuery, unlessUnknown, verifyPayment } from "
 import { isSignedBy } from "./till.mjs";
 
 /** @import { Mars } from "mars-sdk" */
+/** @import { PaymentResponse } from "mars-sdk/schema/payments" */
 
 const PAGE = 100;
 /** A node that shows no new block in this many polls gives way to the next in the network file. */
@@ -22,13 +23,22 @@ export async function checkedBlock({ rpc, network }) {
   throw new Error(`the node runs ${block.chainId}, but the network file is for ${network.file.chain_id}`);
 }
 
+/** @type {(payment: PaymentResponse, ownKey: string) => string} */
+function whyTaken({ payment, key }, ownKey) {
+  const paid = `payment ${payment} was for another invoice with its id and amount`;
+  if (!key) return `${paid}, from another till or from before a backup was restored`;
+  if (key !== ownKey) return `${paid}, signed by the till ${key}; give each till its own ids`;
+  return `${paid}, signed with this server's key before a backup was restored, or by a copy of its folder; deliver or refund it by hand`;
+}
+
 /**
  * Returns a function that books whatever has happened since its last call.
  * @param {Mars} mars
  * @param {number} merchant
  * @param {import("./books.mjs").Books} books
+ * @param {string} publicKey That of the server's till.
  */
-export function follow(mars, merchant, books) {
+export function follow(mars, merchant, books, publicKey) {
   const { network, rpc } = mars;
   let progress = { height: 0, polls: 0 };
   /** How far the search for unlisted refunds has come. A node may prune its block before it ends. */
@@ -45,14 +55,26 @@ export function follow(mars, merchant, books) {
     return payments;
   }
 
-  /** @param {import("mars-sdk/schema/payments").PaymentResponse[]} payments */
+  /** @param {PaymentResponse} payment */
+  async function paysAwaitedLink(payment) {
+    const id = payment.invoice;
+    const signed = parseLink(books.awaitedLink(id) ?? "");
+    if (!signed) return false;
+    return verifyPayment(rpc, payment, signed, {
+      verify: isSignedBy,
+      // Only a chosen id can collide by accident.
+      searchFor: books.fragments.has(id) ? undefined : 0,
+      onUnverified: ({ message }) => console.error(`order ${id}: payment accepted unverified: ${message}`),
+    });
+  }
+
+  /** @param {PaymentResponse[]} payments */
   async function book(payments) {
-    const verified = new Set();
-    for (const payment of payments) {
-      const signed = parseLink(books.awaitedLink(payment.invoice) ?? "");
-      if (signed && (await verifyPayment(rpc, payment, signed, isSignedBy))) verified.add(payment.invoice);
-    }
-    books.bookPayments(payments, verified);
+    const verdicts = await Promise.all(payments.map(paysAwaitedLink));
+    const verified = payments.filter((_, at) => verdicts[at]).map(({ invoice }) => invoice);
+    books.bookPayments(payments, new Set(verified));
+    for (const payment of payments.filter(({ invoice }) => books.orders[invoice]?.taken))
+      console.error(`order ${payment.invoice} cannot be paid: ${whyTaken(payment, publicKey)}`);
   }
 
   /** @type {(count: number, height: number) => Promise<void>} */

@@ -56,7 +56,7 @@ async function main() {
 
   console.log(await listen(shop, settings.port));
   notifier?.start();
-  const collect = follow(mars, merchant, books);
+  const collect = follow(mars, merchant, books, till.publicKey);
   for (;;) {
     void rates?.refresh();
     await collect().catch((error) => console.error(error.message)); // tried again

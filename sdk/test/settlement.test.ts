@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import vectors from "../../tests/vectors/checkout.json" with { type: "json" };
 import { parseLink, Rpc, verifyPayment } from "../src/index.js";
@@ -49,13 +49,36 @@ describe("on a contract that records no key", () => {
     expect(await verify({}, { txs: [] }, found(pay(OTHER)))).toBe(false);
   });
 
+  const answers = (result: object) => node(() => result);
+  const status = (status: number) => () => new Response(null, { status });
+  const rpc = () => new Rpc("http://127.0.0.1/");
+
+  test("three seconds of throttling do not let another invoice pass", async () => {
+    serve((body) => (Date.now() < end ? status(429)() : answers(found(pay(OTHER)))(body)));
+    const end = Date.now() + 3_000;
+    expect(await verifyPayment(rpc(), vectors.payment, signed)).toBe(false);
+  });
+
   test.each([
-    ["has no index", new Error("transaction indexing is disabled")],
-    ["shows no invoice", found({ execute: { proposal: 1 } })],
-    ["shows megabytes of other text", found({ text: "A".repeat(8_000_001) })],
-    ["finds another merchant's payment", found(pay(OTHER), { merchant: "2" })],
-    ["finds another contract's event", found(pay(OTHER), { _contract_address: "mars1stranger" })],
-  ])("a payment counts if the node %s", async (_, search) => {
-    expect(await verify({}, search)).toBe(true);
+    ["has no index", answers(new Error("transaction indexing is disabled")), "disabled", 0],
+    ["shows no invoice", answers(found({ execute: { proposal: 1 } })), "no invoice", 0],
+    ["shows megabytes of other text", answers(found({ text: "A".repeat(8_000_001) })), "no invoice", 0],
+    ["finds another merchant's payment", answers(found(pay(OTHER), { merchant: "2" })), "not find", 5_000],
+    [
+      "finds another contract's event",
+      answers(found(pay(OTHER), { _contract_address: "mars1x" })),
+      "not find",
+      5_000,
+    ],
+    ["keeps throttling", status(429), "429", 5_000],
+    ["hangs", () => new Promise<Response>(() => {}), "did not answer", 5_000],
+  ])("a payment counts as unverified if the node %s", async (_, respond, cause, wait) => {
+    serve(respond);
+    const [start, onUnverified] = [Date.now(), vi.fn()];
+    expect(await verifyPayment(rpc(), vectors.payment, signed, { onUnverified })).toBe(true);
+    expect([Date.now() - start, onUnverified.mock.calls.join()]).toEqual([
+      wait,
+      expect.stringContaining(cause),
+    ]);
   });
 });

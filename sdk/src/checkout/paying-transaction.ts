@@ -2,37 +2,56 @@
 // catches two tills that chose the same id. It proves nothing against a payer who disguises the invoice.
 
 import type { SignedInvoice } from "../invoice.js";
-import type { Rpc } from "../rpc.js";
+import { lacksIndex, type Rpc } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import { findEvents, type Transaction } from "../transaction.js";
 
-/** A node indexes a block shortly after it has committed it. In milliseconds. */
-const INDEX_WAITS = [0, 300, 700];
+const RETRY_MS = 500;
 /** A message within a message, such as the hook of a cw20 transfer. A signature alone is longer than this. */
 const EMBEDDED = /"([A-Za-z\d+/]{160}[A-Za-z\d+/]*)/g;
 /** Only its first half, because anyone can negate the second. Quotes are escaped in the memo of an IBC packet. */
 const SIGNATURE = /"signature[\\":\s]+([\da-f]{64})/gi;
 
-/** The transaction that paid the invoice's id, in base64. Undefined if the node does not find it, or does not search. */
+/**
+ * The transaction that paid the invoice's id, in base64, or why there is none after `timeout` milliseconds. It keeps
+ * asking, because a node may throttle, and indexes a block only after it has committed it.
+ */
 export async function payingTransaction(
   rpc: Rpc,
   { contract, invoice: { merchant, id } }: SignedInvoice,
-): Promise<string | undefined> {
+  timeout: number,
+): Promise<string | Error> {
   // A condition on the merchant would make the node read all of its payments.
   const search = { query: `wasm-mars_payment.invoice='${id}'`, order_by: "desc", prove: false };
   const pays = ({ tx_result }: Transaction) =>
     findEvents(tx_result.events ?? [], contract, "mars_payment").some(
       (event) => event.merchant === `${merchant}` && event.invoice === id,
     );
-  for (const wait of INDEX_WAITS) {
-    await sleep(wait);
-    const found = await rpc
-      .call<{ txs?: (Transaction & { tx: string })[] }>("tx_search", search)
-      .catch(() => undefined);
-    const paying = found?.txs?.find(pays);
-    if (paying || !found) return paying?.tx;
+  let problem = new Error(`the node did not answer tx_search within ${timeout} ms`);
+  let isOver = false;
+  async function find() {
+    for (; !isOver; await sleep(RETRY_MS)) {
+      try {
+        const { txs } = await rpc.call<{ txs?: (Transaction & { tx: string })[] }>("tx_search", search);
+        const paying = txs?.find(pays);
+        if (paying) return paying.tx;
+        problem = new Error("the node does not find its transaction");
+      } catch (error) {
+        problem = error as Error;
+        if (lacksIndex(error)) break;
+      }
+    }
+    return problem;
   }
-  return undefined;
+  return new Promise((resolve) => {
+    const timer = setTimeout(() => {
+      isOver = true;
+      resolve(problem);
+    }, timeout);
+    void find()
+      .then(resolve)
+      .finally(() => clearTimeout(timer));
+  });
 }
 
 /** The signatures in every layer of an encoded message that names the id. */
@@ -43,8 +62,9 @@ function signaturesIn(encoded: string, id: string): string[] {
   return [...here, ...[...text.matchAll(EMBEDDED)].flatMap(([, inner = ""]) => signaturesIn(inner, id))];
 }
 
-/** False if the transaction shows no invoice at all, as when a DAO executes a proposal. */
-export function carriesOtherInvoice(transaction: string, { invoice, signature }: SignedInvoice): boolean {
+/** Whether the transaction has this invoice or another. It may show none, as when a DAO executes a proposal. */
+export function carriesInvoice(transaction: string, { invoice, signature }: SignedInvoice): boolean | Error {
   const found = signaturesIn(transaction, invoice.id);
-  return found.length > 0 && !found.some((half) => signature.toLowerCase().startsWith(half.toLowerCase()));
+  if (found.length === 0) return new Error("its transaction shows no invoice");
+  return found.some((half) => signature.toLowerCase().startsWith(half.toLowerCase()));
 }

@@ -5,7 +5,7 @@ import { invoiceText, type SignedInvoice } from "../invoice.js";
 import type { Rpc } from "../rpc.js";
 import type { PaymentResponse } from "../schema/payments.js";
 import { fromHex } from "../wire.js";
-import { carriesOtherInvoice, payingTransaction } from "./paying-transaction.js";
+import { carriesInvoice, payingTransaction } from "./paying-transaction.js";
 import { isSigned } from "./signature.js";
 
 /** What a till keeps of an invoice, to recognize its payment. */
@@ -26,21 +26,36 @@ export const settles = (payment: PaymentResponse, { usdm, expiry, publicKey }: I
   (!expiry || (payment.expiry ? payment.expiry === expiry : payment.time <= expiry)) &&
   (!payment.key || !publicKey || payment.key === publicKey.toLowerCase());
 
+type VerifyOptions = {
+  /** How long to look for the transaction, in milliseconds. Default: 5,000. Give 0 for a random id, which is unique. */
+  searchFor?: number | undefined;
+  /** Called if the search was inconclusive, so that the payment counts by its amount and time alone. */
+  onUnverified?: (cause: Error) => void;
+  /** Replaces CosmJS. */
+  verify?: (text: string, signature: Uint8Array, publicKey: string) => boolean | Promise<boolean>;
+};
+
 /**
  * Whether a payment to the invoice's merchant paid this invoice, and not another with its id. If the contract recorded
- * no key, it counts unless the node has its transaction and that shows another invoice. `verify` replaces CosmJS.
+ * no key, it counts unless the node has its transaction and that shows another invoice.
  */
 export async function verifyPayment(
   rpc: Rpc,
   payment: PaymentResponse,
   signed: SignedInvoice,
-  verify = (text: string, signature: Uint8Array, publicKey: string): boolean | Promise<boolean> =>
-    isSigned(text, signature, [publicKey]),
+  {
+    searchFor = 5_000,
+    onUnverified,
+    verify = (text, signature, key) => isSigned(text, signature, [key]),
+  }: VerifyOptions = {},
 ): Promise<boolean> {
   // Like the contract, ignore leading zeros.
   const invoice = { ...signed.invoice, usdm: `${BigInt(signed.invoice.usdm)}` };
   if (payment.invoice !== invoice.id || !settles(payment, invoice)) return false;
   if (payment.key) return verify(invoiceText({ ...signed, invoice }), fromHex(signed.signature), payment.key);
-  const transaction = await payingTransaction(rpc, signed);
-  return transaction === undefined || !carriesOtherInvoice(transaction, signed);
+  if (searchFor === 0) return true;
+  const transaction = await payingTransaction(rpc, signed, searchFor);
+  const verdict = typeof transaction === "string" ? carriesInvoice(transaction, signed) : transaction;
+  if (verdict instanceof Error) onUnverified?.(verdict);
+  return verdict !== false;
 }

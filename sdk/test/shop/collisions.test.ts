@@ -1,6 +1,6 @@
 // Several tills of one merchant issue the same id for the same amount.
 
-import { cpSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
@@ -21,6 +21,7 @@ test("an open order whose id is taken gets no payment and no refund, and expires
   shop.pay({ ...twin, expiry: twin.expiry + 1 });
   shop.refund("1001", 1n);
   await expect.poll(() => shop.get("1002")).toMatchObject({ paid: false, taken: true });
+  await shop.logs(`signed by the till ${OTHER_KEY}`);
   expect(await order("1001")).toMatchObject({ status: 409, reason: "taken" });
   expect(await statementOf(shop)).not.toContain("mine");
   await shop.start();
@@ -54,4 +55,31 @@ test("an order is settled by the key that signed it, even if that was replaced s
   shop.merchant.key = OTHER_KEY;
   await shop.start();
   await shop.hears(order.id, "order.paid");
+});
+
+test("on an old contract, only chosen ids are looked up, all at once, and a failure is logged", async () => {
+  const shop = await runningShop();
+  const waiting: (() => void)[] = [];
+  shop.merchant.onSearch = () => new Promise<void>((answer) => waiting.push(answer));
+  const orders = await Promise.all(["", "1", "2"].map((id) => shop.order(`usdm=1&id=${id}`)));
+  for (const { id, usdm } of orders) shop.pay({ id, usdm });
+  await expect.poll(() => waiting.length).toBe(2);
+  for (const answer of waiting) answer();
+  for (const { id } of orders) await shop.hears(id, "order.paid");
+  for (const id of [1, 2]) await shop.logs(`order ${id}: payment accepted unverified: transaction indexing`);
+  expect(waiting).toHaveLength(2);
+});
+
+test("the payment of a link that a restored backup forgot is logged, but not announced", async () => {
+  const shop = await runningShop();
+  const forgotten = await shop.order("id=7&usdm=1");
+  await shop.kill();
+  rmSync(shop.journal);
+  shop.merchant.time++;
+  await shop.start();
+  const { expiry } = await shop.order("id=7&usdm=1");
+  shop.pay(forgotten);
+  await shop.logs("signed with this server's key before a backup was restored");
+  shop.merchant.time = expiry + 1;
+  await shop.hears("7", "order.expired");
 });

@@ -23,6 +23,8 @@ export type Merchant = {
   chainId?: string;
   /** Queries go to a node that is a block behind, and has only this many payments. */
   lagsAt?: number | undefined;
+  /** The answer to a search for a transaction waits for this. */
+  onSearch?: () => Promise<unknown>;
   /** How often the node was asked for its newest block, and how many payments it has listed. */
   served: { blocks: number; payments: number };
 };
@@ -65,7 +67,10 @@ function answer(merchant: Merchant, { method, params }: Request): unknown {
 
 /** The address of a node, which follows changes to `merchant`. */
 export const nodeOf = (merchant: Merchant): Promise<string> =>
-  listen((_, body) => node((request) => answer(merchant, request))(JSON.parse(body)));
+  listen(async (_, body) => {
+    if (body.includes("tx_search")) await merchant.onSearch?.();
+    return node((request) => answer(merchant, request))(JSON.parse(body));
+  });
 
 export type Call = { headers: Record<string, string>; body: string };
 
