@@ -19,6 +19,8 @@ type Content = {
   /** The message with which a contract would do the same. */
   equivalent?: ChainMessage;
   rows?: { label: string; text: string }[];
+  /** Whether it takes coins from its sender. */
+  spends?: boolean;
   /** The messages that it executes. */
   messages?: Packed[];
 };
@@ -30,13 +32,19 @@ const coins = (entries: Uint8Array[]) =>
 
 const send = (fields: Protobuf): Content => ({
   equivalent: { bank: { send: { to_address: fields.text(2), amount: coins(fields.repeated(3)) } } },
+  spends: true,
 });
 
-const spend = (fields: Protobuf): Content => ({ ...send(fields), title: t("Spend from the community pool") });
+const spend = (fields: Protobuf): Content => ({
+  ...send(fields),
+  spends: false,
+  title: t("Spend from the community pool"),
+});
 
 function execute(fields: Protobuf): Content {
   const [contract_addr, msg] = [fields.text(2), toBase64(fields.bytes(3))];
-  return { equivalent: { wasm: { execute: { contract_addr, msg, funds: coins(fields.repeated(5)) } } } };
+  const funds = coins(fields.repeated(5));
+  return { equivalent: { wasm: { execute: { contract_addr, msg, funds } } }, spends: funds.length > 0 };
 }
 
 function migrate(fields: Protobuf): Content {

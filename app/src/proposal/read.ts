@@ -164,14 +164,19 @@ function readOnePacked(known: Known, packed: Packed): Reading {
     const content = decodePacked(packed);
     if (content === undefined)
       return undecoded(raw, t("The app does not know the type {type}.", { type: quote(packed.type) }));
-    const { sender, title, equivalent, rows = [], messages } = content;
+    const { sender, title, equivalent, rows = [], messages, spends } = content;
+    const warning = spends
+      ? t(
+          "This spends the sender's coins. If that is the chain's governance, they are the deposits of open proposals, and the chain halts when it cannot refund one.",
+        )
+      : undefined;
     const reading = equivalent
       ? readMessage(known, equivalent)
       : { title: "", rows: messages ? rowsFor(readPacked(known, messages)) : rows };
     return {
       ...reading,
       title: title ?? reading.title,
-      rows: [{ label: t("Sender"), text: formatText(known.network, sender) }, ...reading.rows],
+      rows: [{ label: t("Sender"), text: formatText(known.network, sender), warning }, ...reading.rows],
     };
   });
 }

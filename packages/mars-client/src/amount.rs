@@ -87,6 +87,22 @@ pub fn decimal_text(value: Uint128, decimals: u32) -> String {
     }
 }
 
+/// Adds thousands separators: `1234567.5` becomes `1,234,567.5`.
+pub fn grouped(number: &str) -> String {
+    let (whole, fraction) = number.find('.').map_or((number, ""), |point| number.split_at(point));
+    if !whole.chars().all(|c| c.is_ascii_digit()) {
+        return number.into();
+    }
+    let mut text = String::with_capacity(number.len().saturating_mul(2));
+    for (place, digit) in whole.chars().enumerate() {
+        if place > 0 && whole.len().saturating_sub(place) % 3 == 0 {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text + fraction
+}
+
 /// Splits an amount into number and unit, or returns none if it does not start with a number. Without a
 /// space, units can start with a digit: 51INCH is 5 1INCH if 1INCH is listed and INCH is not.
 fn split<'a>(text: &'a str, assets: &[Asset]) -> Result<Option<(&'a str, &'a str)>, AmountError> {

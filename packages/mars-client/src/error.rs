@@ -197,6 +197,9 @@ pub enum Error {
     /// sender signed elsewhere, or an equal payment of another program.
     #[error("transaction {txhash} was not included, but {other} has done the same in its place")]
     Lookalike { txhash: String, other: String },
+    /// A contract would reject a field of a message, so nothing was sent.
+    #[error("{0}")]
+    InvalidField(String),
 }
 
 impl Error {
@@ -208,9 +211,18 @@ impl Error {
             Self::Config(_) | Self::Keyring(_) => Kind::Config,
             Self::Unreachable { .. } | Self::Protocol { .. } => Kind::Unreachable,
             Self::NotFound(_) => Kind::NotFound,
-            Self::Rejected(_) | Self::NotIncluded { .. } => Kind::Rejected,
+            Self::Rejected(_) | Self::NotIncluded { .. } | Self::InvalidField(_) => Kind::Rejected,
             Self::Failed { .. } => Kind::Failed,
             Self::TimedOut { .. } | Self::Unconfirmed { .. } | Self::Lookalike { .. } => Kind::TimedOut,
+        }
+    }
+
+    /// Says where in its input a mistake is. Other errors stay as they are.
+    pub fn located(self, place: impl fmt::Display) -> Self {
+        match self {
+            Self::Usage(reason) => Self::Usage(format!("{place}: {reason}")),
+            Self::InvalidField(reason) => Self::InvalidField(format!("{place}: {reason}")),
+            other => other,
         }
     }
 

@@ -7,7 +7,7 @@ use mars_types::Bps;
 use mars_types::treasury::{MintLimit, Params};
 use serde::Deserialize;
 
-use crate::amount::decimal_text;
+use crate::amount::{decimal_text, grouped};
 
 /// The share of the reserve that can leave in a day without a warning.
 const MAX_DAILY_SHARE: Decimal = Decimal::percent(1);
@@ -64,7 +64,7 @@ impl fmt::Display for ReserveRisk {
             Self::Outflow(uxms) => write!(
                 f,
                 "{} XMS can leave the reserve each day, which is more than 1% of it",
-                decimal_text(*uxms, 6)
+                grouped(&decimal_text(*uxms, 6))
             ),
             Self::MintRate(_) => f.write_str(
                 "the daily mint limit grows with the supply cap, so anyone can raise the XMS that exits take from \

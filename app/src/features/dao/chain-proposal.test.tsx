@@ -96,6 +96,11 @@ test.each<[RegExp, Any]>([
     /"v2" Block height 9007199254740993/,
     pack(MsgSoftwareUpgrade, { plan: { name: "v2", height: 2n ** 53n + 1n } }),
   ],
+  [/deposits of open proposals/, exec(pack(MsgSend, { toAddress: "b", amount: coins }))],
+  [
+    /deposits of open proposals/,
+    pack(MsgExecuteContract, { ...onTreasury, msg: json({ poke: {} }), funds: coins }),
+  ],
   [/Cancel the planned chain upgrade/, pack(MsgCancelUpgrade, {})],
   [/cannot be decoded. The app does not know the type "\/new.Msg"/, { ...takeover, typeUrl: "/new.Msg" }],
   [/cannot be decoded. It is nested too deeply/, exec(exec(exec(exec(exec(takeover)))))],

@@ -22,7 +22,8 @@ const IsNested = createContext(false);
 
 export const NotSimulated = () => (
   <p className="note">
-    {t("The app does not simulate a chain proposal's messages. They may fail even if it passes.")}
+    {t("The app does not simulate a chain proposal's messages. They may fail even if it passes.")}{" "}
+    {t("For more checks, run marsd query gov chain-proposals.")}
   </p>
 );
 

@@ -102,10 +102,7 @@ impl Proposal {
 
     fn encode(&self, units: &Units<'_>) -> Result<Vec<CosmosMsg>> {
         let message = |(number, action): (u64, &Action)| {
-            action.message(units).map_err(|error| match error {
-                Error::Usage(reason) => Error::Usage(format!("message {number}: {reason}")),
-                other => other,
-            })
+            action.message(units).map_err(|error| error.located(format_args!("message {number}")))
         };
         (1..).zip(&self.messages).map(message).collect()
     }

@@ -45,7 +45,8 @@ impl<'a> Units<'a> {
             if is_bare || !text.starts_with(|c: char| c.is_ascii_digit()) {
                 return Ok(None);
             }
-            let digits = quantity.parse(text).map_err(|error| Error::Usage(format!("{path}: {error}")))?;
+            let digits =
+                quantity.parse(text).map_err(|error| Error::InvalidField(format!("{path}: {error}")))?;
             let integer = digits.parse::<u64>().ok().filter(|_| number == Number::Integer);
             Ok(Some(integer.map_or(digits.into(), Value::from)))
         })

@@ -3,12 +3,13 @@
 use mars_client::chain::Chain;
 use mars_client::chain_gov::Proposal;
 use mars_client::proto::cosmos::gov::v1::ProposalStatus;
-use mars_client::{Any, Error, tx};
+use mars_client::{Error, tx};
 use serde_json::Value;
 
 use super::text::{quoted, raw};
-use super::{Description, Facts};
+use super::{Description, Facts, chain_params};
 use crate::context::Context;
+use crate::operate::doctor::chain_security::governance::known_plans;
 use crate::output::figures::{grouped, utc};
 use crate::tx_file::message_json;
 use crate::tx_file::show::message::in_words;
@@ -28,18 +29,29 @@ pub async fn describe(
 ) -> Description {
     let mut found = Description { line: heading(proposal), ..Description::default() };
     let (messages, mut facts) = (proposal.unwrapped_messages(), Facts::default());
+    let mut decoded = Vec::new();
     for (number, message) in (1u64..).zip(messages.iter().take(MAX_MESSAGES)) {
-        let text = match (in_words(context, &mut facts, message).await, message_json(message)) {
-            (Some(text), _) => text,
-            (None, Ok(json)) => raw(json.as_bytes()),
-            (None, Err(_)) => {
-                found.warnings.push(format!(
-                    "message {number} of the chain proposal cannot be read, so it could do anything"
-                ));
-                format!("[not decoded] {} {}", quoted(&message.type_url), hex::encode(&message.value))
-            }
+        let Some(json) =
+            message_json(message).ok().and_then(|json| serde_json::from_str::<Value>(&json).ok())
+        else {
+            found.warnings.push(format!(
+                "message {number} of the chain proposal cannot be read, so it could do anything"
+            ));
+            found.details.push(format!(
+                "{number}. [not decoded] {} {}",
+                quoted(&message.type_url),
+                hex::encode(&message.value)
+            ));
+            continue;
         };
+        let text = match in_words(context, &mut facts, message).await {
+            None => chain_params::describe(context, chain, &json).await,
+            text => text,
+        };
+        // Not from `json`, which would hide a field that a contract's message has twice.
+        let text = text.unwrap_or_else(|| raw(message_json(message).unwrap_or_default().as_bytes()));
         found.details.push(format!("{number}. {text}"));
+        decoded.push(json);
     }
     match messages.len() {
         0 => found.details.push("no messages".into()),
@@ -49,27 +61,65 @@ pub async fn describe(
         )),
     }
     let Some(decided) = decided else { return found };
-    let late = lateness(chain, proposal, &messages, decided).await;
-    let late =
-        late.unwrap_or_else(|error| vec![format!("the chain proposal's timing cannot be checked: {error}")]);
+    if decoded.iter().any(spends) {
+        found.warnings.push(
+            "the chain proposal spends coins, but governance's account holds the deposits of open proposals; it \
+             fails without them, and the chain halts if it cannot refund one".into(),
+        );
+    }
+    let plans: Vec<&Value> = decoded.iter().filter_map(upgrade_plan).collect();
+    for check in [lateness(chain, proposal, &plans, decided).await, fatal_names(chain, &plans).await] {
+        found.warnings.extend(
+            check.unwrap_or_else(|error| vec![format!("the chain proposal cannot be checked: {error}")]),
+        );
+    }
     if !messages.is_empty() {
-        match tx::simulate_for_contract(chain, &proposal.messages).await {
-            // Today's success says nothing about a proposal that comes too late.
-            Ok(_) if !late.is_empty() => {}
-            Ok(_) => found.details.push("its simulation succeeds on today's state".into()),
-            Err(Error::Rejected(refused)) if refused.is_of_a_message() && !refused.is_out_of_gas() => {
-                found
-                    .warnings
-                    .push(format!("the chain proposal would fail today: {}", quoted(&refused.to_string())));
+        match simulate(chain, proposal).await {
+            Err(warning) => found.warnings.push(warning),
+            Ok(()) if found.warnings.is_empty() => {
+                found.details.push("its simulation succeeds on today's state".into())
             }
-            Err(error) => found.warnings.push(format!(
-                "the chain proposal was not simulated, so it may fail; the node said {}",
-                quoted(&error.to_string())
-            )),
+            // A simulation does not show what those warnings are about.
+            Ok(()) => {}
         }
     }
-    found.warnings.extend(late);
     found
+}
+
+async fn simulate(chain: &Chain, proposal: &Proposal) -> Result<(), String> {
+    let reason = match tx::simulate_for_contract(chain, &proposal.messages).await {
+        Ok(_) => return Ok(()),
+        Err(Error::Rejected(refused)) if refused.is_of_a_message() && !refused.is_out_of_gas() => {
+            return Err(format!("the chain proposal would fail today: {}", quoted(&refused.to_string())));
+        }
+        Err(Error::Rejected(refused)) if refused.log.contains("not supported for module accounts") => {
+            "this node does not simulate such messages".into()
+        }
+        Err(error) => quoted(&error.to_string()),
+    };
+    Err(format!("the chain proposal was not simulated, so it may fail: {reason}"))
+}
+
+/// Whether a message moves its signer's coins, or lets others do so. As an `authority`, governance only moves the
+/// funds that it attaches.
+pub fn spends(message: &Value) -> bool {
+    let has_coins = |value: &Value| value.to_string().contains(r#""denom":"#);
+    match (message.get("funds"), message.get("authority")) {
+        (Some(funds), _) => has_coins(funds),
+        (None, Some(_)) => false,
+        (None, None) => has_coins(message) || message.get("grant").or(message.get("allowance")).is_some(),
+    }
+}
+
+async fn fatal_names(chain: &Chain, plans: &[&Value]) -> Result<Vec<String>, Error> {
+    let known = known_plans(&chain.app_name().await?, &chain.app_version().await?);
+    let fatal =
+        plans.iter().filter_map(|plan| plan.get("name")?.as_str()).filter(|name| known.contains(name));
+    Ok(fatal
+        .map(|name| {
+            format!("the upgrade would halt the chain, because its nodes already know the plan {name}")
+        })
+        .collect())
 }
 
 fn heading(proposal: &Proposal) -> String {
@@ -88,7 +138,7 @@ fn heading(proposal: &Proposal) -> String {
 async fn lateness(
     chain: &Chain,
     proposal: &Proposal,
-    messages: &[Any],
+    plans: &[&Value],
     decided: u64,
 ) -> Result<Vec<String>, Error> {
     let ends = match proposal.status() {
@@ -105,7 +155,9 @@ async fn lateness(
         warnings
             .push(format!("the chain's vote ends before the DAO can act, at {}{extension}", utc(decided)));
     }
-    if let Some(height) = messages.iter().take(MAX_MESSAGES).filter_map(upgrade_height).min() {
+    if let Some(height) =
+        plans.iter().filter_map(|plan| plan.get("height")?.as_str()?.parse::<u64>().ok()).min()
+    {
         let status = chain.status().await?;
         let expected = chain.height_at(&status, ends).await;
         if height <= expected.saturating_add(expected.saturating_sub(status.height) / MARGIN_DIVISOR) {
@@ -121,7 +173,6 @@ async fn lateness(
 }
 
 /// Also of an IBC upgrade, and of a legacy proposal.
-fn upgrade_height(message: &Any) -> Option<u64> {
-    let json: Value = serde_json::from_str(&message_json(message).ok()?).ok()?;
-    json.get("content").unwrap_or(&json).pointer("/plan/height")?.as_str()?.parse().ok()
+fn upgrade_plan(message: &Value) -> Option<&Value> {
+    message.get("content").unwrap_or(message).get("plan")
 }

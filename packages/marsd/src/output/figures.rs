@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::amount::decimal_text;
+pub use mars_client::amount::grouped;
 use mars_client::value::Status;
 
 /// Units of time in seconds, longest first.
@@ -10,22 +11,6 @@ const SPANS: [(u64, &str); 4] = [(86_400, "day"), (3_600, "hour"), (60, "minute"
 /// `value` × 10^-`decimals`, with thousands separators: `1,234.5`.
 pub fn decimal(value: Uint128, decimals: u32) -> String {
     grouped(&decimal_text(value, decimals))
-}
-
-/// Adds thousands separators: `1234567.5` becomes `1,234,567.5`.
-pub fn grouped(number: &str) -> String {
-    let (whole, fraction) = number.find('.').map_or((number, ""), |point| number.split_at(point));
-    if !whole.chars().all(|c| c.is_ascii_digit()) {
-        return number.into();
-    }
-    let mut text = String::with_capacity(number.len().saturating_mul(2));
-    for (place, digit) in whole.chars().enumerate() {
-        if place > 0 && whole.len().saturating_sub(place) % 3 == 0 {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text + fraction
 }
 
 /// A block time, in seconds since 1970, like `2026-11-24 22:33:00 UTC`.

@@ -116,7 +116,7 @@ pub fn message_json(message: &Any) -> Result<String, String> {
     to_json(ANY, &message.encode_to_vec())
 }
 
-fn to_json(name: &str, bytes: &[u8]) -> Result<String, String> {
+pub fn to_json(name: &str, bytes: &[u8]) -> Result<String, String> {
     let interface = Interface::recorded().map_err(reason)?;
     let kind = interface.message(name).ok_or_else(|| format!("unknown type {name}"))?;
     Codec::new(interface.pool().clone()).write(&kind, bytes)

@@ -56,7 +56,7 @@ fn a_proposal_explains_itself() {
 
 fn mistakes_name_the_file_and_the_field(mars: &Protocol) {
     for (limits, code, reason) in [
-        ("per_day = '5USDM', per_usdm = '0.6'", 2, "per_day: \"5USDM\" is not an amount of XMS"),
+        ("per_day = '5USDM', per_usdm = '0.6'", 6, "per_day: \"5USDM\" is not an amount of XMS"),
         ("per_day = '5000XMS', per_usdm = 0.6", 6, "per_usdm: 0.6 is not a number in quotes"),
         ("per_day = '5000XMS'", 6, "missing field `per_usdm`"),
         ("perday = '5000XMS', per_usdm = '0.6'", 2, "the nearest valid name is \"per_day\""),
@@ -115,7 +115,7 @@ fn a_missing_chain_proposal_never_succeeds(mars: &Protocol) {
 
 fn voters_are_warned_and_learn_why_it_failed(mars: &Protocol) {
     write(mars, &[("treasury", "set_reserve_limits = { per_day = '100000000XMS', per_usdm = '0' }")]);
-    let warning = "warning: after this proposal, 100000000 XMS can leave the reserve each day";
+    let warning = "warning: after this proposal, 100,000,000 XMS can leave the reserve each day";
     let needs = [
         warning,
         "100,000,000 XMS in favor",

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 
 import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
+import { MsgUpdateParams } from "cosmjs-types/cosmos/staking/v1beta1/tx";
 import { MsgSoftwareUpgrade } from "cosmjs-types/cosmos/upgrade/v1beta1/tx";
 
 import * as chain from "../../chain.ts";
@@ -34,8 +35,8 @@ describe("the bond", () => {
           `messages = [{ type_url = "${type}", value = "${Buffer.from(bytes).toString("base64")}" }]`,
         ),
       );
-    const upgradeIn = async (blocks: number) => {
-      const plan = { name: "next", height: BigInt((await chain.reader.getHeight()) + blocks) };
+    const upgradeIn = async (blocks: number, name = "next") => {
+      const plan = { name, height: BigInt((await chain.reader.getHeight()) + blocks) };
       return propose(
         MsgSoftwareUpgrade.typeUrl,
         MsgSoftwareUpgrade.encode(
@@ -47,6 +48,15 @@ describe("the bond", () => {
     assert.match(early, /the upgrade height \S+ will pass during the chain's vote/);
     assert.doesNotMatch(early, /succeed/);
     assert.match(await upgradeIn(10_000_000), /its simulation succeeds/);
+    assert.match(await upgradeIn(10_000_000, "weights"), /would halt the chain/);
+    const partial = MsgUpdateParams.fromPartial({
+      authority: gov.authority,
+      params: { maxValidators: 3, minCommissionRate: "0" },
+    });
+    assert.match(
+      await propose(MsgUpdateParams.typeUrl, MsgUpdateParams.encode(partial).finish()),
+      /max_validators: \d+ → 3.*would fail today/s,
+    );
     const send = {
       fromAddress: gov.authority,
       toAddress: gov.proposer,
@@ -54,7 +64,7 @@ describe("the bond", () => {
     };
     assert.match(
       await propose(MsgSend.typeUrl, MsgSend.encode(send).finish()),
-      /would fail today: .*insufficient funds/,
+      /holds the deposits.*would fail today: .*insufficient funds/s,
     );
     assert.match(await propose("/unknown.Msg", Uint8Array.of(1)), /cannot be read.*was not simulated/s);
   });

@@ -1,7 +1,7 @@
 //! Simulates a proposal's messages as the DAO, and submits it.
 
 use mars_client::proposal::{self, Action, Proposal, Simulated};
-use mars_client::{Error, Kind, message};
+use mars_client::{Error, message};
 use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN};
 use serde_json::json;
 
@@ -16,16 +16,25 @@ use crate::output::Output;
 use crate::submit::gifts::{assert_not_lost, lost_in_proposal};
 use crate::submit::{Draft, submit};
 
+/// These mark a proposal file of the Cosmos SDK.
+const CHAIN_FIELDS: [&str; 5] = ["@type", "deposit", "expedited", "metadata", "summary"];
+
 impl Propose {
     pub async fn run(self, context: &Context) -> Outcome {
-        let file = Proposal::load(&self.file)?;
+        let file = Proposal::load(&self.file).inspect_err(|error| {
+            if CHAIN_FIELDS.iter().any(|field| error.to_string().contains(&format!("`{field}`"))) {
+                context.say("note: submit a proposal for the chain's own governance with marschaind tx gov submit-proposal");
+            }
+        })?;
         let names = names(context);
         let chain = context.chain()?;
         let dao = context.network()?.contract(DAO)?.address.clone();
         let (messages, timelock) =
-            file.for_dao(&chain, &names, context.assets()).await.map_err(|error| match error.kind() {
-                Kind::Usage => Error::Usage(format!("{}: {error}", self.file.display())),
-                _ => error,
+            file.for_dao(&chain, &names, context.assets()).await.map_err(|error| match error {
+                Error::Amount(error) => {
+                    Error::Usage(format!("{}: an amount to send: {error}", self.file.display()))
+                }
+                other => other.located(self.file.display()),
             })?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {

@@ -200,7 +200,7 @@ async fn chain_proposals(context: &Context, chain: &Chain) -> Outcome {
     for proposal in chain.open_proposals().await? {
         let found = chain_proposal::describe(context, chain, &proposal, Some(now)).await;
         texts.push(format!(
-            "{found}\nto have the bond vote on it: marsd tx gov template delegator-vote {}",
+            "{found}\nthe bond's vote: marsd query delegator show bond\nto change it: marsd tx gov template delegator-vote {}",
             proposal.id
         ));
         entries.push(json!({"proposal": proposal.id, "title": proposal.title(), "ends": proposal.ends(),

@@ -70,6 +70,7 @@ pub fn voted(context: &Context, tx: &Included) -> Option<Output> {
         ("proposal", receipt.text("proposal").to_string()),
         ("vote", receipt.text("choice").to_string()),
         ("with", receipt.token(context, "power", "xms")),
+        ("next, if it passes", Step::Queue.command(receipt.text("proposal"))),
     ];
     Some(receipt.with(fields(rows)))
 }

@@ -96,6 +96,9 @@ fn numbered(entries: &[String]) -> String {
 
 fn account(context: &Context, address: &str) -> String {
     match address.parse::<AccountId>() {
+        Ok(id) if id.prefix() == context.prefix() && id.to_bytes() == address::module("gov") => {
+            "the chain's governance".into()
+        }
         Ok(_) => context.name(&address.to_lowercase()),
         Err(_) => quoted(address),
     }

@@ -225,3 +225,20 @@ fn templates_have_only_fields_that_exist() {
         }
     }
 }
+
+#[test]
+fn a_chain_proposal_that_could_spend_deposits_is_recognized() {
+    let coin = json!({"denom": "uxms", "amount": "1"});
+    for (message, spends) in [
+        (json!({"from_address": "gov", "amount": [coin]}), true),
+        (json!({"delegator_address": "gov", "amount": coin}), true),
+        (json!({"authority": "gov", "funds": [coin]}), true),
+        (json!({"granter": "gov", "grant": {}}), true),
+        (json!({"granter": "gov", "allowance": {}}), true),
+        (json!({"sender": "gov", "funds": [], "msg": coin}), false),
+        (json!({"authority": "gov", "params": {"min_deposit": [coin]}}), false),
+        (json!({"sender": "gov", "new_admin": "ada"}), false),
+    ] {
+        assert_eq!(marsd::tested::chain_proposal::spends(&message), spends, "{message}");
+    }
+}
