@@ -80,7 +80,7 @@ test("a sale takes the pool if only that meets its minimum", async () => {
 
 test("a loose minimum does not cancel --max-loss in any command", async () => {
   for (const [line, limit] of [
-    ["gateway order 100USDM USDC --min-out 1USDC", /"min_out": ?"985\d{5}"/],
+    ["gateway order 100USDM USDC --way exit --min-out 1USDC", /"min_out": ?"985\d{5}"/],
     ["gateway order 100USDM USDC --way swap --min-out 1USDC", /"min_out": ?"98[45]\d{5}"/],
     ["swap sell 100USDC USDM --min-out 1USDM", /"min_out": ?"98[45]\d{5}"/],
     ["swap buy 100USDM USDC --max-in 900USDC", /"amount": ?"1015\d{5}"/],
@@ -93,11 +93,9 @@ test("a loose minimum does not cancel --max-loss in any command", async () => {
   }
 });
 
-test("a swap's minimum replaces the default limit on impact, unless it is only a placeholder", async () => {
+test("a direct swap keeps its default limit on impact beside a minimum", async () => {
   const swap = (line: string) => marsd(`tx swap ${line} --from minter --dry-run`);
-  await swap("sell 200000USDC XMS --min-out 700000XMS");
-  await swap("buy 700000XMS USDC --max-in 200000USDC");
-  for (const line of ["sell 200000USDC XMS --min-out 1XMS", "buy 700000XMS USDC --max-in 900000USDC"])
+  for (const line of ["sell 200000USDC XMS --min-out 700000XMS", "buy 700000XMS USDC --max-in 200000USDC"])
     await assert.rejects(swap(line), { stderr: /price impact .* maximum of 5 %/ });
 });
 
@@ -222,6 +220,8 @@ test("with several assets in the treasury", async (t) => {
     await assert.rejects(actionOf("sell-memo 5000000USDM USDC --max-impact 0.1"), {
       stderr: /can lose .* maximum of 0\.1 %/,
     });
+    for (const rest of ["USDC --max-impact 10", "USDC --min-out 4000000USDC", "BTC --min-out 0.000001BTC"])
+      await assert.rejects(actionOf(`sell-memo 5000000USDM ${rest}`), { stderr: /maximum of 0\.5 %/ });
   });
 
   await t.test("the pool wins if the exit is better only with what it forfeits", async () => {

@@ -141,7 +141,7 @@ function withLimits(
   // A swap that beats the treasury may slip only by its lead, which `exact: "get"` counts in the paid asset.
   const maxSlip = lead !== undefined && exact === "get" ? (lead * amountOf(get, gets)) / pays.amount : lead;
   const buys = get.key === network.asset("USDM").key;
-  const tolerance = way === "swap" ? purchaseTolerance(request) : toleranceOf(request);
+  const tolerance = way === "mint" ? toleranceOf(request) : purchaseTolerance(request);
   const { minReceived } = swapOffer(network, { ...request, tolerance, exact: "pay" }, quote, maxSlip);
   const amount = amountOf(get, minReceived) || 1n;
   const min_out = `${amount}`;

@@ -70,7 +70,7 @@ export function toleranceOf({ tolerance = 50n }: Pick<Sale, "tolerance">): bigin
   throw new RangeError(`A tolerance of ${tolerance} basis points is not between 0 and 9999.`);
 }
 
-/** At most 1% for a gateway swap. More may have been meant for the treasury, whose price no other trader can move. */
+/** At most 1% for a gateway swap or exit. More may have been meant for a mint, whose price no other trader can move. */
 export function purchaseTolerance(options: Pick<Sale, "tolerance">): bigint {
   const asked = toleranceOf(options);
   return asked < 100n ? asked : 100n;

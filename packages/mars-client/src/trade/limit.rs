@@ -17,7 +17,7 @@ pub const MAX_LOSS: i64 = 500;
 const MAX_FORFEIT: i64 = 50;
 /// The slippage on top of `max_loss`, for a user who gives a minimum in place of a tolerance.
 const USUAL_SLIPPAGE: Decimal = Decimal::permille(5);
-/// The most that a gateway swap may slip if the client chose it.
+/// The most that a gateway swap or exit may slip if the client chose it.
 pub(super) const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
 
 /// What the user asked for, which decides the default limits.
@@ -44,9 +44,9 @@ pub struct Limits {
     pub way: Option<Way>,
     /// Limits every way, and replaces all defaults.
     pub max_loss: Option<i64>,
-    /// Limits a swap's price impact, and raises a lower default limit on loss to the same figure.
+    /// Limits a swap's price impact. In a sale or a payment, it also changes the default limit on loss.
     pub max_impact: Option<i64>,
-    /// The least amount to receive, in base units. It replaces the defaults for a quote that meets it.
+    /// The least amount to receive, in base units. It replaces the defaults for a sale's swap that meets it.
     pub min_out: Option<Uint128>,
     /// Set if the user has a minimum that `min_out` does not give. A sale then takes the way that pays most.
     pub has_minimum: bool,
@@ -71,12 +71,12 @@ impl Limits {
         Self { purpose, way: None, max_loss: None, max_impact: None, min_out: None, has_minimum: false }
     }
 
-    /// The least that a gateway order must demand. A loose minimum or slippage may have been meant for the treasury,
-    /// whose price no other trader can move, so it never exposes a swap that the client chose.
+    /// The least that a gateway order must demand. Other traders can move a pool's price and an exit's basket, so a
+    /// loose minimum or slippage never exposes a swap or an exit that the client chose.
     pub fn order_floor(&self, _all: &Comparison, quote: &Quote) -> Uint128 {
         let mut floors =
             if self.has_minimum || self.min_out.is_some() { self.loss_floors(quote) } else { vec![] };
-        if quote.offer.way == Way::Swap && self.way.is_none() {
+        if quote.offer.way != Way::Mint && self.way.is_none() {
             floors.extend(quote.floors(MAX_UNASKED_SLIPPAGE));
         }
         floors.iter().map(|floor| floor.least).max().unwrap_or_default()
@@ -93,12 +93,8 @@ impl Limits {
         floors(&quote.offer.gets, quote.offer.shortfall.as_ref(), slippage)
     }
 
-    /// Whether the user has said what price to accept. Outside a cash-out, a minimum below half the quote says nothing:
-    /// programs pass one for a mint, and must not buy at any price when minting closes.
-    fn replaces_defaults(&self, quote: &Quote) -> bool {
-        let (gets, takes_any) = (output(quote), matches!(self.purpose, Purpose::Sale | Purpose::Payment));
-        let allows = |least: Uint128| least <= gets && (takes_any || gets <= least.saturating_add(least));
-        self.max_loss.is_some() || self.min_out.map_or(self.has_minimum && takes_any, allows)
+    fn meets_minimum(&self, quote: &Quote) -> bool {
+        self.min_out.map_or(self.has_minimum, |least| least <= output(quote))
     }
 
     /// The table of defaults. None accepts any loss.
@@ -116,18 +112,29 @@ impl Limits {
         }
     }
 
+    /// Sales and payments had `max_impact` and a minimum before they had `max_loss`, so those override defaults too.
     fn on_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
-        // These two have no price impact, and `max_impact` limited their loss before there was `max_loss`.
-        let counts_as_impact = !quote.offer.forfeits.is_empty()
-            || (self.purpose, quote.offer.way) == (Purpose::Payment, Way::Mint);
-        let explicit = self.max_loss.or(self.max_impact.filter(|_| counts_as_impact));
-        let default = self.default_loss(all, quote).filter(|_| !self.replaces_defaults(quote));
-        explicit.or(default.map(|default| default.max(self.max_impact.unwrap_or(0))))
+        if self.max_loss.is_some() {
+            return self.max_loss;
+        }
+        let default = self.default_loss(all, quote)?;
+        let named = self.max_impact.unwrap_or(default);
+        let is_second = all.candidates(self.way).next() != Some(quote);
+        match (self.purpose, quote.offer.way) {
+            (Purpose::Payment, Way::Swap) if is_second => Some(default.min(named)),
+            (Purpose::Sale | Purpose::Payment, Way::Swap) => {
+                (!self.meets_minimum(quote)).then_some(self.max_impact.map_or(default, |it| it.max(MAX_LOSS)))
+            }
+            (Purpose::Payment, _) => Some(named),
+            _ if !quote.offer.forfeits.is_empty() => Some(default.min(named)),
+            _ => Some(default),
+        }
     }
 
     fn on_impact(&self, quote: &Quote) -> Option<i64> {
-        self.max_impact
-            .or((self.purpose != Purpose::Trade && !self.replaces_defaults(quote)).then_some(MAX_LOSS))
+        let is_replaced =
+            self.max_loss.is_some() || (self.purpose == Purpose::Sale && self.meets_minimum(quote));
+        self.max_impact.or((self.purpose != Purpose::Trade && !is_replaced).then_some(MAX_LOSS))
     }
 
     fn check(&self, all: &Comparison, quote: &Quote) -> Result<(), Declined> {
@@ -286,6 +293,31 @@ mod tests {
             let helps = all.quotes.iter().any(|quote| quote.smaller_helps(max_loss));
             assert_eq!(json!(taken.is_none().then_some(helps)), case["smaller_helps"], "{case}");
         }
+    }
+
+    #[test]
+    fn only_max_loss_lets_an_exit_forfeit_more_or_a_purchase_lose_more() {
+        for (purpose, offer, max_loss) in [
+            (Purpose::Sale, json!({"way": "exit", "gets": {"b": "92"}, "forfeits": {"c": "8"}}), 50),
+            (Purpose::Purchase, json!({"way": "swap", "gets": {"b": "92"}}), 500),
+        ] {
+            let prices = json!({"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]});
+            let all =
+                comparison(&json!({"prices": prices, "pays": ["a", "100"], "wants": "b", "offers": [offer]}));
+            let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(purpose) };
+            let expected = Declined::PoorPrice { loss: 800, max_loss };
+            assert_eq!(all.within(&loose).unwrap_err().to_string(), expected.to_string());
+        }
+    }
+
+    #[test]
+    fn a_limit_on_impact_does_not_turn_a_payments_mint_into_a_poorer_swap() {
+        let all = comparison(&json!({
+            "prices": {"a": [6, "1"], "b": [6, "1"]}, "pays": ["a", "100"], "wants": "b",
+            "offers": [{"way": "mint", "gets": {"b": "98"}}, {"way": "swap", "gets": {"b": "96"}}],
+        }));
+        let limits = Limits { max_impact: Some(100), ..Limits::of(Purpose::Payment) };
+        assert!(matches!(all.within(&limits), Err(Declined::PoorPrice { loss: 200, max_loss: 100 })));
     }
 
     /// The way and the minimum of a case's order, or why there is none.

@@ -48,7 +48,7 @@ impl LossArgs {
 /// Limits on the price of a trade that may swap.
 #[derive(Debug, Args)]
 pub struct PriceArgs {
-    /// Maximum price impact to accept, in percent [default: 5]
+    /// Maximum price impact to accept, in percent; a payment, or the swap of a gateway sale, may also lose this much [default: 5]
     #[arg(long, value_name = "PERCENT")]
     max_impact: Option<Percent>,
     /// Maximum loss against the oracle's prices or by price impact, in percent and before slippage; it replaces the default limits

@@ -32,7 +32,7 @@ pub struct QuoteArgs {
     way: Option<WayArg>,
     #[command(flatten)]
     price: PriceArgs,
-    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
+    /// Minimum to receive, like 99USDM; a swap that sells USDM and meets it has no default limit on loss or price impact [default: the quote minus slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     min_out: Option<String>,
 }
@@ -123,7 +123,10 @@ fn minimum(
     };
     let floor = limits.order_floor(all, quote);
     if own < floor {
-        context.say_before_asking("note: this order swaps, so its minimum was raised against front-running; --way swap turns that off");
+        context.say_before_asking(format!(
+            "note: the minimum was raised against front-running; --way {} turns that off",
+            quote.offer.way
+        ));
     }
     // The gateway rejects an exit without a minimum.
     own.max(floor).max(u8::from(quote.offer.way == Way::Exit).into())
