@@ -19,10 +19,12 @@ test("a pool of an unknown token is in its provider's portfolio, is listed on re
     await send(`swap create-pool ${symbol} cw20:${token}`);
   }
   await send(`swap provide 12 1000USDC,5000000cw20:${token}`);
+  await marsd("tx swap pause swap:11 --from guardian --yes");
 
   await sees(await stage().open("/portfolio", { wallet: { account: "trader" } }), "Pool 12");
   const page = await stage().open("/pools");
   await sees(page, "Pools of unknown tokens: 8");
+  await sees(page, "swaps in pool 11");
   const link = page.locator('a[href="/pools/12"]');
   expect(await link.count()).toBe(0);
   await press(page, "Show more pools");

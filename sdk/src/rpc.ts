@@ -41,7 +41,7 @@ export class Rpc {
   private readonly verified = new Set<string>();
   private readonly withoutBatches = new Set<string>();
   private readonly notBefore = new Map<string, number>();
-  private gathering: { calls: RpcCall[]; results: Promise<unknown[]> } | undefined;
+  private readonly gathering = new Map<boolean, { calls: RpcCall[]; results: Promise<unknown[]> }>();
 
   constructor(addresses: string | string[], options: RpcOptions = {}) {
     this.addresses = [addresses].flat();
@@ -65,15 +65,16 @@ export class Rpc {
 
   /** Like `call`, but shares a request with the other calls of this turn of the event loop. */
   async batched<T>(method: string, params: object): Promise<T> {
-    if (this.gathering === undefined) {
-      const calls: RpcCall[] = [];
-      const results = sleep(0).then(() => {
-        this.gathering = undefined;
+    // A search can hang, and must not take queries with it.
+    const isSearch = method === "tx_search";
+    const calls = this.gathering.get(isSearch)?.calls ?? [];
+    const results =
+      this.gathering.get(isSearch)?.results ??
+      sleep(0).then(() => {
+        this.gathering.delete(isSearch);
         return this.send(calls);
       });
-      this.gathering = { calls, results };
-    }
-    const { calls, results } = this.gathering;
+    this.gathering.set(isSearch, { calls, results });
     const index = calls.push({ method, params }) - 1;
     return unwrap<T>((await results)[index]);
   }

@@ -27,6 +27,12 @@ test("a throttled call waits as long as the node asks", async () => {
   expect(times[1]).toBe((times[0] ?? 0) + 3_000);
 });
 
+test("a search that hangs holds up no other call", async () => {
+  serve((body) => (JSON.stringify(body).includes("tx_search") ? new Promise(() => {}) : echo(body)));
+  const rpc = new Rpc("a");
+  expect(await Promise.race([rpc.batched("tx_search", {}), rpc.batched("status", {})])).toBe("status");
+});
+
 test("a node that hangs is left for the next one of the same chain", async () => {
   serve((body, address, signal) =>
     address === "hangs"

@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { untilDust } from "../features/loans/use-bad-debt";
 import { network } from "../test/network";
 import { Live } from "./live";
+import { readPauses } from "./pauses";
 import { mayBeUsed } from "./reach";
 
 type Call = { id: number; method: string; params: { data: string; height?: string } };
@@ -79,6 +80,24 @@ test.each([
   });
   const query = untilDust(allLoans(network, 1));
   expect(query && (await live.query(query)).loans).toHaveLength(count);
+});
+
+test("a pause of any pool is found, without reading the pools", async () => {
+  const keys = ["\0\x08switchesprovide:77", "\0\x08switchesswap:300", "config"];
+  const { live } = connect((request) => {
+    const asked = request.get(2)?.[0] ?? new Uint8Array();
+    if (!toText(asked).startsWith("{")) {
+      const rest = keys.filter((key) => key >= toText(decodeFields(asked).get(1)?.[0]));
+      return encodeFields(...rest.slice(0, 2).map((key) => fromHex(encodeFields(key))));
+    }
+    const swap = JSON.parse(toText(asked)).pauses?.start_after + 1;
+    const pauses = swap ? [{ switch: { swap }, paused: swap === 300, state: {} }] : [];
+    return encodeFields(JSON.stringify({ pauses, sources: [] }));
+  });
+  expect(await readPauses(live, network, 0)).toEqual({
+    found: [{ what: "swaps in pool 300" }],
+    incomplete: false,
+  });
 });
 
 test("only channels that the app could trust are looked into", () => {

@@ -1,6 +1,7 @@
 import type { AssetId, ContractName, Network, Querier } from "mars-sdk";
-import { allPauses, allSources, knownPools } from "mars-sdk";
+import { allPauses, allSources } from "mars-sdk";
 import { t } from "../i18n";
+import { everPaused } from "./paused-pools";
 
 /** `until` is absent if only the MarsDAO can end the pause. `asset` is set if the pause is of one asset. */
 export type Paused = { what: string; until: number | undefined; asset?: AssetId | undefined };
@@ -25,13 +26,11 @@ const CONTRACTS = [
   "airdrop",
 ] as const;
 
-/** Everything that is paused in any contract at the time `now`, except in pools of unknown tokens. */
+/** Everything that is paused in any contract at the time `now`. */
 export async function readPauses(chain: Querier, network: Network, now: number): Promise<PauseList> {
   const running = async (contract: ContractName): Promise<Paused[]> => {
-    const known = contract === "swap" ? await chain.query(knownPools(network)) : undefined;
-    const { pauses } = await chain.query(
-      allPauses<string | { asset?: AssetId }>(network, contract, known?.pools),
-    );
+    const pools = contract === "swap" ? await chain.query(everPaused(network)) : undefined;
+    const { pauses } = await chain.query(allPauses<string | { asset?: AssetId }>(network, contract, pools));
     if (!pauses.some(({ paused }) => paused)) return [];
     const { stopped } = await import("./pause-names");
     const routes =

@@ -65,6 +65,12 @@ test("the total counts every position at its price in dollars, less debts", () =
   expect(shown()).toMatch(/is worth at least \$524\.00.*unknown: MARS\./);
 });
 
+test("it says so if there are pools that it does not check", () => {
+  const withPools = (pools: number) => shown({ swap: { ...answers.swap, config: { pools } } });
+  expect(withPools(1)).not.toContain("unknown tokens");
+  expect(withPools(2)).toContain("unknown tokens may be missing");
+});
+
 test("what can cost money comes first", () => {
   expect(shown()).toMatch(/Health 1\.06.*liquidated if BTC falls by 6\.24 %.*loan is due.*ready to withdraw/);
 });

@@ -1,4 +1,4 @@
-import { bankBalances, type Prices, totalValue } from "mars-sdk";
+import { bankBalances, knownPools, type Prices, totalValue } from "mars-sdk";
 import { lazy, Suspense } from "react";
 import { Link } from "wouter";
 import { formatRounded } from "../actions/preview";
@@ -119,7 +119,7 @@ function Yours({ address }: { address: string }) {
                 </section>
               ),
           )}
-
+          <UncheckedPools />
           <p className="dim small">
             {t(
               "Values use the last reported prices, and $1 for USDM. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on other chains are not included.",
@@ -134,6 +134,21 @@ function Yours({ address }: { address: string }) {
         </div>
       </div>
     </>
+  );
+}
+
+function UncheckedPools() {
+  const { network } = useApp();
+  const count = useAnswer(network.query("swap", { config: {} })).value?.pools ?? 0;
+  const known = useAnswer(knownPools(network)).value?.pools.length ?? count;
+  return (
+    count > known && (
+      <p className="small">
+        <Link href="/pools">
+          {t("Liquidity in pools of unknown tokens may be missing here. Each pool's page shows yours.")}
+        </Link>
+      </p>
+    )
   );
 }
 

@@ -3,6 +3,7 @@
 import { type AssetId, allPauses, type ContractName, knownPools } from "mars-sdk";
 import type { ReactNode } from "react";
 import { useId, useState } from "react";
+import { everPaused } from "../../chain/paused-pools";
 import { humanize } from "../../chain/words";
 import { t } from "../../i18n";
 import { localizeDollars } from "../../money/amount";
@@ -203,7 +204,9 @@ function Choice({ id, options, value, put }: ChoiceProps) {
 function SwitchChoice({ id, contract, value, put }: Omit<ChoiceProps, "options"> & { contract: string }) {
   const { network } = useApp();
   const pools = useAnswer(contract === "swap" ? knownPools(network) : undefined).value?.pools ?? [];
-  const pauses = useAnswer(allPauses(network, contract as ContractName, pools)).value?.pauses ?? [];
+  const paused = useAnswer(contract === "swap" ? everPaused(network) : undefined).value ?? [];
+  const pauses =
+    useAnswer(allPauses(network, contract as ContractName, [...pools, ...paused])).value?.pauses ?? [];
   const label = (of: unknown) => {
     if (typeof of === "string") return of;
     const [kind = "", what] = Object.entries(of as Json)[0] ?? [];

@@ -1,6 +1,7 @@
 import { allLoans, type Query } from "mars-sdk";
 import type { DateResponse, LoansResponse } from "mars-sdk/schema/fixed-income";
 import type { Exchange } from "../../actions/exchange";
+import { usdm } from "../../actions/notes";
 import { badDebt, badDebtWarning } from "../../actions/warnings";
 import { t } from "../../i18n";
 import { dollarValue } from "../../money/dollars";
@@ -38,6 +39,13 @@ export function useBadDebt(market: DateResponse | undefined): Pick<Exchange, "wa
   if (prices === undefined || value === undefined)
     return error === undefined ? { missing: t("Loading") } : { warning: unchecked };
   const valued = loans.map((loan) => ({ debt: loan.debt, value: dollarValue([loan], prices) }));
-  const isPartial = isFlooded(value) && loans.reduce((sum, { debt }) => sum + debt, 0n) < BigInt(market.debt);
-  return { warning: badDebtWarning(badDebt(valued)) ?? (isPartial ? unchecked : undefined) };
+  const found = badDebtWarning(badDebt(valued));
+  const unread = loans.reduce((rest, { debt }) => rest - debt, BigInt(market.debt));
+  if (!isFlooded(value) || unread <= 0n) return { warning: found };
+  // Severe, or an insolvent borrower could silence the warning with dust.
+  const text = t(
+    "This maturity has too many loans to check them all. The unchecked ones owe {amount}, which may be bad debt that you would share.",
+    { amount: usdm(unread) },
+  );
+  return { warning: { text: found ? `${found.text} ${text}` : text, severe: true } };
 }
