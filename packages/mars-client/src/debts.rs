@@ -103,7 +103,7 @@ impl Search<'_> {
         let key = |event: Event| {
             Some((Asset::from_key(event.attribute("asset")?).ok()?, event.attribute("borrower")?.into()))
         };
-        chain.latest_events(&search, contract, kind).await.into_iter().filter_map(key).collect()
+        chain.latest_events(&search, Some(contract), kind).await.into_iter().filter_map(key).collect()
     }
 }
 

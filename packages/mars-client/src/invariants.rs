@@ -3,13 +3,15 @@
 //! Genesis, the sale, membership and payments have more records than one query can read. They check a page of
 //! records, which only shows that the page's sum is within the total. The pages are added up here.
 
+pub(crate) mod totals;
+
 use mars_types::{Contract, Invariant, InvariantsResponse};
 use serde_json::{Value, json};
 
 use crate::chain::Chain;
 use crate::list::PAGE;
 use crate::network::Network;
-use crate::{Result, pools};
+use crate::{Error, Result, pools};
 
 /// Records per query, the maximum of the contracts.
 const RECORDS: usize = 100;
@@ -27,11 +29,19 @@ pub struct Checked {
 
 /// Like [`query`], for routine checks, which strangers must not be able to prolong.
 pub async fn bounded(chain: &Chain, network: &Network, name: &str) -> Result<Checked> {
-    match Contract::from_key(name) {
+    let contract = Contract::from_key(name);
+    let checked = match contract {
         Some(Contract::Swap) => pools::invariants::check(chain, network).await,
         // A merchant costs only gas, and the contract holds no money for it.
         Some(Contract::Payments) => up_to(chain, network, name, 300).await,
         _ => up_to(chain, network, name, 10_000).await,
+    };
+    let is_too_long = matches!(&checked, Err(Error::Rejected(refused)) if refused.is_out_of_gas());
+    let address = &network.contract(name)?.address;
+    match contract {
+        Some(Contract::Usdm | Contract::Xms) if is_too_long => totals::of_token(chain, address).await,
+        Some(Contract::Treasury) if is_too_long => totals::of_treasury(chain, address).await,
+        _ => checked,
     }
 }
 

@@ -39,11 +39,13 @@ pub async fn bounded(chain: &Chain, network: &Network) -> Result<Vec<Asset>> {
     with_pools(chain, network, pools).await
 }
 
-/// The LP token with a unit like `MLP-7` or `umlp-7`, if its pool exists.
+/// The LP token with a unit like `MLP-7`, `umlp-7` or `cw20:ADDRESS`, if its pool exists.
 pub async fn lp_token(chain: &Chain, network: &Network, unit: &str) -> Result<Option<Asset>> {
-    let id = unit.to_lowercase().trim_start_matches('u').strip_prefix("mlp-").and_then(|id| id.parse().ok());
-    let (Some(pool), Ok(swap)) = (id, network.contract("swap")) else { return Ok(None) };
-    let found = chain.smart_if_found(&swap.address, &swap::QueryMsg::Pool { pool }).await?;
+    let Ok(swap) = network.contract("swap") else { return Ok(None) };
+    let found = match unit.strip_prefix("cw20:") {
+        Some(token) => pools::of_lp_token(chain, &swap.address, token).await?,
+        None => pools::of_lp_unit(chain, &swap.address, unit).await?,
+    };
     Ok(found.map(|pool| Listing::of_pool(pool).as_claimed()))
 }
 

@@ -6,15 +6,16 @@ pub(crate) mod invariants;
 
 use std::collections::BTreeSet;
 
+use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::swap::{ConfigResponse, PoolKind, PoolResponse, PoolsResponse, QueryMsg, Switch};
 use mars_types::{Asset, AssetUnchecked};
 
-use crate::Result;
 use crate::chain::Chain;
 use crate::list::PAGE;
 use crate::network::Network;
+use crate::{Error, Result};
 
 /// Pools that one query of a lookup reads.
 const SPAN: u32 = 10;
@@ -67,7 +68,7 @@ pub async fn known(chain: &Chain, network: &Network, traded: &[AssetUnchecked]) 
     Ok(pools)
 }
 
-/// The [`known`] pools, the first page of all, and those of an account's latest deposits. Sorted by id.
+/// The [`known`] pools, the first page of all, and those of an account's latest deposits and receipts. Sorted by id.
 pub async fn shown(chain: &Chain, network: &Network, account: Option<&str>) -> Result<Vec<PoolResponse>> {
     let swap = &network.contract("swap")?.address;
     let mut pools = page(chain, swap, 0, MAX_PAGE).await?;
@@ -80,11 +81,47 @@ pub async fn shown(chain: &Chain, network: &Network, account: Option<&str>) -> R
     if let Some(account) = account {
         let kind = "wasm-mars_liquidity_added";
         let search = format!("{kind}.sender='{account}' AND {kind}._contract_address='{swap}'");
-        let deposits = chain.latest_events(&search, swap, kind).await;
+        let deposits = chain.latest_events(&search, Some(swap), kind).await;
+        ids.extend(received(chain, swap, account, tokens).await?);
         ids.extend(deposits.iter().filter_map(|event| event.attribute("pool")?.parse::<u32>().ok()));
     }
     pools.extend(by_id(chain, swap, &ids.split_off(&(MAX_PAGE + 1))).await?);
     Ok(pools)
+}
+
+/// The pools whose LP tokens are among the last 30 unknown tokens that an account has received.
+async fn received(chain: &Chain, swap: &str, account: &str, Tokens(mut seen): Tokens) -> Result<Vec<u32>> {
+    let events = chain.latest_events(&format!("wasm.to='{account}'"), None, "wasm").await;
+    let tokens: Vec<&str> = events
+        .iter()
+        .filter(|event| event.attribute("to") == Some(account))
+        .filter_map(|event| event.attribute("_contract_address"))
+        .filter(|token| seen.insert(AssetUnchecked::cw20(*token).to_string()))
+        .take(30)
+        .collect();
+    let mut ids = vec![];
+    for token in tokens {
+        ids.extend(of_lp_token(chain, swap, token).await?.map(|pool| pool.pool));
+    }
+    Ok(ids)
+}
+
+/// The pool that a contract is the LP token of. Its symbol names the pool, which must confirm that.
+pub(crate) async fn of_lp_token(chain: &Chain, swap: &str, token: &str) -> Result<Option<PoolResponse>> {
+    match chain.smart(token, &Cw20QueryMsg::TokenInfo {}).await {
+        Ok(TokenInfoResponse { symbol, .. }) => {
+            Ok(of_lp_unit(chain, swap, &symbol).await?.filter(|pool| pool.lp_token.as_str() == token))
+        }
+        Err(error @ Error::Unreachable { .. }) => Err(error),
+        Err(_) => Ok(None),
+    }
+}
+
+/// The pool of a unit like `MLP-7` or `umlp-7`.
+pub(crate) async fn of_lp_unit(chain: &Chain, swap: &str, unit: &str) -> Result<Option<PoolResponse>> {
+    let id = unit.to_lowercase().trim_start_matches('u').strip_prefix("mlp-").and_then(|id| id.parse().ok());
+    let Some(pool) = id else { return Ok(None) };
+    chain.smart_if_found(swap, &QueryMsg::Pool { pool }).await
 }
 
 /// The number of all pools, which is also the highest id.

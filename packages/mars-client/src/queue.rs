@@ -14,6 +14,11 @@ const MIN_ROOM: u128 = 100_000_000;
 const GRACE: u64 = 600;
 /// The daily budget refills in this many half hours.
 const HALF_HOURS: u128 = 48;
+/// The rounds of checks that a keeper gets to move an overdue queue, as after a halt or a pause.
+const PATIENCE: u32 = 3;
+
+/// The queue's head, and all that it has paid.
+type Progress = (u64, Uint128);
 
 /// Waiting claims, while the treasury accepts `settle`.
 pub struct Waiting {
@@ -23,6 +28,7 @@ pub struct Waiting {
     since: u64,
     /// The cancelled claims ahead of it. Each takes up one of the entries that a call handles.
     pub gaps: u64,
+    progress: Progress,
     receipt: SettleReceipt,
     budgets: EpochResponse,
 }
@@ -35,12 +41,13 @@ impl Waiting {
         let simulated: Simulation<SettleReceipt> =
             chain.smart(treasury, &QueryMsg::SimulateSettle { limit: MAX_SETTLE }).await?;
         let Some(receipt) = simulated.receipt else { return Ok(None) };
-        let Queue { head, waiting, .. } = chain.smart(treasury, &QueryMsg::Queue {}).await?;
+        let Queue { head, paid, waiting, .. } = chain.smart(treasury, &QueryMsg::Queue {}).await?;
         let budgets = chain.smart(treasury, &QueryMsg::Epoch {}).await?;
         Ok(Some(Self {
             total: waiting,
             since: first.since,
             gaps: first.id.saturating_sub(head),
+            progress: (head, paid),
             receipt,
             budgets,
         }))
@@ -80,5 +87,21 @@ impl Waiting {
                  run a keeper, or marsd tx treasury settle"
             )
         })
+    }
+}
+
+/// Where an overdue queue stands, and for how many rounds it has stood there.
+#[derive(Debug, Default)]
+pub struct Standstill(Option<(Progress, u32)>);
+
+impl Standstill {
+    /// Counts a round. Returns [`Waiting::neglect`], unless somebody may be catching up.
+    pub fn observe(&mut self, waiting: Option<&Waiting>, now: u64) -> Option<String> {
+        let before = self.0.take();
+        let (progress, neglect) = (waiting?.progress, waiting?.neglect(now)?);
+        let rounds =
+            before.filter(|(at, _)| *at == progress).map_or(0, |(_, rounds)| rounds.saturating_add(1));
+        self.0 = Some((progress, rounds));
+        (rounds >= PATIENCE).then_some(neglect)
     }
 }

@@ -10,6 +10,7 @@ mod proposals;
 mod reports;
 mod treasury;
 
+use mars_client::queue::Standstill;
 use mars_client::{Result, invariants};
 use mars_types::Contract;
 
@@ -25,6 +26,7 @@ pub struct Watch {
     proposals: proposals::Proposals,
     reports: reports::Reports,
     channels: channels::Channels,
+    queue: Standstill,
 }
 
 impl Watch {
@@ -38,7 +40,7 @@ impl Watch {
         alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
         alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
         alerts.extend(or_unanswered("redemptions", treasury::redemptions(view).await));
-        alerts.extend(or_unanswered("queue", treasury::queue(view).await));
+        alerts.extend(or_unanswered("queue", treasury::queue(view, &mut self.queue).await));
         alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
         alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
         if view.has("bridge") {

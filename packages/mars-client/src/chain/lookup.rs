@@ -1,8 +1,11 @@
 //! Finds a transaction, in a node's index or in the blocks.
 
+use std::time::Duration;
+
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::json;
+use tokio::time::timeout;
 
 use super::unpaid::last_block;
 use super::{Chain, Included};
@@ -14,6 +17,7 @@ use crate::{Error, Result, tx};
 const RECENT_BLOCKS: u64 = 500;
 /// How often the height is asked for before that, because one address can stand for several nodes.
 const HEIGHT_SAMPLES: usize = 4;
+const HINT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Selects transactions by their bytes.
 type Wanted<'a> = &'a (dyn Fn(&[u8]) -> bool + Sync);
@@ -45,16 +49,23 @@ impl Chain {
         Ok(txs.into_iter().map(|found| self.included(found)).collect())
     }
 
-    /// A contract's events of one kind, in the latest 30 transactions that match a query. They are only hints: a node
-    /// without an index has none.
-    pub(crate) async fn latest_events(&self, query: &str, contract: &str, kind: &str) -> Vec<super::Event> {
+    /// The events of one kind in the latest 30 transactions that match a query, from one contract or from any. They
+    /// are only hints: a node that is slow or has no index gives none.
+    pub(crate) async fn latest_events(
+        &self,
+        query: &str,
+        contract: Option<&str>,
+        kind: &str,
+    ) -> Vec<super::Event> {
         let params = json!({"query": query, "prove": false, "order_by": "desc"});
-        let Ok(TxSearch { txs }) = self.clone().impatient().call("tx_search", params).await else {
-            return vec![];
-        };
+        let call = Call { repeat_if_lost: false, ..Call::new("tx_search", params) };
+        // Not the call's budget, whose end would count against a node that answers everything else.
+        let search = timeout(HINT_TIMEOUT, self.shared.transport.call(&call, |_| Verdict::Accept));
+        let Ok(Ok(Ok(TxSearch { txs }))) = search.await else { return vec![] };
         let events = txs.into_iter().flat_map(|found| self.included(found).events);
         events
-            .filter(|event| event.kind == kind && event.attribute("_contract_address") == Some(contract))
+            .filter(|event| event.kind == kind)
+            .filter(|event| contract.is_none() || event.attribute("_contract_address") == contract)
             .collect()
     }
 

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::Uint128;
-use cw20::{BalanceResponse, Cw20QueryMsg, TokenInfoResponse};
+use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_types::swap::{PoolKind, PoolResponse, QueryMsg};
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
 use super::MAX_PAGE;
 use crate::chain::Chain;
 use crate::invariants::Checked;
+use crate::invariants::totals::balance;
 use crate::network::Network;
 use crate::{Error, Result};
 
@@ -50,14 +51,7 @@ async fn of_pools(chain: &Chain, swap: &str, pools: &[PoolResponse]) -> Result<V
         }
     }
     for (asset, owed) in ledger(pools) {
-        let balance = match &asset {
-            Asset::Native(denom) => chain.balance(swap, denom).await?.amount.parse().unwrap_or(Uint128::MAX),
-            Asset::Cw20(token) => {
-                let query = Cw20QueryMsg::Balance { address: swap.into() };
-                chain.smart::<BalanceResponse>(token.as_str(), &query).await?.balance
-            }
-        };
-        all.push(Invariant::at_most(held(&asset), owed, balance));
+        all.push(Invariant::at_most(held(&asset), owed, balance(chain, swap, &asset).await?));
     }
     Ok(all)
 }

@@ -4,7 +4,7 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_client::Result;
 use mars_client::amount::decimal_text;
 use mars_client::moment::utc;
-use mars_client::queue::Waiting;
+use mars_client::queue::{Standstill, Waiting};
 use mars_types::treasury::{
     CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, ReserveLimitsResponse,
     SolvencyResponse,
@@ -84,9 +84,9 @@ pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
     Ok(alert.into_iter().collect())
 }
 
-pub async fn queue(view: View<'_>) -> Result<Vec<Alert>> {
+pub async fn queue(view: View<'_>, standstill: &mut Standstill) -> Result<Vec<Alert>> {
     let waiting = Waiting::query(view.chain, view.address("treasury")?).await?;
-    let neglect = waiting.and_then(|waiting| waiting.neglect(view.now));
+    let neglect = standstill.observe(waiting.as_ref(), view.now);
     Ok(neglect.map(|text| Alert::new("queue", "treasury", text)).into_iter().collect())
 }
 

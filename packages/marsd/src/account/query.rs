@@ -16,17 +16,22 @@ use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::figures::{count, length};
 
-pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
+/// Each pool takes a request. With more than this, only the likely ones are checked.
+const FEW_POOLS: u32 = 100;
+
+pub async fn run(context: &Context, chain: &Chain, account: &str, all_pools: bool) -> Outcome {
     let address = context.address(account)?;
     // The protocol may not be deployed yet.
     let deployed = |contract| context.network().is_ok_and(|network| network.contract(contract).is_ok());
-    let pools = if deployed(SWAP) { likely_pools(context, chain, &address).await? } else { vec![] };
+    let (pools, unchecked_pools) =
+        if deployed(SWAP) { pools_to_check(context, chain, &address, all_pools).await? } else { (vec![], 0) };
     let mut coins = context.coins_of(chain, &address).await?;
     // The coins of USDM and XMS count with their tokens.
     coins.retain(|coin| context.token_behind(&coin.denom).is_none());
     let mut found = Account {
         coins: message::coins(&coins),
         tokens: tokens(context, chain, &address, &pools).await?,
+        unchecked_pools,
         ..Account::new(address.clone())
     };
     for pool in &pools {
@@ -63,18 +68,28 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
     found.output(context)
 }
 
-async fn likely_pools(context: &Context, chain: &Chain, account: &str) -> Result<Vec<PoolResponse>, Failure> {
+/// Also returns the number of the others.
+async fn pools_to_check(
+    context: &Context,
+    chain: &Chain,
+    account: &str,
+    all_pools: bool,
+) -> Result<(Vec<PoolResponse>, u64), Failure> {
     let network = context.network()?;
+    let swap = &network.contract(SWAP)?.address;
+    let all = pools::count(chain, swap).await?;
+    if all_pools || all <= FEW_POOLS {
+        return Ok((mars_client::list::pools(chain, swap).await?, 0));
+    }
     let shown = pools::shown(chain, network, Some(account)).await?;
-    let all = pools::count(chain, &network.contract(SWAP)?.address).await?;
     let others = u64::from(all).saturating_sub(length(shown.len()));
     if others > 0 {
         context.warn(format!(
-            "not checked: {} of unknown tokens; for one of them, run marsd query token balance {account} MLP-POOL",
+            "not checked: {} of unknown tokens; --all-pools checks them too",
             count(others, "pool")
         ));
     }
-    Ok(shown)
+    Ok((shown, others))
 }
 
 /// The LP tokens with their share of the reserves.

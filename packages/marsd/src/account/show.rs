@@ -24,6 +24,8 @@ pub struct Account {
     pub coins: Value,
     pub tokens: Vec<Token>,
     pub liquidity: Vec<Liquidity>,
+    /// The number of pools in which the account may have more.
+    pub unchecked_pools: u64,
     /// LP tokens that are staked for XMS.
     pub mining: Vec<StakeResponse>,
     pub staking: Option<StakerResponse>,
@@ -63,6 +65,7 @@ impl Account {
         Self {
             address,
             coins: Value::Null,
+            unchecked_pools: 0,
             tokens: Vec::new(),
             liquidity: Vec::new(),
             mining: Vec::new(),

@@ -33,6 +33,9 @@ pub enum Noun {
     Account {
         /// Account: an address, a key name or a contract name
         account: String,
+        /// Look for liquidity in every pool, even if there are more than 100
+        #[arg(long)]
+        all_pools: bool,
     },
     /// Bank balances and supply
     #[command(subcommand)]
@@ -133,7 +136,9 @@ impl Query {
             context.subject.calls(contract);
         }
         match self.noun {
-            Noun::Account { account } => account::query::run(context, &chain, &account).await,
+            Noun::Account { account, all_pools } => {
+                account::query::run(context, &chain, &account, all_pools).await
+            }
             Noun::Contracts => contracts(context),
             Noun::Bank(bank) => bank.run(context, &chain).await,
             Noun::Auth(auth) => auth.run(context, &chain).await,

@@ -84,12 +84,22 @@ impl Context {
 
     /// An asset that no list has: one that is named by its id, or the LP token of any pool.
     fn unlisted(&self, unit: &str) -> Option<Asset> {
-        match parse_id(unit) {
-            Some(id) => Some(Asset::unnamed(&id)),
-            None => self
-                .blocking(async |chain, network| listed_assets::lp_token(chain, network, unit).await)
-                .ok()?,
-        }
+        self.lp_token(unit).or_else(|| Some(Asset::unnamed(&parse_id(unit)?)))
+    }
+
+    fn lp_token(&self, unit: &str) -> Option<Asset> {
+        // A node that has just failed is not asked again.
+        self.all_assets.get()?.as_ref().ok()?;
+        let asset = self
+            .blocking(async |chain, network| listed_assets::lp_token(chain, network, unit).await)
+            .ok()??;
+        self.named_assets.lock().ok()?.push(asset.clone());
+        Some(asset)
+    }
+
+    fn listed_or_named(&self, id: &impl fmt::Display) -> Option<Asset> {
+        let has_id = |asset: &&Asset| AssetUnchecked::from(*asset).to_string() == id.to_string();
+        self.listed(id).cloned().or_else(|| self.named_assets.lock().ok()?.iter().find(has_id).cloned())
     }
 
     /// Parses with the assets of the file, then with those of the chain too, and last with unlisted ones.
@@ -182,7 +192,7 @@ impl Context {
 
     /// The symbol of an asset, or its id if it is not listed.
     pub fn symbol<T: fmt::Display>(&self, asset: &AssetBase<T>) -> String {
-        self.listed(asset).map_or_else(|| asset.to_string(), |listed| listed.symbol.clone())
+        self.listed_or_named(asset).map_or_else(|| asset.to_string(), |listed| listed.symbol)
     }
 
     /// The name of a contract of the network, or the address of any other account.
@@ -197,7 +207,7 @@ impl Context {
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"/:._-".contains(c);
         let replaced = text.split_inclusive(is_separator).map(|word| {
             let id = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
-            self.listed(&id).map_or_else(|| word.into(), |asset| word.replacen(id, &asset.symbol, 1))
+            self.listed_or_named(&id).map_or_else(|| word.into(), |asset| word.replacen(id, &asset.symbol, 1))
         });
         replaced.collect()
     }
@@ -217,8 +227,8 @@ impl Context {
 
     /// Formats an amount of an asset.
     pub fn show_amount<T: fmt::Display>(&self, asset: &AssetBase<T>, value: Uint128) -> String {
-        match self.listed(asset) {
-            Some(listed) => amount_text(value, listed),
+        match self.listed_or_named(asset) {
+            Some(listed) => amount_text(value, &listed),
             None => format!("{} {asset}", grouped(&value.to_string())),
         }
     }

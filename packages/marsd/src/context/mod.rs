@@ -51,6 +51,8 @@ pub struct Context {
     /// The assets from both the file and the chain, or the query error. Loaded when the file first lacks an
     /// asset.
     all_assets: OnceLock<Result<Vec<Asset>, String>>,
+    /// The LP tokens that the user has named, and that `all_assets` lacks.
+    named_assets: Mutex<Vec<Asset>>,
     chain: OnceLock<Chain>,
     /// Messages that `--quiet` or JSON output has suppressed. They are shown if the user is asked to confirm.
     withheld: Mutex<VecDeque<String>>,
@@ -85,6 +87,7 @@ impl Context {
             network,
             network_path,
             all_assets: OnceLock::new(),
+            named_assets: Mutex::default(),
             chain: OnceLock::new(),
             withheld: Mutex::default(),
             globals,

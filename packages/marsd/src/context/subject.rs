@@ -5,7 +5,7 @@ use std::sync::{Mutex, OnceLock};
 use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::network::Asset;
-use mars_types::Contract;
+use mars_types::{Contract, RefusalCode};
 
 #[derive(Debug, Default)]
 pub struct Subject {
@@ -13,6 +13,7 @@ pub struct Subject {
     paid: OnceLock<Asset>,
     received: OnceLock<Asset>,
     typed: Mutex<Vec<Amount>>,
+    advice: OnceLock<(RefusalCode, String)>,
 }
 
 impl Subject {
@@ -38,6 +39,15 @@ impl Subject {
         if let Ok(mut typed) = self.typed.lock() {
             typed.push(amount.clone());
         }
+    }
+
+    /// Replaces the usual hint for a refusal whose cause the command knows.
+    pub fn advises(&self, code: RefusalCode, hint: String) {
+        self.advice.get_or_init(|| (code, hint));
+    }
+
+    pub fn advice_on(&self, code: &str) -> Option<String> {
+        self.advice.get().filter(|(own, _)| own.as_str() == code).map(|(_, hint)| hint.clone())
     }
 
     pub fn contract(&self) -> Option<Contract> {

@@ -277,7 +277,8 @@ impl Failure {
 
     /// Prints the error to standard error, but problems found by a check to standard output.
     pub fn print(&self, style: Style, context: Option<&Context>) {
-        let hint = self.hint(context.and_then(|context| context.subject.contract()));
+        let advice = context.and_then(|context| context.subject.advice_on(self.code().0.as_str()?));
+        let hint = advice.or_else(|| self.hint(context.and_then(|context| context.subject.contract())));
         if let Self::Problems { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.
             let _ = shown.print(style);

@@ -1,13 +1,18 @@
 //! Lists that strangers have filled: the clients still find what matters, with about as many requests.
 
-use std::fs;
+mod faulty_node;
 
-use mars_client::chain::Chain;
+use std::fs;
+use std::sync::atomic::Ordering;
+
+use mars_client::chain::{Chain, Included};
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
-use mars_client::proto::cosmwasm::wasm::v1::MsgInstantiateContract;
+use mars_client::proto::cosmwasm::wasm::v1::{
+    MsgInstantiateContract, QueryRawContractStateRequest, QueryRawContractStateResponse,
+};
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, message};
+use mars_client::{AccountId, Any, invariants, message};
 use serde_json::json;
 use tokio::runtime::Runtime;
 
@@ -44,8 +49,8 @@ fn requests(mars: &Protocol, chain: &Running, line: &str) -> u64 {
     total() - before
 }
 
-/// `trader` pairs each of 50 new tokens with USDC and with USDM, in both orders. Returns the last token.
-fn add_pools(mars: &Protocol) -> String {
+/// The network, the address of `trader`, and a function that sends its messages.
+fn stranger(mars: &Protocol) -> (Network, String, impl Fn(Vec<Any>) -> Included) {
     let network = Network::load(&mars.path("network.json")).unwrap();
     let key = Keyring::new(&mars.path("."), Backend::Test).open("trader", None).unwrap();
     let sender = key.public().address("mars").unwrap().to_string();
@@ -55,13 +60,18 @@ fn add_pools(mars: &Protocol) -> String {
     let fee = FeeChoice::AtPrice("0.03umars".parse().unwrap());
     let options = TxOptions { gas: Gas::Exactly(20_000_000), fee, note: String::new() };
     let send =
-        |messages: Vec<Any>| runtime.block_on(signer.send(&messages, &options, HANG, &|_| ())).unwrap();
+        move |messages: Vec<Any>| runtime.block_on(signer.send(&messages, &options, HANG, &|_| ())).unwrap();
+    (network, sender, send)
+}
 
+/// `trader` pairs each of 50 new tokens with USDC and with USDM, in both orders. Returns the last token.
+fn add_pools(mars: &Protocol) -> String {
+    let (network, sender, send) = stranger(mars);
     let token = MsgInstantiateContract {
         sender: sender.clone(),
         code_id: mars.run("query swap config")["lp_code_id"].as_u64().unwrap(),
         label: "mine".into(),
-        msg: json!({"name": "Mine", "symbol": "MINE", "minter": sender}).to_string().into(),
+        msg: json!({"name": "Mine", "symbol": "MLP-254", "minter": sender}).to_string().into(),
         ..Default::default()
     };
     let made = send(vec![Any::from_msg(&token).unwrap(); 50]);
@@ -130,6 +140,17 @@ fn pools_of_unknown_tokens_neither_cost_nor_hide_anything() {
     assert_eq!(account["liquidity"][0]["pool"], 254);
     assert_eq!(mars.run("query token balance minter MLP-254")["balance"], account["liquidity"][0]["lp"]);
 
+    mars.run("tx token send voter 2MLP-254 --from minter");
+    let [likely, all] = ["", " --all-pools"].map(|flag| mars.run(&format!("query account voter{flag}")));
+    assert_eq!(likely["liquidity"][0]["pool"], 254);
+    assert_eq!(likely["liquidity"], all["liquidity"]);
+    assert_eq!([&likely["unchecked_pools"], &all["unchecked_pools"]], [373, 0]);
+    let balance = |token: &str| format!("query token balance voter cw20:{token}");
+    let of_lp = balance(mars.run("query swap pool 254")["lp_token"].as_str().unwrap());
+    assert_eq!(mars.run(&of_lp)["display"], "2 MLP-254");
+    assert!(mars.text(&of_lp).contains("2 MLP-254"));
+    assert!(!mars.text(&balance(&token)).contains("MLP"), "it only claims that symbol");
+
     let checked = mars.doctor_check("invariants of swap");
     assert!(
         checked["found"].to_string().contains("hold for the pools of known assets, 6 of 406"),
@@ -160,6 +181,8 @@ fn a_creation_fee_is_paid_only_up_to_the_maximum() {
     mars.run("tx swap create-pool USDM BTC --max-creation-fee 100USDC --from governance --impersonate");
 
     mars.run("tx swap set-creation-fee 7USDM --from governance --impersonate");
+    let unpaid = refusal("tx swap create-pool BTC XMS --from minter");
+    assert!(unpaid.contains("costs 7 USDM; --max-creation-fee"), "{unpaid}");
     let before = collected();
     mars.run("tx swap create-pool BTC XMS --max-creation-fee 10USDM --from minter");
     assert_eq!(collected() - before, 7_000_000);
@@ -187,6 +210,10 @@ fn dust_hides_neither_a_loan_nor_a_coin() {
             borrower(16, number)
         ));
     }
+    let (node, searches) = faulty_node::start(&stranger(&mars).0);
+    mars.run(&format!("tx notes lend {maturity} 100USDM --from minter --node {node}"));
+    assert_eq!(searches.load(Ordering::Relaxed), 1, "a hint is not worth a second attempt");
+
     mars.run("dev time increase 400d");
     mars.run("dev mine");
     fs::write(mars.path("keeper.toml"), KEEPER).unwrap();
@@ -201,5 +228,68 @@ fn dust_hides_neither_a_loan_nor_a_coin() {
         coins.len() < 110 && coins.contains(&json!({"denom": "uusdc", "amount": "5000000"})),
         "{account}"
     );
+    chain.stop();
+}
+
+#[test]
+fn the_backing_is_checked_however_many_holders_and_claims_there_are() {
+    let (mars, chain) = start();
+    let ((network, sender, send), runtime) = (stranger(&mars), Runtime::new().unwrap());
+    mars.run("tx treasury redeem 50000USDM --queue --from minter");
+    let check = |node: &str, name| {
+        runtime.block_on(invariants::bounded(&Chain::new(node).unwrap(), &network, name)).unwrap()
+    };
+    let (faulty, _) = faulty_node::start(&network);
+    for name in ["usdm", "xms", "treasury"] {
+        let (all, part) = (check(network.rpc().unwrap(), name), check(&faulty, name));
+        assert!(all.scope.is_none() && part.scope.is_some() && !part.invariants.is_empty(), "{name}");
+        for law in &all.invariants {
+            let is_of_money =
+                ["held", "backed", "minted", "accounted"].iter().any(|word| law.name.contains(word));
+            assert_eq!(part.invariants.contains(law), is_of_money, "{law:?}");
+        }
+    }
+
+    mars.run("tx treasury mint 100USDC --from trader");
+    mars.run("tx token from-coins 1USDM --from trader");
+    let usdm = &network.contract("usdm").unwrap().address;
+    for batch in 0..100 {
+        let transfer = |number| {
+            let recipient = AccountId::new("mars", &[[batch; 16], [number; 16]].concat()).unwrap();
+            let msg = json!({"transfer": {"recipient": recipient.to_string(), "amount": "1"}});
+            message::execute(&sender, usdm, &msg, vec![]).unwrap()
+        };
+        send((0..100).map(transfer).collect());
+    }
+    let found = mars.doctor_check("invariants of usdm");
+    assert_eq!(found["found"], "1 invariant holds for the bank coins; the holders are too many to add up");
+    chain.stop();
+}
+
+/// Released clients depend on these bytes, so a new contract must keep them even if our own clients move on.
+#[test]
+fn the_storage_that_clients_read_keeps_its_keys() {
+    let (mars, chain) = start();
+    mars.run("tx swap create-pool BTC USDM --from trader");
+    mars.run("tx swap register-native ubusd --decimals 6 --from governance --impersonate");
+    mars.run("tx swap create-pool USDC BUSD USDM --stable 100 --from governance --impersonate");
+    mars.run("tx swap pause swap:5 --from guardian");
+    mars.run("tx swap pause provide:6 --from guardian");
+    mars.run("tx payments open Cafe --till trader --from minter");
+    let (network, runtime) = (stranger(&mars).0, Runtime::new().unwrap());
+    let node = Chain::new(network.rpc().unwrap()).unwrap();
+    let address = |name: &str| network.contract(name).unwrap().address.clone();
+    let stored = |name: &str, key: &str| {
+        let request = QueryRawContractStateRequest { address: address(name), query_data: key.into() };
+        let QueryRawContractStateResponse { data } =
+            runtime.block_on(node.query("/cosmwasm.wasm.v1.Query/RawContractState", &request)).unwrap();
+        String::from_utf8(data).unwrap()
+    };
+    let usdm = address("usdm");
+    assert_eq!(stored("swap", &format!("\0\x07pool_ofconstant_product|native:sats|cw20:{usdm}")), "5");
+    assert_eq!(stored("swap", &format!("\0\x07pool_ofstable|native:uusdc|native:ubusd|cw20:{usdm}")), "6");
+    assert_ne!(stored("swap", "\0\x08switchesswap:5"), "");
+    assert_ne!(stored("swap", "\0\x08switchesprovide:6"), "");
+    assert_eq!(stored("payments", "count"), "1");
     chain.stop();
 }

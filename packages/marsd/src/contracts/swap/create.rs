@@ -4,7 +4,7 @@ use cw20::{Cw20ExecuteMsg, Expiration};
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::swap::{ConfigResponse, ExecuteMsg, QueryMsg};
-use mars_types::{Asset, AssetAmount};
+use mars_types::{Asset, AssetAmount, RefusalCode};
 
 use crate::context::assets::amount_of_asset;
 use crate::context::names::SWAP;
@@ -41,7 +41,13 @@ async fn accepted_fee(
         // The chain decides, because an earlier allowance may cover the fee.
         if let Ok(Some(AssetAmount { asset, amount })) = fee_of(context, sender).await {
             let fee = context.show_amount(&asset, amount);
-            context.warn(format!("creating a pool costs {fee}; --max-creation-fee lets marsd pay that"));
+            let advice = format!("creating a pool costs {fee}; --max-creation-fee lets marsd pay that");
+            context.warn(advice.clone());
+            let unpaid = match asset {
+                Asset::Native(_) => RefusalCode::WrongFunds,
+                Asset::Cw20(_) => RefusalCode::Allowance,
+            };
+            context.subject.advises(unpaid, advice);
         }
         return Ok(None);
     };

@@ -110,7 +110,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.routes(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
-            checkup.queue(&chain, network, status.block_time).await;
+            checkup.queue(context, &chain, network, status.block_time).await;
             checkup.invariants(&chain, network).await;
             for (name, found) in chain_security::check(context, &chain).await {
                 checkup.record(name, found);
@@ -295,12 +295,18 @@ impl Checkup {
         }
     }
 
-    /// Checks that somebody settles the redemption queue, if claims wait in it.
-    async fn queue(&mut self, chain: &Chain, network: &Network, now: u64) {
+    /// Warns if nobody settles the redemption queue. One look cannot tell whether a keeper is about to.
+    async fn queue(&mut self, context: &Context, chain: &Chain, network: &Network, now: u64) {
         let Ok(treasury) = network.contract("treasury") else { return };
         let found = match Waiting::query(chain, &treasury.address).await {
             Ok(None) => return,
-            Ok(Some(waiting)) => waiting.neglect(now).map_or(Ok("no payment is overdue".into()), Err),
+            Ok(Some(waiting)) => match waiting.neglect(now) {
+                Some(neglect) => {
+                    context.warn(neglect.clone());
+                    Ok(format!("warning: {neglect}"))
+                }
+                None => Ok("no payment is overdue".into()),
+            },
             Err(error) => Err(Failure::from(error).text()),
         };
         self.record("redemption queue", found);
@@ -315,7 +321,7 @@ impl Checkup {
                 let scope = response.scope.map(|scope| format!(" for {scope}")).unwrap_or_default();
                 match broken.is_empty() {
                     true => Ok(match response.invariants.len() {
-                        0 => "nothing to check yet".into(),
+                        0 => format!("nothing to check yet{scope}"),
                         1 => format!("1 invariant holds{scope}"),
                         number => format!("{} hold{scope}", count(length(number), "invariant")),
                     }),

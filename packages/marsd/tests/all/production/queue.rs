@@ -1,7 +1,11 @@
 //! The keeper and the redemption queue. This scenario runs among the bad days.
 
+use mars_client::chain::Chain;
+use mars_client::network::Network;
+use mars_client::queue::{Standstill, Waiting};
+use tokio::runtime::Runtime;
+
 use super::bad_days::{assert_says, pass};
-use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
 
 pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
@@ -24,15 +28,29 @@ pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
         mars.run(&format!("tx treasury cancel {id} --from minter"));
     }
     pass(mars, "1s", 60_000);
-    assert_eq!(mars.doctor_check("redemption queue")["ok"], true);
+    assert_eq!(mars.doctor_check("redemption queue")["found"], "no payment is overdue");
 
     pass(mars, "1h", 60_000);
-    assert_eq!(mars.doctor_check("redemption queue")["ok"], false);
-    let alert = Service::start(&mars.home, &["keeper", "run", "guard"]).logs("alert: queue treasury");
-    assert!(alert.contains("5010 USDM wait") && alert.contains("ahead: 31"), "{alert}");
-    assert_says(mars, "keeper once settle", "31 cancelled claims hold up the queue");
+    let check = mars.doctor_check("redemption queue");
+    assert!(check["ok"] == true && check["found"].to_string().contains("warning: 5010 USDM wait"), "{check}");
+
+    let (network, runtime) = (Network::load(&mars.path("network.json")).unwrap(), Runtime::new().unwrap());
+    let (chain, mut standstill) = (Chain::new(network.rpc().unwrap()).unwrap(), Standstill::default());
+    let mut fourth_round = || {
+        let waiting =
+            runtime.block_on(Waiting::query(&chain, &network.contract("treasury").unwrap().address));
+        let (waiting, now) = (waiting.unwrap(), runtime.block_on(chain.block_time()).unwrap());
+        let [early @ .., last] = [(); 4].map(|()| standstill.observe(waiting.as_ref(), now));
+        assert_eq!(early, [None, None, None]);
+        last.unwrap()
+    };
+    assert!(fourth_round().contains("ahead: 31"));
+    // Any progress restarts the count.
+    mars.run("tx treasury settle --limit 1 --from minter");
+    assert!(fourth_round().contains("ahead: 30"));
+    assert_says(mars, "keeper once settle", "30 cancelled claims hold up the queue");
     assert!(settle() > 1_000);
-    assert_eq!(mars.doctor_check("redemption queue")["ok"], true);
+    assert_eq!(mars.doctor_check("redemption queue")["found"], "no payment is overdue");
 
     pass(mars, "1m", 60_000);
     assert_eq!(settle(), 0, "a minute's budget is not worth a fee");
