@@ -83,6 +83,7 @@ const TYPES = new Map<string, [lastField: number, read: (fields: Protobuf) => Co
   ["/cosmos.authz.v1beta1.MsgExec", [2, onBehalf]],
   ["/cosmos.bank.v1beta1.MsgSend", [3, send]],
   ["/cosmos.distribution.v1beta1.MsgCommunityPoolSpend", [3, spend]],
+  ["/cosmos.protocolpool.v1.MsgCommunityPoolSpend", [3, spend]],
   ["/cosmos.upgrade.v1beta1.MsgCancelUpgrade", [1, () => ({ title: t("Cancel the planned chain upgrade") })]],
   ["/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade", [2, upgrade]],
   ["/cosmwasm.wasm.v1.MsgClearAdmin", [3, clearAdmin]],

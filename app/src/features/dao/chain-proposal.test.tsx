@@ -101,6 +101,13 @@ test.each<[RegExp, Any]>([
     /deposits of open proposals/,
     pack(MsgExecuteContract, { ...onTreasury, msg: json({ poke: {} }), funds: coins }),
   ],
+  [
+    /community pool .* 5 USDC/,
+    {
+      ...pack(MsgCommunityPoolSpend, { amount: coins }),
+      typeUrl: "/cosmos.protocolpool.v1.MsgCommunityPoolSpend",
+    },
+  ],
   [/Cancel the planned chain upgrade/, pack(MsgCancelUpgrade, {})],
   [/cannot be decoded. The app does not know the type "\/new.Msg"/, { ...takeover, typeUrl: "/new.Msg" }],
   [/cannot be decoded. It is nested too deeply/, exec(exec(exec(exec(exec(takeover)))))],

@@ -63,7 +63,7 @@ impl Proposal {
         let mut units = Units::new(names, assets);
         for action in &self.messages {
             if let Action::Execute { contract, .. } = action
-                && units.contract(contract) == Some(Contract::Delegator)
+                && matches!(units.contract(contract), Some(Contract::Delegator) | None)
                 && let Ok(delegator::ConfigResponse { asset, .. }) =
                     chain.smart(&names(contract)?, &delegator::QueryMsg::Config {}).await
             {

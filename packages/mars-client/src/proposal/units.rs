@@ -73,6 +73,9 @@ impl<'a> Units<'a> {
     }
 
     pub(super) fn contract(&self, name: &str) -> Option<Contract> {
+        if self.staked.contains_key(name) {
+            return Some(Contract::Delegator);
+        }
         Contract::from_key(name).or_else(|| {
             let keys = Contract::ALL.map(|contract| contract.info().key);
             let is_there =

@@ -1,9 +1,12 @@
 //! Compares a module's proposed parameters with those in force.
 
+use std::collections::BTreeMap;
+
 use mars_client::chain::Chain;
 use prost::Message;
 use serde_json::Value;
 
+use super::Description;
 use super::changes::{in_call, listed};
 use super::settings::Replaced;
 use super::values::leaves;
@@ -19,8 +22,16 @@ struct Response {
     params_of_gov: Option<Vec<u8>>,
 }
 
-/// Describes a `MsgUpdateParams`, given as JSON.
-pub async fn describe(context: &Context, chain: &Chain, message: &Value) -> Option<String> {
+/// The chain accepts values for these with which it halts, or can no longer vote.
+const VITAL: [&str; 4] = ["block.max_bytes", "block.max_gas", "bond_denom", "validator.pub_key_types"];
+
+/// Describes a `MsgUpdateParams`, given as JSON. `earlier` has what the proposal has already set, by module.
+pub async fn describe(
+    context: &Context,
+    chain: &Chain,
+    message: &Value,
+    earlier: &mut BTreeMap<String, Value>,
+) -> Option<Description> {
     let mut fields = message.as_object()?.clone();
     let kind = fields.remove("@type")?;
     let module = kind.as_str()?.strip_prefix('/')?.strip_suffix(".MsgUpdateParams")?;
@@ -29,12 +40,18 @@ pub async fn describe(context: &Context, chain: &Chain, message: &Value) -> Opti
     // Those of consensus are fields of the message itself.
     let proposed = fields.remove("params").unwrap_or(fields.into());
     let names = proposed.as_object()?.keys().cloned().collect();
-    let replaced = match current(chain, module).await {
+    let replaced = match earlier.insert(module.into(), proposed.clone()).or(current(chain, module).await) {
         Some(before) => Replaced { before, known: names, ..Replaced::default() },
         None => Replaced { unknown: names, ..Replaced::default() },
     };
     let changes = in_call(&proposed, &replaced, |params| leaves(context, module, params));
-    Some(format!("replace all parameters of {module}: {}", listed(&changes, "")))
+    let vital =
+        changes.iter().filter(|change| VITAL.contains(&change.path.as_str()) && !change.is_unchanged());
+    let warnings = vital.map(|change| {
+        format!("the chain proposal changes {}, and a wrong value can stop the chain for good", change.path)
+    });
+    let line = format!("replace all parameters of {module}: {}", listed(&changes, ""));
+    Some(Description { line, warnings: warnings.collect(), ..Description::default() })
 }
 
 async fn current(chain: &Chain, module: &str) -> Option<Value> {

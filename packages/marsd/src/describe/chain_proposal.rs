@@ -1,5 +1,7 @@
 //! Shows what a proposal to the chain's own governance does, and why it could fail after its vote.
 
+use std::collections::BTreeMap;
+
 use mars_client::chain::Chain;
 use mars_client::chain_gov::Proposal;
 use mars_client::proto::cosmos::gov::v1::ProposalStatus;
@@ -29,7 +31,7 @@ pub async fn describe(
 ) -> Description {
     let mut found = Description { line: heading(proposal), ..Description::default() };
     let (messages, mut facts) = (proposal.unwrapped_messages(), Facts::default());
-    let mut decoded = Vec::new();
+    let (mut decoded, mut params) = (Vec::new(), BTreeMap::new());
     for (number, message) in (1u64..).zip(messages.iter().take(MAX_MESSAGES)) {
         let Some(json) =
             message_json(message).ok().and_then(|json| serde_json::from_str::<Value>(&json).ok())
@@ -44,9 +46,12 @@ pub async fn describe(
             ));
             continue;
         };
-        let text = match in_words(context, &mut facts, message).await {
-            None => chain_params::describe(context, chain, &json).await,
-            text => text,
+        let text = match chain_params::describe(context, chain, &json, &mut params).await {
+            Some(Description { line, warnings, .. }) => {
+                found.warnings.extend(warnings);
+                Some(line)
+            }
+            None => in_words(context, &mut facts, message).await,
         };
         // Not from `json`, which would hide a field that a contract's message has twice.
         let text = text.unwrap_or_else(|| raw(message_json(message).unwrap_or_default().as_bytes()));
@@ -76,9 +81,9 @@ pub async fn describe(
     if !messages.is_empty() {
         match simulate(chain, proposal).await {
             Err(warning) => found.warnings.push(warning),
-            Ok(()) if found.warnings.is_empty() => {
-                found.details.push("its simulation succeeds on today's state".into())
-            }
+            Ok(()) if found.warnings.is_empty() => found
+                .details
+                .push("its simulation succeeds on today's state; it does not try the blocks after it".into()),
             // A simulation does not show what those warnings are about.
             Ok(()) => {}
         }
@@ -100,11 +105,11 @@ async fn simulate(chain: &Chain, proposal: &Proposal) -> Result<(), String> {
     Err(format!("the chain proposal was not simulated, so it may fail: {reason}"))
 }
 
-/// Whether a message moves its signer's coins, or lets others do so. As an `authority`, governance only moves the
-/// funds that it attaches.
+/// Whether a message moves its signer's coins, or lets others do so. As an `authority`, or with a `msg` for a
+/// contract, governance only moves the funds that it attaches.
 pub fn spends(message: &Value) -> bool {
     let has_coins = |value: &Value| value.to_string().contains(r#""denom":"#);
-    match (message.get("funds"), message.get("authority")) {
+    match (message.get("funds"), message.get("authority").or(message.get("msg"))) {
         (Some(funds), _) => has_coins(funds),
         (None, Some(_)) => false,
         (None, None) => has_coins(message) || message.get("grant").or(message.get("allowance")).is_some(),
@@ -160,12 +165,16 @@ async fn lateness(
     {
         let status = chain.status().await?;
         let expected = chain.height_at(&status, ends).await;
-        if height <= expected.saturating_add(expected.saturating_sub(status.height) / MARGIN_DIVISOR) {
+        // An expedited proposal that fails goes on as a regular one.
+        let extension =
+            chain.voting_period(false).await?.saturating_sub(chain.voting_period(proposal.expedited).await?);
+        let latest = chain.height_at(&status, ends.saturating_add(extension)).await;
+        if height <= latest.saturating_add(latest.saturating_sub(status.height) / MARGIN_DIVISOR) {
             warnings.push(format!(
-                "the upgrade height {} {} pass during the chain's vote, which ends at about height {}; the proposal then fails",
+                "the upgrade height {} {} pass during the chain's vote, which can last until about height {}; the proposal then fails",
                 grouped(&height.to_string()),
                 if height <= expected { "will" } else { "may" },
-                grouped(&expected.to_string()),
+                grouped(&latest.to_string()),
             ));
         }
     }

@@ -242,8 +242,9 @@ impl Writer<'_> {
 
     /// Adds the parameters among a call's fields to the legend, each once.
     fn note_parameters(&mut self, contract: &str, fields: &[Change]) {
-        for Change { path, .. } in
-            fields.iter().filter(|field| !field.is_unchanged() && !omitted::is_meaning(&field.new))
+        for Change { path, .. } in fields
+            .iter()
+            .filter(|field| !field.is_unchanged() && field.new != NONE && !omitted::is_meaning(&field.new))
         {
             let Some(parameter) = Parameter::find(contract, path) else { continue };
             let field = path.split_once('.').map_or(path.as_str(), |(_, field)| field);

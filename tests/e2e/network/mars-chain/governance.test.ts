@@ -55,7 +55,7 @@ describe("the bond", () => {
     });
     assert.match(
       await propose(MsgUpdateParams.typeUrl, MsgUpdateParams.encode(partial).finish()),
-      /max_validators: \d+ → 3.*would fail today/s,
+      /max_validators: \d+ → 3.*changes bond_denom.*would fail today/s,
     );
     const send = {
       fromAddress: gov.authority,

@@ -237,6 +237,7 @@ fn a_chain_proposal_that_could_spend_deposits_is_recognized() {
         (json!({"granter": "gov", "allowance": {}}), true),
         (json!({"sender": "gov", "funds": [], "msg": coin}), false),
         (json!({"authority": "gov", "params": {"min_deposit": [coin]}}), false),
+        (json!({"sender": "gov", "code_id": "7", "msg": coin}), false),
         (json!({"sender": "gov", "new_admin": "ada"}), false),
     ] {
         assert_eq!(marsd::tested::chain_proposal::spends(&message), spends, "{message}");
