@@ -214,6 +214,9 @@ fn templates_give_the_messages_of_0_19_in_both_spellings() {
     for (kind, old) in released.map(|template| template.split_once('\n').unwrap()) {
         let (_, new) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();
         assert_eq!(messages(new).unwrap(), messages(old).unwrap(), "{kind}");
+        let without_assets =
+            |text: &str| toml::from_str::<Proposal>(text).unwrap().messages(&names, &[]).ok();
+        assert_eq!(without_assets(new), without_assets(old), "{kind}");
         for action in toml::from_str::<Proposal>(old).unwrap().messages {
             let (contract, form, bare) = match action {
                 Action::Execute { contract, msg, .. } => (contract, Form::Execute, msg),

@@ -84,10 +84,6 @@ impl<'a> Units<'a> {
         })
     }
 
-    fn token(&self, name: &str) -> Option<Asset> {
-        self.asset(&AssetUnchecked::cw20((self.names)(name).ok()?))
-    }
-
     fn asset(&self, id: &AssetUnchecked) -> Option<Asset> {
         // The coins of USDM and XMS are named like the base units of their tokens.
         let token_behind = || {
@@ -95,7 +91,14 @@ impl<'a> Units<'a> {
             let (token, exponent) = find_unit(denom, self.assets).ok()?;
             (exponent == 0).then_some(token)
         };
-        self.assets.iter().find(|asset| AssetUnchecked::from(*asset) == *id).or_else(token_behind).cloned()
+        // The templates must convert even if the caller does not list the coins of their examples.
+        let examples = [Asset::native("sats", "BTC", 8), Asset::native("ubusd", "BUSD", 6)];
+        self.assets
+            .iter()
+            .chain(&examples)
+            .find(|asset| AssetUnchecked::from(*asset) == *id)
+            .or_else(token_behind)
+            .cloned()
     }
 }
 
@@ -130,6 +133,7 @@ impl Walk<'_> {
     fn quantity(&self, path: &str, parent: &Value, value: &Value) -> Option<Quantity> {
         let Self { units, name, contract, .. } = *self;
         let named = |symbol: &str, decimals| Asset::native("", symbol, decimals);
+        let token = |key: &str| Asset::cw20(key, &key.to_uppercase(), 6);
         Some(match unit(contract, path)? {
             "number" => return None,
             "bps" => Quantity::BasisPoints,
@@ -137,12 +141,12 @@ impl Walk<'_> {
             "time" => Quantity::Time,
             "nanos" => Quantity::Nanos,
             "whole_usd" => Quantity::Price(named("USD", 18)),
-            "whole_xms" => Quantity::Price(units.token("xms")?),
+            "whole_xms" => Quantity::Price(token("xms")),
             "usd" => Quantity::Amount(Some(named("USD", 6))),
             "lp" => Quantity::Amount(Some(named("LP", 6))),
-            "token" => Quantity::Amount(units.token(name)),
-            token @ ("usdm" | "xms") => Quantity::Amount(units.token(token)),
-            "base" if name == delegator::BOND => Quantity::Amount(units.token("xms")),
+            "token" => Quantity::Amount(Some(token(contract))),
+            key @ ("usdm" | "xms") => Quantity::Amount(Some(token(key))),
+            "base" if name == delegator::BOND => Quantity::Amount(Some(token("xms"))),
             other => {
                 let id = asset_beside(other, parent).or_else(|| units.staked.get(name).cloned());
                 // A new coin has no symbol yet, but the message that registers it gives its decimals.

@@ -36,7 +36,9 @@ describe("the bond", () => {
         ),
       );
     const upgradeIn = async (blocks: number, name = "next") => {
-      const plan = { name, height: BigInt((await chain.reader.getHeight()) + blocks) };
+      // Go's zero time, which means none.
+      const time = { seconds: -62_135_596_800n };
+      const plan = { name, time, height: BigInt((await chain.reader.getHeight()) + blocks) };
       return propose(
         MsgSoftwareUpgrade.typeUrl,
         MsgSoftwareUpgrade.encode(

@@ -21,8 +21,6 @@ fn context() -> Context {
         .collect();
     let assets = [
         Asset::native("uusdc", "USDC", 6),
-        Asset::native("ubusd", "BUSD", 6),
-        Asset::native("sats", "BTC", 8),
         Asset::cw20("mars1xms", "XMS", 6),
         Asset::cw20("mars1usdm", "USDM", 6),
     ];
