@@ -290,8 +290,13 @@ fn the_guardian_is_replaced(mars: &Protocol) {
     mars.run("deploy deploy/successor.toml --proposal guardian.toml");
     let messages = |text: String| toml::from_str::<Value>(&text).unwrap()["messages"].clone();
     let template = || messages(mars.text("tx gov template guardian voter"));
-    let proposed = template();
-    assert_eq!(messages(fs::read_to_string(mars.path("guardian.toml")).unwrap()), proposed);
+    let proposed = messages(fs::read_to_string(mars.path("guardian.toml")).unwrap());
+    let encoded = |messages: &Value| {
+        let file = serde_json::json!({"title": "", "description": "", "messages": messages});
+        let file: mars_client::proposal::Proposal = serde_json::from_value(file).unwrap();
+        file.messages(&|name| Ok(name.into()), &[]).unwrap()
+    };
+    assert_eq!(encoded(&template()), encoded(&proposed));
 
     as_dao(mars, "oracle", &proposed[0]["execute"]["msg"]);
     assert!(problem(mars, "one guardian").contains("oracle: a different guardian"));
