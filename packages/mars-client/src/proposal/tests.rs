@@ -293,6 +293,10 @@ fn a_wrong_unit_or_type_names_its_field() {
         ("deposit.amounts = ['5USDC']", "deposit.amounts.0: \"5USDC\" cannot be converted"),
         ("lower_limits.limits.mint_rate = '0.005%'", "at most two decimals"),
         ("lower_limits.limits.mint_rate = '0.5'", "not a percentage"),
+        (
+            "register_asset = { asset.native = 'ubusd', decimals = 18, cap = '1BUSD' }",
+            "not an amount of coins",
+        ),
         ("remove.deadline = '7d'", "deadline: \"7d\" is not a date"),
         ("set_reserve_limits.per_usdm = 0.6", "per_usdm: 0.6 is not a number in quotes"),
         ("set_reserve_limits.per_day = 5", "per_day: 5 is not an amount in quotes"),

@@ -154,7 +154,10 @@ impl Walk<'_> {
                 let coins = decimals.map(|decimals| named("coins", decimals.into()));
                 let says_coins =
                     coins.is_some() && value.as_str().is_some_and(|text| text.ends_with("coins"));
-                Quantity::Amount(id.and_then(|id| units.asset(&id)).filter(|_| !says_coins).or(coins))
+                let agrees = |asset: &Asset| {
+                    !says_coins && decimals.is_none_or(|it| asset.decimals() == u32::from(it))
+                };
+                Quantity::Amount(id.and_then(|id| units.asset(&id)).filter(agrees).or(coins))
             }
         })
     }

@@ -23,7 +23,15 @@ struct Response {
 }
 
 /// The chain accepts values for these with which it halts, or can no longer vote.
-const VITAL: [&str; 4] = ["block.max_bytes", "block.max_gas", "bond_denom", "validator.pub_key_types"];
+const VITAL: [&str; 7] = [
+    "block.max_bytes",
+    "block.max_gas",
+    "bond_denom",
+    "sig_verify_cost_secp256k1",
+    "tx_sig_limit",
+    "tx_size_cost_per_byte",
+    "validator.pub_key_types",
+];
 
 /// Describes a `MsgUpdateParams`, given as JSON. `earlier` has what the proposal has already set, by module.
 pub async fn describe(
@@ -37,6 +45,8 @@ pub async fn describe(
     let module = kind.as_str()?.strip_prefix('/')?.strip_suffix(".MsgUpdateParams")?;
     // The chain accepts no other signer than its governance.
     fields.remove("authority");
+    // An omitted group stays as it is.
+    fields.retain(|_, group| !group.is_null());
     // Those of consensus are fields of the message itself.
     let proposed = fields.remove("params").unwrap_or(fields.into());
     let names = proposed.as_object()?.keys().cloned().collect();
