@@ -123,7 +123,7 @@ describe("the MarsDAO", () => {
 
   test("lists all parameters of the treasury, also those at their defaults", async () => {
     const text = await output("tx", "gov", "template", "params", "treasury");
-    assert.match(text, new RegExp(`^exit_fee = ${rules.exitFee}$`, "m"));
+    assert.match(text, new RegExp(`^exit_fee = "${Number(rules.exitFee) / 100}%"$`, "m"));
   });
 
   test("spends from the treasury", async () => {
@@ -273,7 +273,7 @@ describe("the MarsDAO", () => {
     ];
     assert.match(
       await output("tx", "gov", "propose", path, ...flags),
-      /patch_params of staking: unbonding 8 days/,
+      /patch_params of staking: unbonding: unknown → 8 days/,
     );
   });
 

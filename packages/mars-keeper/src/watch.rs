@@ -85,10 +85,15 @@ fn contracts(view: View<'_>) -> impl Iterator<Item = &'static str> {
 }
 
 async fn violated(view: View<'_>, contract: &str) -> Result<Vec<Alert>> {
-    let all = invariants::bounded(view.chain, view.network, contract).await?.invariants;
+    let invariants::Checked { invariants: all, scope } =
+        invariants::bounded(view.chain, view.network, contract).await?;
+    // These leave out whole invariants when their query runs out of gas, so the alerts about those must stay open.
+    let partial = scope.filter(|_| ["usdm", "xms", "treasury"].contains(&contract)).map(|scope| {
+        Alert::new("unanswered", format!("invariants of {contract}"), format!("only partly checked: {scope}"))
+    });
     let alerts = all.into_iter().filter(|law| !law.holds).map(|law| {
         let text = format!("{} {} {} does not hold", law.left, law.relation, law.right);
         Alert::new("invariant", format!("{contract} {}", law.name), text)
     });
-    Ok(alerts.collect())
+    Ok(alerts.chain(partial).collect())
 }

@@ -176,13 +176,21 @@ impl Comparison {
         let mut declined = None;
         for quote in self.preferred(limits) {
             match limits.check(self, quote) {
-                Ok(()) => return Ok(quote),
+                Ok(()) => return Ok(self.exit_instead_of(quote, limits).unwrap_or(quote)),
                 Err(reason) => declined = declined.or(Some(reason)),
             }
         }
         let mut asked = self.unavailable.iter().filter(|each| limits.way.is_none_or(|way| each.way == way));
         let refused = asked.find_map(|each| Some(Declined::Refused(Box::new(each.refusal.clone()?))));
         Err(declined.or(refused).unwrap_or(Declined::NoWay))
+    }
+
+    /// A seller whose own limits accept a poor swap gets the exit if that pays more, even after its forfeit.
+    fn exit_instead_of(&self, swap: &Quote, limits: &Limits) -> Option<&Quote> {
+        let is_poor = limits.purpose == Purpose::Sale
+            && swap.offer.way == Way::Swap
+            && Limits::of(Purpose::Sale).check(self, swap).is_err();
+        self.candidates(limits.way).find(|exit| is_poor && output(exit) > output(swap))
     }
 
     /// The quote of `way`, or else all that mainly pay the wanted asset, the best first.
