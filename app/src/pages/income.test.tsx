@@ -19,6 +19,7 @@ const levels = [
   { factor: 6_500, line: 7_500 },
 ];
 const date = (days: number, rate: number) => ({
+  debt: "1200000000",
   ...{ date: NOW + days * DAY, lend_rate: `${rate - 30}`, borrow_rate: `${rate + 30}`, rate: `${rate}` },
   ...{
     units: "100000000",
