@@ -189,6 +189,8 @@ impl Comparison {
     fn exit_instead_of(&self, swap: &Quote, limits: &Limits) -> Option<&Quote> {
         let is_poor = limits.purpose == Purpose::Sale
             && swap.offer.way == Way::Swap
+            && limits.max_loss.is_none()
+            && limits.min_out.is_none_or(|least| least <= output(swap))
             && Limits::of(Purpose::Sale).check(self, swap).is_err();
         self.candidates(limits.way).find(|exit| is_poor && output(exit) > output(swap))
     }
