@@ -42,6 +42,10 @@ export async function sees(page: Page, words: string | RegExp): Promise<void> {
   }
 }
 
+/** Waits until a transaction is at this step. `sees` cannot tell, because the page lists all steps from the start. */
+export const atStep = (page: Page, step: string): Promise<void> =>
+  page.locator("[aria-current=step]").filter({ hasText: step }).waitFor();
+
 /** Returns to a page that the phone has kept frozen for a day. */
 export async function wakeNextDay(page: Page): Promise<void> {
   await page.evaluate(() => {

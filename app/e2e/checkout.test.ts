@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { packLink } from "../src/packed-link";
 import { violations } from "./accessibility";
-import { pick, press, sees, sign, type } from "./act";
+import { atStep, pick, press, sees, sign, type } from "./act";
 import { holdCalls } from "./hold";
 import { staged } from "./stage";
 
@@ -156,7 +156,7 @@ test("a buyer with USDC starts with it, and no tab offers a payment that is in f
   const release = await holdCalls(first, stage().chain.rpc, "broadcast_tx");
   await sign(first, "Pay 4.50 USDM");
   for (const tab of [first, second]) {
-    await sees(tab, "Wait for a block");
+    await atStep(tab, "Wait for a block");
     expect(await tab.getByText("You pay").count()).toBe(0);
   }
   release();

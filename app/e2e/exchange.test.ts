@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { press, sees, sign, type } from "./act";
+import { atStep, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -57,15 +57,14 @@ test.each(["sessionStorage", "localStorage"])("a transaction is followed without
   await chain.dev("setAutomine", { on: false });
   const page = await stage().open("/mint?pay=100USDC");
   await sign(page, "Mint 100 USDM");
-  await sees(page, "Wait for a block");
-  await page.waitForFunction(() => localStorage.getItem("mars.pending.mars-local-1") !== null);
+  await atStep(page, "Wait for a block");
   await page.evaluate(`${storage}.removeItem("mars.pending.mars-local-1")`);
   await page.reload();
-  await sees(page, "Wait for a block");
-  await chain.dev("mine", { blocks: 1 });
+  await atStep(page, "Wait for a block");
+  // One block may not do: the reload can cancel the broadcast, which the app then repeats.
+  await chain.dev("setInterval", { milliseconds: 300 });
   await sees(page, "You minted 100 USDM for 100 USDC.");
   expect(await page.getByLabel("You pay", { exact: true }).inputValue()).toBe("");
-  await chain.dev("setInterval", { milliseconds: 300 });
 });
 
 test("a result reaches the page that one has gone to", async () => {

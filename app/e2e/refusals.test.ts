@@ -1,14 +1,10 @@
 // What stands in the way, in words, whenever it appears.
 
-import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { sees, sign } from "./act";
+import { atStep, sees, sign } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
-
-const inWallet = (page: Page) =>
-  page.locator("[aria-current=step]").filter({ hasText: "Confirm in your wallet" }).waitFor();
 
 test("without a current price nothing is minted, until the feeders report again", async () => {
   const { chain } = stage();
@@ -25,7 +21,7 @@ test("a price that moves while the wallet is open stops the swap", async () => {
   // Slow enough that the app simulates again.
   const page = await stage().open("/swap?pay=1000USDC&get=XMS", { wallet: { slow: 4_000, reading: true } });
   await sign(page, "Swap 1,000 USDC");
-  await inWallet(page);
+  await atStep(page, "Confirm in your wallet");
   await chain.marsd(
     "tx",
     "swap",
@@ -45,7 +41,7 @@ test("a price that moves while the wallet is open stops the swap", async () => {
 test("a reload while the wallet is open sends nothing", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { reading: true } });
   await sign(page, "Mint 100 USDM");
-  await inWallet(page);
+  await atStep(page, "Confirm in your wallet");
   await page.reload();
   await page.getByRole("button", { name: "Mint 100 USDM" }).waitFor();
   expect(await page.evaluate(() => localStorage.getItem("mars.pending.mars-local-1"))).toBeNull();

@@ -1,13 +1,10 @@
 // What happens between the click and the block, when nodes and wallets take their time.
 
-import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { sees, sign, type } from "./act";
+import { atStep, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
-const at = (page: Page, step: string) =>
-  page.locator("[aria-current=step]").filter({ hasText: step }).waitFor();
 
 test("a transaction whose response is lost is looked for, also after a reload, and the next one waits", async () => {
   const { chain } = stage();
@@ -34,11 +31,26 @@ test("a transaction whose response is lost is looked for, also after a reload, a
   expect(sent.size).toBe(2);
 });
 
+test("a transaction whose broadcast a reload cancels is sent again, with the same bytes", async () => {
+  const page = await stage().open("/mint?pay=10USDC");
+  const sent: string[] = [];
+  await page.route(`${stage().chain.rpc}/`, async (route) => {
+    const { method, params } = route.request().postDataJSON();
+    const isFirstBroadcast = method === "broadcast_tx_sync" && sent.push(params.tx) === 1;
+    if (!isFirstBroadcast) await route.continue();
+  });
+  await sign(page, "Mint 10 USDM");
+  await expect.poll(() => sent.length).toBeGreaterThan(0);
+  await page.reload();
+  await sees(page, "You minted 10 USDM");
+  expect(new Set(sent.slice(1))).toEqual(new Set([sent[0]]));
+});
+
 test("what expires in the wallet is not broadcast", async () => {
   const page = await stage().open("/stake", { wallet: { ledger: true, reading: true } });
   await type(page, "You stake", "5");
   await sign(page, "Stake 5 XMS");
-  await at(page, "Confirm in your wallet");
+  await atStep(page, "Confirm in your wallet");
   await stage().chain.dev("increaseTime", { seconds: 600 });
   await page.evaluate("window.script.reading = false");
   await sees(page, "The transaction expired before it reached a block.");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { press, sees, sign } from "./act";
+import { atStep, press, sees, sign } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -28,7 +28,7 @@ test("each step of connecting can be declined", async () => {
 test("a slow wallet is waited for, and shows a new token after the first mint", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { slow: 1_500, reading: true } });
   await sign(page, "Mint 100 USDM");
-  await page.getByRole("listitem").filter({ hasText: "Confirm in your wallet" }).waitFor();
+  await atStep(page, "Confirm in your wallet");
   await page.evaluate("window.script.reading = false");
   await sees(page, "You minted 100 USDM for 100 USDC.");
   await press(page, "Show USDM in Keplr");
