@@ -25,6 +25,8 @@ pub struct Checked {
     pub invariants: Vec<Invariant>,
     /// What they cover, unless that is everything.
     pub scope: Option<String>,
+    /// Whole invariants are missing, not only some records, because their query ran out of gas.
+    pub omits_some: bool,
 }
 
 /// Like [`query`], for routine checks, which strangers must not be able to prolong.
@@ -47,7 +49,11 @@ pub async fn bounded(chain: &Chain, network: &Network, name: &str) -> Result<Che
 
 /// Checks at most `max` records, which must be whole pages.
 async fn up_to(chain: &Chain, network: &Network, name: &str, max: usize) -> Result<Checked> {
-    let whole = |response: InvariantsResponse| Checked { invariants: response.invariants, scope: None };
+    let whole = |response: InvariantsResponse| Checked {
+        invariants: response.invariants,
+        scope: None,
+        omits_some: false,
+    };
     let address = &network.contract(name)?.address;
     let Some(records) = Records::of(name) else {
         return chain.smart(address, &json!({"invariants": {}})).await.map(whole);

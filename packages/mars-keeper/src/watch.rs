@@ -85,10 +85,10 @@ fn contracts(view: View<'_>) -> impl Iterator<Item = &'static str> {
 }
 
 async fn violated(view: View<'_>, contract: &str) -> Result<Vec<Alert>> {
-    let invariants::Checked { invariants: all, scope } =
+    let invariants::Checked { invariants: all, scope, omits_some } =
         invariants::bounded(view.chain, view.network, contract).await?;
-    // These leave out whole invariants when their query runs out of gas, so the alerts about those must stay open.
-    let partial = scope.filter(|_| ["usdm", "xms", "treasury"].contains(&contract)).map(|scope| {
+    // Alerts about the invariants that were left out must stay open.
+    let partial = scope.filter(|_| omits_some).map(|scope| {
         Alert::new("unanswered", format!("invariants of {contract}"), format!("only partly checked: {scope}"))
     });
     let alerts = all.into_iter().filter(|law| !law.holds).map(|law| {

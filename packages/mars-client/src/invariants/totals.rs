@@ -20,7 +20,7 @@ pub async fn of_token(chain: &Chain, token: &str) -> Result<Checked> {
         .filter(|coins| coins.open)
         .map(|coins| Invariant::at_most("coins_are_backed", coins.outside, coins.locked));
     let scope = Some("the bank coins; the holders are too many to add up".into());
-    Ok(Checked { invariants: backed.into_iter().collect(), scope })
+    Ok(Checked { invariants: backed.into_iter().collect(), scope, omits_some: true })
 }
 
 pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Checked> {
@@ -56,7 +56,8 @@ pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Checked> {
             balance(chain, treasury, &asset).await?,
         ));
     }
-    Ok(Checked { invariants, scope: Some("the totals; the claims are too many to add up".into()) })
+    let scope = Some("the totals; the claims are too many to add up".into());
+    Ok(Checked { invariants, scope, omits_some: true })
 }
 
 /// A balance as contracts see it: a token's coins do not count.

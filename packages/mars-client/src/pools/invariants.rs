@@ -24,7 +24,7 @@ pub async fn check(chain: &Chain, network: &Network) -> Result<Checked> {
                 let ours: Vec<String> = ledger(&known).keys().map(held).collect();
                 invariants
                     .retain(|law| !law.name.starts_with("reserves_of_cw20:") || ours.contains(&law.name));
-                return Ok(Checked { invariants, scope: None });
+                return Ok(Checked { invariants, scope: None, omits_some: false });
             }
             // It can also use up the query's gas.
             Err(Error::Rejected(refused)) if refused.is_out_of_gas() => {}
@@ -32,7 +32,7 @@ pub async fn check(chain: &Chain, network: &Network) -> Result<Checked> {
         }
     }
     let scope = Some(format!("the pools of known assets, {} of {count}", known.len()));
-    Ok(Checked { invariants: of_pools(chain, swap, &known).await?, scope })
+    Ok(Checked { invariants: of_pools(chain, swap, &known).await?, scope, omits_some: false })
 }
 
 /// The contract's checks of shares and balances, under the same names.

@@ -243,6 +243,7 @@ fn the_backing_is_checked_however_many_holders_and_claims_there_are() {
     for name in ["usdm", "xms", "treasury"] {
         let (all, part) = (check(network.rpc().unwrap(), name), check(&faulty, name));
         assert!(all.scope.is_none() && part.scope.is_some() && !part.invariants.is_empty(), "{name}");
+        assert_eq!([all.omits_some, part.omits_some], [false, true], "{name}");
         for law in &all.invariants {
             let is_of_money =
                 ["held", "backed", "minted", "accounted"].iter().any(|word| law.name.contains(word));
