@@ -117,6 +117,9 @@ pub fn spends(message: &Value) -> bool {
 }
 
 async fn fatal_names(chain: &Chain, plans: &[&Value]) -> Result<Vec<String>, Error> {
+    if plans.is_empty() {
+        return Ok(vec![]);
+    }
     let known = known_plans(&chain.app_name().await?, &chain.app_version().await?);
     let fatal =
         plans.iter().filter_map(|plan| plan.get("name")?.as_str()).filter(|name| known.contains(name));
