@@ -31,7 +31,5 @@ test("a pool of an unknown token is in its provider's portfolio, is listed on re
   await link.click();
   await page.getByRole("main").getByRole("link", { name: "Swap", exact: true }).click();
   await type(page, "You pay", "1");
-  await expect
-    .poll(() => page.getByLabel("You get", { exact: true }).inputValue(), { timeout: 30_000 })
-    .toMatch(/^4,?9\d\d$/);
+  await expect.poll(() => page.getByLabel("You get", { exact: true }).inputValue()).toMatch(/^4,?9\d\d$/);
 });

@@ -82,9 +82,6 @@ describe("the bond", () => {
       contract: protocol.treasury,
       new_admin: gov.proposer,
     });
-    const takeover = new RegExp(`${gov.proposer} becomes the admin of treasury, admin: governance → `);
-    assert.match(await output("query", "gov", "chain-proposals"), takeover);
-    assert.match(await preview(await output("tx", "gov", "template", "delegator-vote", `${id}`)), takeover);
     await gov.validatorsVote(id, "yes");
     assert.deepEqual(
       await gov.tally(id),
@@ -93,6 +90,9 @@ describe("the bond", () => {
     );
     await execute("trader", bond, { vote: { proposal: id } });
     assert.deepEqual(await gov.tally(id), { yes: 0, no: 150 });
+    const takeover = new RegExp(`${gov.proposer} becomes the admin of treasury, admin: governance → `);
+    assert.match(await output("query", "gov", "chain-proposals"), takeover);
+    assert.match(await preview(await output("tx", "gov", "template", "delegator-vote", `${id}`)), takeover);
 
     await until("the end of the expedited vote", 90, async () => !(await gov.proposal(id)).expedited);
     assert.deepEqual(await gov.tally(id), { yes: 0, no: 0 });
