@@ -64,8 +64,8 @@ function responsesOf(contract: string): Json {
 const TABLE: Record<string, Record<string, Rule>> = table;
 const entries = Object.keys(SHAPES).flatMap((contract) =>
   Object.entries<Rule>({
-    update_params: { query: {}, fields: { params: "" } },
-    set_route: { query: {}, fields: { cap: "", validators: "", threshold: "", router: "" } },
+    update_params: { fields: { params: "" } },
+    set_route: { fields: { cap: "", validators: "", threshold: "", router: "" } },
     ...TABLE["*"],
     ...TABLE[contract],
   })
@@ -86,7 +86,7 @@ test.each(entries)("$contract $key shows old and new values", ({ contract, name,
     });
   const shown = page(true);
   for (const { before, text } of rows) {
-    expect(before).toBe(name === "remove_source" ? "7 USD" : rule.query ? text : "unknown");
+    expect(before).toBe(name === "remove_source" ? "7 USD" : text);
     const words = name === "update_params" ? `${rows.length} of them with the same` : `${before} → ${text}`;
     expect(shown).toContain(words.replace(/\s/g, " "));
   }

@@ -26,7 +26,7 @@ const wordFor = (missing: symbol) => (missing === LOADING ? "…" : t("unknown")
 
 /** The queries that `compare` asks, with repetitions. */
 export const queriesFor = ({ call, undecoded, rows }: Reading): Query<unknown>[] => [
-  ...(call && !undecoded ? settingsOf(call).flatMap(({ query }) => query ?? []) : []),
+  ...(call && !undecoded ? settingsOf(call).map(({ query }) => query) : []),
   ...rows.flatMap(({ inner }) => (inner?.packed ? queriesFor(inner) : [])),
 ];
 
@@ -86,7 +86,7 @@ const withValue = (whole: unknown, [name, ...rest]: string[], value: unknown): u
 
 /** Access to a setting's values, as the earlier messages leave them. */
 function recordOf({ ask, writes, unclear }: State, { address }: Call, { rule, body, query }: Setting) {
-  if (query === undefined || unclear.includes(address)) return { read: () => UNKNOWN, write() {} };
+  if (unclear.includes(address)) return { read: () => UNKNOWN, write() {} };
   const keys = Object.entries(rule.keys ?? {});
   const key = JSON.stringify(keys.map(([field]) => body[field]));
   const matches = (entry: unknown) =>

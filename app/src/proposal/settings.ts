@@ -10,7 +10,7 @@ import type { Path } from "./values";
 
 /** An entry of settings.json. Its `only` is not needed here, since old values are read with the message's type. */
 export type Rule = {
-  /** `"$name"` stands for that field of the message. */
+  /** `"$name"` stands for that field of the message. Without a query, the values are in the contract's info. */
   query?: Json;
   /** The values are in the entry of this list whose `keys` match the message. */
   list?: string;
@@ -24,7 +24,7 @@ export type Rule = {
 };
 
 /** `body` is the part of the message at `path`. */
-export type Setting = { rule: Rule; path: Path; body: Json; query: Query<unknown> | undefined };
+export type Setting = { rule: Rule; path: Path; body: Json; query: Query<unknown> };
 
 const below = (prefix: string, names: string[]) =>
   Object.fromEntries(names.map((name) => [name, `${prefix}.${name}`]));
@@ -76,8 +76,8 @@ export function settingsOf({ address, contract, message, patch = false }: Call):
     const setting = (body: unknown, path: Path): Setting[] => {
       if (Array.isArray(body)) return body.flatMap((each, index) => setting(each, [...path, index + 1]));
       if (!isObject(body)) return [];
-      const query = rule.query && contractQuery(address, filled(rule.query, body));
-      return [{ rule, path, body, query: contract === "" ? contractInfo(address) : query }];
+      const query = rule.query ? contractQuery(address, filled(rule.query, body)) : contractInfo(address);
+      return [{ rule, path, body, query }];
     };
     return setting(at(message, ...key.split(".")), key.split("."));
   });

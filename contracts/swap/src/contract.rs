@@ -192,6 +192,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             to_json_binary(&query::pauses(deps, env, start_after, limit)?)
         }
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps, env)?),
+        QueryMsg::PoolSettings { pool } => to_json_binary(&query::pool_settings(deps, pool)?),
     }?)
 }
 

@@ -5,7 +5,8 @@ use cw_storage_plus::Bound;
 use mars_control::tokens;
 use mars_types::pause::PausesResponse;
 use mars_types::swap::{
-    ConfigResponse, Native, NativesResponse, PoolKind, PoolResponse, PoolsResponse, Switch,
+    ConfigResponse, Native, NativesResponse, PoolKind, PoolResponse, PoolSettingsResponse, PoolsResponse,
+    Switch,
 };
 use mars_types::{token, Asset, AssetUnchecked, Invariant, InvariantsResponse, ListError};
 
@@ -13,7 +14,7 @@ use crate::create::key;
 use crate::error::ContractError;
 use crate::market::{amplification, curve};
 use crate::observe::{assets, band};
-use crate::state::{self, uints, Kind, CONFIG, FARM, NATIVES, PARAMS, POOLS, POOL_OF};
+use crate::state::{self, uints, Kind, CONFIG, DOLLARS, FARM, NATIVES, OPENERS, PARAMS, POOLS, POOL_OF};
 
 const DEFAULT_LIMIT: u32 = 10;
 const MAX_LIMIT: u32 = 30;
@@ -69,6 +70,15 @@ pub fn pool(deps: Deps, env: &Env, pool: u32) -> Result<PoolResponse, ContractEr
         fees_owed,
         opened: (shares.opened > 0).then_some(shares.opened),
         prices,
+    })
+}
+
+pub fn pool_settings(deps: Deps, pool: u32) -> Result<PoolSettingsResponse, ContractError> {
+    let terms = state::terms(deps.storage, pool)?;
+    let index = DOLLARS.may_load(deps.storage, pool)?;
+    Ok(PoolSettingsResponse {
+        dollar: index.and_then(|index| terms.assets.get(usize::from(index)).cloned()),
+        opener: OPENERS.may_load(deps.storage, pool)?,
     })
 }
 

@@ -3,7 +3,9 @@
 use cosmwasm_std::{Addr, Uint128};
 use mars_testing::Actor::{Minter, Owner, Trader};
 use mars_testing::{refused, Mars, Token, USDM_USDC, XMS_USDC};
-use mars_types::swap::{ConfigResponse, Cw20HookMsg, ExecuteMsg, MinedResponse, QueryMsg};
+use mars_types::swap::{
+    ConfigResponse, Cw20HookMsg, ExecuteMsg, MinedResponse, PoolSettingsResponse, QueryMsg,
+};
 use mars_types::RefusalCode;
 
 use super::ONE;
@@ -20,6 +22,29 @@ fn the_dollar_asset_must_be_in_the_pool() {
     assert_eq!(other.unwrap_err().code, RefusalCode::NotInPool);
     assert_eq!(set(&mut mars, 9, Token::Usdc).unwrap_err().code, RefusalCode::NotFound);
     set(&mut mars, XMS_USDC, Token::Usdc).unwrap();
+}
+
+#[test]
+fn each_pool_reports_its_own_dollar_asset_and_opener() {
+    let mut mars = Mars::deploy();
+    mars.open_pools();
+    let ask = |mars: &Mars, pool| {
+        let query = QueryMsg::PoolSettings { pool };
+        mars.app.wrap().query_wasm_smart::<PoolSettingsResponse>(&mars.swap, &query)
+    };
+    let pool = XMS_USDC;
+    for (token, opener) in [(Some(Token::Usdc), Some(Minter.addr())), (Some(Token::Xms), None), (None, None)]
+    {
+        let dollar = token.map(|token| mars.unchecked(token));
+        mars.tell_swap(Owner, &ExecuteMsg::SetMined { pool, dollar }).unwrap();
+        let reserve = ExecuteMsg::ReservePool { pool, opener: opener.clone().map(Addr::into_string) };
+        mars.tell_swap(Owner, &reserve).unwrap();
+
+        let dollar = token.map(|token| mars.asset(token));
+        assert_eq!(ask(&mars, pool).unwrap(), PoolSettingsResponse { dollar, opener });
+        assert_eq!(ask(&mars, USDM_USDC).unwrap(), PoolSettingsResponse { dollar: None, opener: None });
+    }
+    assert!(ask(&mars, 9).unwrap_err().to_string().contains("not_found"));
 }
 
 #[test]

@@ -96,6 +96,9 @@ pub enum QueryMsg {
     /// so with enough pools it exceeds the chain's query gas limit.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// What the owner has set for a pool with `set_mined` and `reserve_pool`.
+    #[returns(PoolSettingsResponse)]
+    PoolSettings { pool: u32 },
 }
 
 #[cw_serde]
@@ -163,6 +166,14 @@ pub struct PoolResponse {
     /// down and `high` up, and both are clamped between 10^-18 and 10^11. Trades in this block move it, so
     /// never use it for valuation. Empty if the pool has no price.
     pub prices: Vec<PriceBand>,
+}
+
+#[cw_serde]
+pub struct PoolSettingsResponse {
+    /// The asset that trading rewards value at $1. Without one, the pool's fees earn no rewards.
+    pub dollar: Option<Asset>,
+    /// The only account that can make the initial deposit. Without one, anyone can.
+    pub opener: Option<Addr>,
 }
 
 #[cw_serde]

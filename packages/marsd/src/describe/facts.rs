@@ -64,13 +64,11 @@ impl Facts {
             for query in draft.queries {
                 let Entry::Vacant(entry) = self.responses.entry(query) else { continue };
                 let (address, query) = entry.key();
-                let response = match serde_json::from_str(query).unwrap_or_default() {
-                    Value::Null => None,
-                    // A contract that cannot be queried may be the very one that a proposal repairs.
-                    query => match chain.smart(address, &query).await {
-                        Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
-                        response => response.ok(),
-                    },
+                let query: Value = serde_json::from_str(query).unwrap_or_default();
+                // A contract that cannot be queried may be the very one that a proposal repairs.
+                let response = match chain.smart(address, &query).await {
+                    Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
+                    response => response.ok(),
                 };
                 entry.insert(response);
             }

@@ -12,7 +12,7 @@ use super::omitted;
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Setting {
-    /// `$name` stands for that field of the message. Null if the contract does not report the values.
+    /// `$name` stands for that field of the message.
     pub query: Value,
     /// A list in the response, and the fields that identify an entry, each with its path there.
     pub list: Option<String>,

@@ -134,7 +134,7 @@ pub fn responses(mars: &Mars) -> String {
     let route = vec![Hop { pool: XMS_USDC, ask: usdc.clone() }, Hop { pool: STABLES, ask: busd.clone() }];
     responses.add_except(
         &mars.swap,
-        &["mined"],
+        &["mined", "pool_settings"],
         &[
             Swap::Config {},
             Swap::Ownership {},

@@ -57,10 +57,7 @@ fn every_message_of_an_owner_is_an_action_or_says_where_its_old_values_are() {
             settings::of(contract).filter(|(path, _)| path.split('.').next() == Some(message)).collect();
         assert_eq!(found.is_empty(), is_exempt, "settings.json or ACTIONS must list {message} of {contract}");
         for (path, setting) in found {
-            let Some((query, _)) = setting.query.as_object().and_then(|query| query.iter().next()) else {
-                uncompared.insert(path.clone());
-                continue;
-            };
+            let query = setting.query.as_object().unwrap().keys().next().unwrap();
             for source in setting.fields.values().chain(setting.keys.values()).chain(&setting.members) {
                 let source = format!("{}.{source}", setting.list.as_deref().unwrap_or_default());
                 assert!(
@@ -88,8 +85,7 @@ fn every_message_of_an_owner_is_an_action_or_says_where_its_old_values_are() {
         "register_position.swap",
         "update_ownership.transfer_ownership.expiry",
     ];
-    let have_no_query = ["reserve_pool", "set_mined"];
-    assert_eq!(uncompared, have_no_old_value.into_iter().chain(have_no_query).map(String::from).collect());
+    assert_eq!(uncompared, have_no_old_value.into_iter().map(String::from).collect());
 }
 
 #[test]
@@ -101,7 +97,7 @@ fn shared_vectors() {
             let response =
                 setting.query.as_object().and_then(|query| case["responses"].get(query.keys().next()?));
             (
-                (format!("mars1{contract}"), setting.query.to_string()),
+                (format!("mars1{contract}"), setting.query.to_string().replace(r#""$pool""#, "1")),
                 response.filter(|it| !it.is_null()).cloned(),
             )
         });
