@@ -66,7 +66,7 @@ test("on an old contract, only chosen ids are looked up, all at once, and a fail
   await expect.poll(() => waiting.length).toBe(2);
   for (const answer of waiting) answer();
   for (const { id } of orders) await shop.hears(id, "order.paid");
-  for (const id of [1, 2]) await shop.logs(`order ${id}: payment accepted unverified: `);
+  for (const id of [1, 2]) await shop.logs(`order ${id}: payment accepted unverified: transaction indexing`);
   expect(waiting).toHaveLength(2);
 });
 
