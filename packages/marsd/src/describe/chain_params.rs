@@ -50,7 +50,11 @@ pub async fn describe(
     // Those of consensus are fields of the message itself.
     let proposed = fields.remove("params").unwrap_or(fields.into());
     let names = proposed.as_object()?.keys().cloned().collect();
-    let replaced = match earlier.insert(module.into(), proposed.clone()).or(current(chain, module).await) {
+    let before = match earlier.insert(module.into(), proposed.clone()) {
+        Some(set_earlier) => Some(set_earlier),
+        None => current(chain, module).await,
+    };
+    let replaced = match before {
         Some(before) => Replaced { before, known: names, ..Replaced::default() },
         None => Replaced { unknown: names, ..Replaced::default() },
     };
