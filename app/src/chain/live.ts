@@ -19,6 +19,8 @@ const POLL = 3_000;
 const RETRY = 10_000;
 /** The age at which the newest block counts as old, seconds. */
 const STALLED = 60;
+/** Batches in flight at once. A public node allows a client 16 requests. */
+const LANES = 4;
 
 /**
  * Keeps everything on screen up to date: after a new block, the queries in use are sent again. It polls, because
@@ -41,7 +43,10 @@ export class Live {
   private seenAt = 0;
   private readonly status: QueryObserver<null>;
 
-  constructor(network: Network, rpc = new Rpc(network.rpcs, { chainId: network.file.chain_id })) {
+  constructor(
+    network: Network,
+    rpc = new Rpc(network.rpcs, { chainId: network.file.chain_id, lanes: LANES }),
+  ) {
     this.rpc = rpc;
     this.chainId = network.file.chain_id;
     this.askControls = network.file.network_type === "devnet";
