@@ -19,6 +19,7 @@ import { describe, expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/hyperlane.json" with { type: "json" };
 import { funded } from "../src/convert.js";
+import { keccak } from "../src/hyperlane/hex.js";
 import { encodeFields, fromHex, toHex } from "../src/wire.js";
 import {
   ALICE,
@@ -27,6 +28,7 @@ import {
   evmChain,
   HOLDER,
   HOME,
+  MAILBOX,
   marsChain,
   network,
   returnMessage,
@@ -169,7 +171,24 @@ test.each([
   [90_000_000n, 43_200, 0n],
   [301_000_000n, 224_640, 1_000_000n],
 ])("a return of %s uusdm waits %s seconds", (amount, wait, uncovered) => {
-  expect(returnOutlook(route, amount)).toEqual({ paused: false, atOnce: 40_000_000n, wait, uncovered });
+  expect(returnOutlook(route, amount)).toEqual({
+    paused: false,
+    atOnce: 40_000_000n,
+    wait,
+    uncovered,
+    ahead: 0n,
+    deficit: 0n,
+  });
+});
+
+test.each([
+  [30n, 290n, { atOnce: 30_000_000n, wait: 0, ahead: 10_000_000n, deficit: 0n }],
+  [30n, 265n, { atOnce: 5_000_000n, wait: 21_600 }],
+  [40n, 100n, { atOnce: 0n, wait: 172_800, uncovered: 0n }],
+  [0n, 0n, { wait: 0, ahead: 300_000_000n }],
+  [30n, 355n, { ahead: 0n, deficit: 55_000_000n }],
+])("a return of %s USDM, with %s of the escrow's 300 abroad", (amount, supply, outlook) => {
+  expect(returnOutlook(route, amount * 1_000_000n, supply * 1_000_000n)).toMatchObject(outlook);
 });
 
 test.each([
@@ -200,13 +219,79 @@ describe("the token", () => {
     ["wrong_chain", { [SELECTORS.localDomain]: `0x${word(43_114)}` }, {}],
     ["bad_response", { [SELECTORS.localDomain]: "0x" }, {}],
     ["balance", {}, { amount: 400_000_001n }],
-    ["bad_amount", {}, { amount: 0n }],
+    ["bad_amount", {}, { amount: -1n }],
     ["bad_address", {}, { recipient: HOLDER }],
   ])("refuses a return: %s", (code, answers, change) =>
     expect(token(answers).prepareReturn(marsChain(), { ...request, ...change })).rejects.toMatchObject({
       code,
     }),
   );
+
+  test("returns zero for an account without tokens", async () => {
+    const empty = token({ [SELECTORS.balanceOf]: `0x${word(0)}` });
+    const { data } = await empty.prepareReturn(marsChain(), { ...request, amount: 0n });
+    expect(data.slice(-64)).toBe(word(0));
+  });
+
+  describe("follows the hooks", () => {
+    const [TREE, FEE, OTHER_TREE, BOTH, FIRST, SILENT] = [4, 5, 6, 7, 8, 9];
+    type Contract = Record<string, number | string | number[]>;
+    type Changes = { own?: number; required?: number; first?: Contract; mailbox?: string };
+
+    /** By default the token has no hook, and `first` is the mailbox's. */
+    function prepare({ own = 0, required = FEE, first = { "hookType()": 4 }, mailbox = MAILBOX }: Changes) {
+      const contracts: Record<string, Contract> = {
+        [word(TOKEN)]: { "hook()": own, "mailbox()": MAILBOX },
+        [word(MAILBOX)]: { "defaultHook()": own === FIRST ? TREE : FIRST, "requiredHook()": required },
+        [word(TREE)]: { "mailbox()": mailbox },
+        [word(FEE)]: { "hookType()": 8 },
+        [word(OTHER_TREE)]: { "hookType()": 3 },
+        [word(BOTH)]: { "hookType()": 2, "hooks(bytes)": [32, 2, FEE, TREE] },
+        [word(FIRST)]: first,
+      };
+      const answers = Object.values(contracts)
+        .flatMap(Object.keys)
+        .map((call) => [
+          `0x${keccak(call).slice(0, 8)}`,
+          ({ to }: { to: string }) => `0x${[contracts[word(to)]?.[call] ?? []].flat().map(word).join("")}`,
+        ]);
+      return token(Object.fromEntries(answers)).prepareReturn(marsChain(), request);
+    }
+    const routing = (next: number) => ({ "hookType()": 1, "hooks(uint32)": next });
+    const fallback = (next: number) => ({ ...routing(next), "hookType()": 5, "fallbackHook()": TREE });
+    const above = (limit: number) => ({
+      "hookType()": 14,
+      "threshold()": limit,
+      "lower()": FEE,
+      "upper()": TREE,
+    });
+
+    test.each<[string, Changes]>([
+      ["a required hook", { required: BOTH }],
+      ["a routing hook and an aggregation", { first: routing(BOTH) }],
+      ["a fallback", { first: fallback(0) }],
+      ["a hook that stands for the default", { own: FIRST, first: { "hookType()": 13 } }],
+      ["a hook for large amounts", { first: above(5) }],
+      ["one hook, though another is silent", { own: SILENT, required: BOTH }],
+    ])("to the tree through %s", (_, changes) =>
+      expect(prepare(changes)).resolves.toMatchObject({ to: TOKEN }),
+    );
+
+    test.each<[string, Changes]>([
+      ["no tree", {}],
+      ["another tree in place of the default", { own: OTHER_TREE, first: routing(TREE) }],
+      ["another tree in place of the fallback", { first: fallback(OTHER_TREE) }],
+      ["no hook for Mars", { first: routing(0) }],
+      ["a tree only for larger amounts", { first: above(6) }],
+      ["a loop", { first: routing(FIRST) }],
+      ["the tree of another mailbox", { own: TREE, mailbox: HOLDER }],
+    ])("and refuses %s", (_, changes) =>
+      expect(prepare(changes)).rejects.toMatchObject({ code: "wrong_tree" }),
+    );
+
+    test("and names one that is silent", () =>
+      expect(prepare({ own: SILENT })).rejects.toThrow("09 does not answer hookType()"));
+  });
 
   test("ignores the logs of other mailboxes and senders", async () => {
     const other = dispatchLog(6n);

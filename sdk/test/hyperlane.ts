@@ -11,7 +11,7 @@ export const word = (value: string | number | bigint): string =>
 export const ALICE = "mars1q6e7c2lzc5fc6xp9fc98lws9gjaxrdkanftlfe";
 export const HOLDER = "0x70997970c51812dc3a010c7d01b50e0d17dc79c8";
 export const TOKEN = `0x${"11".repeat(20)}`;
-const MAILBOX = `0x${"22".repeat(20)}`;
+export const MAILBOX = `0x${"22".repeat(20)}`;
 export const CONTRACT = "33".repeat(32);
 export const HOME = 7777;
 
@@ -64,10 +64,13 @@ export const marsChain = (route: Partial<RouteResponse> = {}, answers: object = 
 
 export const SELECTORS = {
   balanceOf: "0x70a08231",
+  hook: "0x7f5a7c7b",
   localDomain: "0x8d3638f4",
   mailbox: "0xd5438eae",
   quoteGasPayment: "0xf2ed8c53",
+  requiredHook: "0xd6d08a09",
   routers: "0x2ead72f6",
+  totalSupply: "0x18160ddd",
 };
 
 /** Ethereum. `answers` are by method, or by selector for `eth_call`. A function gets the first parameter. */
@@ -79,6 +82,9 @@ export const evmChain = (answers: object = {}): EvmProvider => ({
       [SELECTORS.localDomain]: `0x${word(1)}`,
       [SELECTORS.mailbox]: `0x${word(MAILBOX)}`,
       [SELECTORS.quoteGasPayment]: `0x${word(255)}`,
+      [SELECTORS.hook]: `0x${ETHEREUM.terms.tree}`,
+      [SELECTORS.requiredHook]: `0x${word(5)}`,
+      [SELECTORS.totalSupply]: `0x${word(BigInt(ETHEREUM.escrow))}`,
       [SELECTORS.routers]: `0x${CONTRACT}`,
       ...answers,
     };

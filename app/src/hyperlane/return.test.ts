@@ -51,6 +51,14 @@ test.each([
   ["account", { eth_accounts: [TOKEN, HOLDER] }, {}, "another account"],
   ["router", { [SELECTORS.routers]: `0x${word(8)}` }, {}, "not linked to this network"],
   ["fee", { [SELECTORS.quoteGasPayment]: `0x${word(256)}` }, {}, "Review the deposit again"],
+  [
+    "tree",
+    { [SELECTORS.mailbox]: ({ to }: { to: string }) => `0x${word(to)}` },
+    {},
+    "not linked to this network",
+  ],
+  ["backlog", { [SELECTORS.totalSupply]: `0x${word(100_000_000)}` }, {}, "Review the deposit again"],
+  ["deficit", { [SELECTORS.totalSupply]: `0x${word(300_000_001)}` }, {}, "Review the deposit again"],
   ["pause", {}, { home_paused: true }, "Review the deposit again"],
   ["escrow", {}, { escrow: "1" }, "Review the deposit again"],
   ["wait", {}, { home: { ...ETHEREUM.home, level: "0" } }, "Review the deposit again"],
@@ -68,14 +76,26 @@ test("a declined return is forgotten, but one with an unclear error is followed"
   expect(await failing(-32603)).toMatchObject({ kept: [{ stage: "asked" }], problem: "Timeout" });
 });
 
+test("earlier burns lengthen the wait, and a robbed route needs consent", async () => {
+  const route = await remoteRoute(marsChain(), network, 1);
+  expect(returnTerms(route, 40_000_000n, 100_000_000n)).toMatchObject({
+    arrives: "In 2 days or more",
+    warning: { text: expect.stringContaining("Up to 200 USDM of earlier deposits"), severe: false },
+  });
+  expect(returnTerms(route, 1n, 355_000_000n)).toEqual({
+    arrives: "Uncertain",
+    warning: { text: expect.stringContaining("55 USDM less than it owes"), severe: true },
+  });
+});
+
 test("installments are announced, and a short escrow needs consent", async () => {
   const route = await remoteRoute(marsChain(), network, 1);
-  expect(returnTerms(route, 40_000_000n).warning).toBeUndefined();
-  expect(returnTerms(route, 90_000_000n)).toMatchObject({
+  expect(returnTerms(route, 40_000_000n, route.escrow).warning).toBeUndefined();
+  expect(returnTerms(route, 90_000_000n, route.escrow)).toMatchObject({
     arrives: "In 12 hours or more",
     warning: { text: expect.stringContaining("allows 40 USDM now"), severe: false },
   });
-  expect(returnTerms(route, 301_000_000n).warning).toEqual({
+  expect(returnTerms(route, 301_000_000n, undefined).warning).toEqual({
     text: expect.stringContaining("1 USDM may never be paid"),
     severe: true,
   });

@@ -18,7 +18,12 @@ import { ask, codeOf, DECLINED, readerOf, Switched, sendTransaction } from "./wa
 const NOTICEABLE_WAIT = 600;
 
 export type Ends = { live: Querier; network: Network; provider: EvmProvider };
-export type ReturnQuote = { route: RemoteRoute; request: ReturnRequest; transaction: EvmTransaction };
+export type ReturnQuote = {
+  route: RemoteRoute;
+  supply: bigint;
+  request: ReturnRequest;
+  transaction: EvmTransaction;
+};
 
 /** Where returns are kept. */
 export type Journal = {
@@ -31,16 +36,18 @@ export async function quoteReturn(ends: Ends, domain: number, request: ReturnReq
   const { live, network, provider } = ends;
   const route = await remoteRoute(live, network, domain);
   const token = new EvmToken(readerOf(provider, domain), network, route);
-  return { route, request, transaction: await token.prepareReturn(live, request) };
+  const transaction = await token.prepareReturn(live, request);
+  return { route, supply: await token.supply(), request, transaction };
 }
 
 function needsReview(shown: ReturnQuote, current: ReturnQuote): boolean {
-  const before = returnOutlook(shown.route, shown.request.amount);
-  const now = returnOutlook(current.route, shown.request.amount);
+  const before = returnOutlook(shown.route, shown.request.amount, shown.supply);
+  const now = returnOutlook(current.route, shown.request.amount, current.supply);
   return (
     JSON.stringify(shown.transaction) !== JSON.stringify(current.transaction) ||
     (now.paused && !before.paused) ||
     now.uncovered > before.uncovered ||
+    now.deficit > before.deficit ||
     now.wait > before.wait + NOTICEABLE_WAIT
   );
 }

@@ -52,8 +52,9 @@ export function dailyLimit(route: RemoteRoute, way: "out" | "home"): Limit {
 export function returnTerms(
   route: RemoteRoute,
   amount: bigint,
+  supply: bigint | undefined,
 ): { arrives: string; warning: Terms["warning"] } {
-  const { paused, atOnce, uncovered, wait } = returnOutlook(route, amount);
+  const { paused, atOnce, uncovered, wait, ahead, deficit } = returnOutlook(route, amount, supply);
   const risks = [
     paused &&
       t("Deposits over this route are paused. Your USDM would be burned now, and paid only after the pause."),
@@ -61,10 +62,16 @@ export function returnTerms(
       t("This route holds too little USDM, so {amount} may never be paid.", {
         amount: formatUsdm(uncovered),
       }),
+    deficit > 0n &&
+      t("This route holds {amount} less than it owes, so the last deposits may never be paid.", {
+        amount: formatUsdm(deficit),
+      }),
   ].filter(Boolean);
   if (risks.length > 0) return { arrives: t("Uncertain"), warning: { text: risks.join(" "), severe: true } };
   if (wait === 0) return { arrives: t("Once a relayer delivers it"), warning: undefined };
-  const text = t(
+  const earlier =
+    ahead > 0n && t("Up to {amount} of earlier deposits are waiting.", { amount: formatUsdm(ahead) });
+  const limit = t(
     "The daily limit allows {amount} now. The rest follows in installments, and cannot be cancelled.",
     {
       amount: formatUsdm(atOnce),
@@ -72,17 +79,20 @@ export function returnTerms(
   );
   return {
     arrives: t("In {time} or more", { time: formatCountdown(wait) }),
-    warning: { text, severe: false },
+    warning: { text: earlier ? `${earlier} ${limit}` : limit, severe: false },
   };
 }
+
+const notLinked = (chain: string): string =>
+  t("The token on {chain} is not linked to this network, so a deposit would be lost.", { chain });
 
 const PROBLEMS: Partial<Record<HyperlaneErrorCode, (to: string) => string>> = {
   bad_address: (to) => t("This is not an address on {to}.", { to }),
   wrong_kind: (to) => t("This is not an address on {to}.", { to }),
   bad_checksum: () => t("This address has a wrong checksum, so it may contain a typo."),
   not_an_account: () => t("This is not a personal account. USDM that is deposited to it would be lost."),
-  not_enrolled: (chain) =>
-    t("The token on {chain} is not linked to this network, so a deposit would be lost.", { chain }),
+  not_enrolled: notLinked,
+  wrong_tree: notLinked,
   bad_response: (chain) => t("Your wallet's node does not find USDM on {chain}.", { chain }),
   wrong_chain: (chain) => t("Your wallet is not on {chain}.", { chain }),
   balance: () => t("The balance is too small for that."),

@@ -15,22 +15,28 @@ export async function returnCommand(typed: string, recipient: string, options: O
   if (asset !== network.asset("USDM"))
     throw new Failure("input", `Only USDM can return, not ${asset.symbol}.`);
   const from = keys.evm.address;
-  const call = callOf(
-    await new EvmToken(client, network, route).prepareReturn(mars, { from, recipient, amount }),
-  );
+  const token = new EvmToken(client, network, route);
+  const call = callOf(await token.prepareReturn(mars, { from, recipient, amount }));
 
-  const checkDelays = (current: RemoteRoute) => {
-    const { paused, uncovered, atOnce, wait } = returnOutlook(current, amount);
+  const checkDelays = async (current: RemoteRoute) => {
+    const { paused, uncovered, atOnce, wait, ahead, deficit } = returnOutlook(
+      current,
+      amount,
+      await token.supply(),
+    );
     const delays = [
       paused && "Returns are paused, so nothing is paid until the pause ends.",
       uncovered > 0n && `The escrow lacks ${usdm(uncovered)}, which may never be paid.`,
+      deficit > 0n &&
+        `The tokens on ${route.name} exceed the escrow by ${usdm(deficit)}, so the last returns may never be paid.`,
+      wait > 0 && ahead > 0n && `Up to ${usdm(ahead)} of earlier returns are waiting.`,
       wait > 0 &&
         `The daily limit allows ${usdm(atOnce)} at once, and the rest over about ${Math.ceil(wait / 3600)} h.`,
     ].filter(Boolean);
     if (delays.length === 0 || options.acceptDelay) return delays;
     throw new Failure("not_sent", `${delays.join(" ")} Pass --accept-delay to burn anyway.`);
   };
-  const delays = checkDelays(route);
+  const delays = await checkDelays(route);
 
   await transact(client, keys.evm, call, {
     async onPlanned(maxFee) {
@@ -42,7 +48,7 @@ export async function returnCommand(typed: string, recipient: string, options: O
       console.error([...delays, "There are no refunds."].join("\n"));
       if (options.yes) return;
       await confirm();
-      checkDelays(await remoteRoute(mars, network, route.domain));
+      await checkDelays(await remoteRoute(mars, network, route.domain));
     },
     onSigned: console.log,
   });

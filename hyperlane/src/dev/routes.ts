@@ -68,11 +68,12 @@ export const firstTerms = (
 /** What Hyperlane's CLI calls the token of a Mars network. */
 export const warpRouteId = ({ domain }: LocalMars) => `USDM/mars-${domain}`;
 
-async function deployToken(mars: LocalMars, { name, registry }: LocalEvm): Promise<Address> {
+async function deployToken(mars: LocalMars, { name, registry, core }: LocalEvm): Promise<Address> {
   const { chain_id, apis } = mars.client.network.file;
   const node = mars.client.rpc.address;
   const values = {
     CHAIN: name,
+    TREE: core.merkleTreeHook,
     TIMELOCK: ROLES.owner.address,
     GUARDIAN: ROLES.guardian.address,
     SIGNERS: JSON.stringify(mars.validators.addresses),

@@ -80,7 +80,8 @@ export function thefts(world: World): void {
     }
     const sent = await world.send(ethereum, 1_000n * USDM);
     const line = `return 120000USDM ${world.user.address} --key-file evm.key --yes`;
-    await assert.rejects(tool(world, line), /allows 100000 USDM at once, .* 5 h. Pass --accept-delay/);
+    // The totals cannot tell the transfer in flight from a waiting return.
+    await assert.rejects(tool(world, line), /allows 99000 USDM at once, .* 6 h. Pass --accept-delay/);
     const hash = (await tool(world, `${line} --accept-delay`)).trim();
     await assertCalm(world, ethereum);
 

@@ -16,7 +16,9 @@ export type HyperlaneErrorCode =
   /** The contract locks another coin than USDM. */
   | "wrong_denom"
   /** The address is one of another kind of chain. */
-  | "wrong_kind";
+  | "wrong_kind"
+  /** A burn would not enter the tree that the route's validators sign. */
+  | "wrong_tree";
 
 /** A check of this package failed. What the contract itself rejects is `Refused`. */
 export class HyperlaneError extends Error {

@@ -1,11 +1,12 @@
-// USDM on an EVM chain. Every argument and result of these calls is one word, so they need no ABI library.
+// USDM on an EVM chain. The arguments and results of these calls are plain words, so they need no ABI library.
 
 import { showAmount } from "../amount.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
-import { localWord, parseRemoteAddress } from "./address.js";
+import { localWord, parseRemoteAddress, showRemoteAddress } from "./address.js";
 import { HyperlaneError } from "./error.js";
 import { bare, keccak, toWord, unpadded, WORD_DIGITS } from "./hex.js";
+import { entersTree } from "./hooks.js";
 import { decodeMessage, type TransferMessage } from "./message.js";
 import { checkReturnRecipient } from "./return.js";
 import type { RemoteRoute } from "./routes.js";
@@ -26,7 +27,7 @@ export type ReturnRequest = {
   from: string;
   /** The account on this chain. */
   recipient: string;
-  /** In uusdm. */
+  /** In uusdm. Zero needs no tokens, and tests the way home. */
   amount: bigint;
 };
 
@@ -62,6 +63,11 @@ export class EvmToken {
     return numberOf(await this.read(this.route.token, "balanceOf(address)", parseRemoteAddress(account, 20)));
   }
 
+  /** All the USDM on this chain, for `returnOutlook`. */
+  async supply(): Promise<bigint> {
+    return numberOf(await this.read(this.route.token, "totalSupply()"));
+  }
+
   /** Whether the outbound transfer with this message ID has arrived. */
   async delivered(id: string): Promise<boolean> {
     return numberOf(await this.read(await this.mailbox(), "delivered(bytes32)", id)) === 1n;
@@ -71,9 +77,10 @@ export class EvmToken {
   async prepareReturn(querier: Querier, { from, recipient, amount }: ReturnRequest): Promise<EvmTransaction> {
     const { token, homeDomain, name } = this.route;
     const usdm = (amount: bigint) => showAmount({ asset: this.network.asset("USDM"), amount });
-    if (amount <= 0n) throw new HyperlaneError("bad_amount", `${usdm(amount)} is not a positive amount.`);
+    if (amount < 0n) throw new HyperlaneError("bad_amount", `${usdm(amount)} is a negative amount.`);
     const word = await checkReturnRecipient(querier, this.network, recipient);
     await this.checkPairing();
+    await this.checkTree(amount);
     const balance = await this.balance(from);
     if (amount > balance)
       throw new HyperlaneError(
@@ -138,17 +145,38 @@ export class EvmToken {
     }
   }
 
+  /** Checks that the route's validators would sign a burn. The owners of token and mailbox can change that. */
+  private async checkTree(amount: bigint): Promise<void> {
+    const { token, homeDomain, name, terms } = this.route;
+    const burn = { token, mailbox: toWord(await this.mailbox()), destination: homeDomain, amount };
+    if (await entersTree(this.readWords.bind(this), burn, toWord(terms.tree))) return;
+    throw new HyperlaneError(
+      "wrong_tree",
+      `A burn on ${name} would not enter the route's tree, ${addressOf(terms.tree)}, so it could not be paid.`,
+    );
+  }
+
   private async mailbox(): Promise<Hex> {
     return addressOf(await this.read(this.route.token, "mailbox()"));
   }
 
   private async read(contract: string, signature: string, ...values: Argument[]): Promise<string> {
+    return (await this.readWords(contract, signature, ...values))[0];
+  }
+
+  private async readWords(
+    contract: string,
+    signature: string,
+    ...values: Argument[]
+  ): Promise<[string, ...string[]]> {
     const call = { to: addressOf(contract), data: encodeCall(signature, ...values) };
     const result = await this.provider.request({ method: "eth_call", params: [call, "latest"] });
-    if (typeof result === "string" && /^0x[\da-f]{64}$/i.test(result)) return bare(result);
+    const words =
+      typeof result === "string" && /^0x([\da-f]{64})+$/i.test(result) && bare(result).match(/.{64}/g);
+    if (words) return [words[0], ...words.slice(1)];
     throw new HyperlaneError(
       "bad_response",
-      `${contract} does not answer ${signature}. Check that the node runs ${this.route.name}.`,
+      `${showRemoteAddress(contract)} does not answer ${signature}. Check that the node runs ${this.route.name}.`,
     );
   }
 }

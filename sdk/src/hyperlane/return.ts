@@ -76,18 +76,29 @@ export type ReturnOutlook = {
   atOnce: bigint;
   /** The part above the route's escrow, which may never be paid. */
   uncovered: bigint;
-  /** Seconds until the limit allows the last covered installment, if nobody else returns USDM. */
+  /** Seconds until the limit allows the last covered installment, if only `ahead` is paid before it. */
   wait: number;
+  /** The most that earlier burns can still claim: the escrow less the supply. It includes outbound transfers under way. */
+  ahead: bigint;
+  /** The supply less the escrow. Above zero, the route has been robbed, and any amount may be waiting ahead. */
+  deficit: bigint;
 };
 
 const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);
+const excess = (a: bigint, b: bigint): bigint => a - min(a, b);
 
-/** How the contract would pay a return that reached it now. Validators and relayers take some time on top. */
-export function returnOutlook({ home, escrow }: RemoteRoute, amount: bigint): ReturnOutlook {
+/**
+ * How the contract would pay a return that is burned now. Validators and relayers take some time on top.
+ * `supply` is the token's on the other chain, before the burn. Without it, the outlook ignores earlier burns.
+ */
+export function returnOutlook({ home, escrow }: RemoteRoute, amount: bigint, supply?: bigint): ReturnOutlook {
+  const tokens = supply ?? escrow;
+  const [ahead, deficit] = [excess(escrow, tokens), excess(tokens, escrow)];
   const covered = min(amount, escrow);
-  const atOnce = min(covered, home.left);
-  const wait = ((covered - atOnce) * DAY + home.daily - 1n) / home.daily;
-  return { paused: home.paused, atOnce, uncovered: amount - covered, wait: Number(wait) };
+  const atOnce = min(covered, excess(home.left, ahead));
+  const lacking = atOnce === covered ? 0n : ahead + covered - home.left;
+  const wait = Number((lacking * DAY + home.daily - 1n) / home.daily);
+  return { paused: home.paused, atOnce, uncovered: amount - covered, wait, ahead, deficit };
 }
 
 export type ReturnState = { status: "waiting" | "partial" | "delivered"; paid: bigint; unpaid: bigint };

@@ -35,6 +35,17 @@ function useAmount({ route, evm: { chain, account } }: Props, decimals: number) 
   return { text, type, had, amount: parsed, problem };
 }
 
+/** When an amount would be paid. The review reads the supply again, and fails without it. */
+function useTerms({ route, evm: { chain } }: Props, amount: bigint) {
+  // A supply from before the last payment would exceed the escrow.
+  const { value: supply } = useLoad(
+    ["supply on", route.domain, `${route.escrow}`],
+    chain && (() => chain.token.supply()),
+    { every: EVERY },
+  );
+  return returnTerms(route, amount, supply);
+}
+
 /** The account on this chain that gets the return. */
 function useRecipient() {
   const { live, network } = useApp();
@@ -57,7 +68,7 @@ export function ReturnDesk({ route, evm }: Props) {
   const returns = useReturns(route.domain);
   const [quote, review] = useState<ReturnQuote>();
   const [{ busy, failure }, setStatus] = useState<{ busy?: string; failure?: string }>({});
-  const { arrives, warning } = returnTerms(route, problem === undefined ? amount : 0n);
+  const { arrives, warning } = useTerms({ route, evm }, problem === undefined ? amount : 0n);
   const from = evm.chain && evm.account;
   const missing =
     amount === 0n

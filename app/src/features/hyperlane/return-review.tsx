@@ -13,10 +13,10 @@ import { useConsent, Warning } from "../forms/warning";
 type Props = { quote: ReturnQuote; confirm: () => void; close: () => void };
 
 /** The last look before the wallet opens. Its figures stand still, and they are what gets signed. */
-export function ReturnReview({ quote: { route, request, transaction }, confirm, close }: Props) {
+export function ReturnReview({ quote: { route, supply, request, transaction }, confirm, close }: Props) {
   const { network } = useApp();
   const { amount, from, recipient } = request;
-  const terms = returnTerms(route, amount);
+  const terms = returnTerms(route, amount, supply);
   const [agreed, agree] = useConsent(terms.warning);
   return (
     <Sheet title={t("Review")} close={close}>
