@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
-import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin, type Rolldown } from "vite";
 
 /** `npm run dev` shows the chain of the network file that MARS_NETWORK names. */
@@ -54,9 +53,10 @@ function isUsedBy(
 }
 
 export default defineConfig({
-  plugins: [react(), network(), packed()],
+  plugins: [network(), packed()],
   // The package ../sdk has its own copies.
   resolve: {
+    alias: { react: "preact/compat", wouter: "wouter-preact" },
     dedupe: [
       "@cosmjs/cosmwasm",
       "@cosmjs/crypto",

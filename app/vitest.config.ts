@@ -25,12 +25,9 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        // React as it is shipped. Its development build spends a third of the time on a stack trace for each element.
-        oxc: { jsx: { development: false } },
         test: {
           name: "unit",
           include: ["src/**/*.test.{ts,tsx}"],
-          env: { NODE_ENV: "production" },
           pool: "threads",
           isolate: false,
           ...limits,

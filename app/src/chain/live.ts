@@ -1,4 +1,4 @@
-import { QueryClient, QueryObserver, queryOptions } from "@tanstack/react-query";
+import { QueryClient, QueryObserver, queryOptions } from "@tanstack/preact-query";
 import { lacksIndex, latestBlock, type Network, type Query, Rpc, runQuery, unlessRefused } from "mars-sdk";
 import { t } from "../i18n";
 

@@ -1,7 +1,7 @@
 // `npm run texts` runs this with --update, which adds new texts to the catalogs and removes unused ones.
 
 import { IntlMessageFormat } from "intl-messageformat";
-import { renderToStaticMarkup } from "react-dom/server";
+import { renderToStaticMarkup } from "preact-render-to-string";
 import { describe, expect, test } from "vitest";
 import { findTexts } from "../../tools/texts";
 import { rich, TAGS } from ".";
@@ -39,7 +39,7 @@ test("every text gets its values", () => {
 });
 
 test("a value is never read as markup", () => {
-  expect(renderToStaticMarkup(rich("<b>{name}</b>", { name: "<b>{x}" }))).toBe("<b>&lt;b&gt;{x}</b>");
+  expect(renderToStaticMarkup(rich("<b>{name}</b>", { name: "<b>{x}" }))).toBe("<b>&lt;b>{x}</b>");
 });
 
 describe.each(Object.keys(LANGUAGES).filter((each) => each !== "en"))("%s", (language) => {

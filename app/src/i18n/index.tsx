@@ -1,7 +1,14 @@
 // Texts in the reader's language. A text is an ICU message in English, which is also its key in the catalogs.
 
 import { IntlMessageFormat } from "intl-messageformat";
-import { cloneElement, createElement, Fragment, isValidElement, type ReactNode } from "react";
+import {
+  cloneElement,
+  createElement,
+  Fragment,
+  isValidElement,
+  type ReactElement,
+  type ReactNode,
+} from "react";
 
 import { localizeDollars } from "../money/amount";
 import { dateLocale, language } from "./language";
@@ -46,7 +53,7 @@ export const TAGS = {
 };
 
 /** A text with markup: `rich("See <link>{name}</link>", { name, link: <Link href="/" /> })`. Values stay text. */
-export function rich(text: string, values: Record<string, ReactNode> = {}): ReactNode {
+export function rich(text: string, values: Record<string, ReactNode> = {}): ReactElement {
   const entries = Object.entries({ ...TAGS, ...values }).map(([name, value]) => [
     name,
     isValidElement(value) && text.includes(`<${name}>`)

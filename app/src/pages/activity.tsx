@@ -31,7 +31,7 @@ export default function Activity() {
             className="button quiet"
             aria-label={t("Contract")}
             value={contract}
-            onChange={(event) => pick(event.target.value)}
+            onChange={(event) => pick(event.currentTarget.value)}
           >
             <option value="">{t("All contracts")}</option>
             {names.map((name) => (

@@ -28,7 +28,7 @@ export default function Airdrops() {
       <div className="limits">
         <div className="input narrow">
           <label htmlFor="account">{t("Address")}</label>
-          <input id="account" value={address} onChange={(event) => type(event.target.value.trim())} />
+          <input id="account" value={address} onChange={(event) => type(event.currentTarget.value.trim())} />
         </div>
         <Answer
           of={useAnswer(question)}
@@ -99,7 +99,7 @@ function Campaign({ campaign, address }: Props) {
       </p>
       <form className="input" onSubmit={submit}>
         <label htmlFor={`${id}list`}>{t("Published list, on this site")}</label>
-        <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.target.value)} />
+        <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.currentTarget.value)} />
         <button type="submit" className="button quiet" disabled={address === ""}>
           {t("Find my claim")}
         </button>
@@ -109,10 +109,10 @@ function Campaign({ campaign, address }: Props) {
         <input
           id={`${id}folder`}
           type="file"
-          webkitdirectory=""
+          {...{ webkitdirectory: true }}
           disabled={address === ""}
           onChange={(event) => {
-            const files = [...(event.target.files ?? [])];
+            const files = [...(event.currentTarget.files ?? [])];
             void find(() => readFolder(files));
           }}
         />

@@ -80,7 +80,7 @@ export default function Compose() {
             id="title"
             maxLength={100}
             value={title}
-            onChange={(event) => write({ title: event.target.value })}
+            onChange={(event) => write({ title: event.currentTarget.value })}
           />
         </div>
         <div className="input">
@@ -89,7 +89,7 @@ export default function Compose() {
             id="why"
             rows={5}
             value={description}
-            onChange={(event) => write({ description: event.target.value })}
+            onChange={(event) => write({ description: event.currentTarget.value })}
           />
           <p className="dim">{t("You can use Markdown. This browser keeps your draft.")}</p>
         </div>
@@ -171,7 +171,7 @@ function Edit({ draft, earlier, change }: EditProps) {
           aria-label={t("Contract of message {number}", { number })}
           value={contract}
           onChange={(event) => {
-            const next = event.target.value as ContractName;
+            const next = event.currentTarget.value as ContractName;
             const names = offered(next);
             change({ id, contract: next, message: names.includes(message) ? message : (names[0] ?? "") });
           }}
@@ -186,7 +186,7 @@ function Edit({ draft, earlier, change }: EditProps) {
         <select
           aria-label={t("Message {number}", { number })}
           value={message}
-          onChange={(event) => change({ id, contract, message: event.target.value })}
+          onChange={(event) => change({ id, contract, message: event.currentTarget.value })}
         >
           {offered(contract).map((each) => (
             <option key={each} value={each}>

@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import { useParams } from "wouter";
-import { useLocationProperty } from "wouter/use-browser-location";
+import { useLocationProperty } from "wouter-preact/use-browser-location";
 import { Answer } from "../features/figures/answer";
 import { t } from "../i18n";
 import { language } from "../i18n/language";

@@ -46,7 +46,7 @@ function FindInvoice({ broken }: { broken: string }) {
       />
       <form className="slip input" onSubmit={submit}>
         <label htmlFor="link">{t("Payment link")}</label>
-        <input id="link" value={typed} onChange={(event) => type(event.target.value.trim())} />
+        <input id="link" value={typed} onChange={(event) => type(event.currentTarget.value.trim())} />
         {typed !== "" && reading.problem && <p className="note bad">{reading.problem}</p>}
         <button type="submit" className="button main" disabled={reading.problem !== undefined}>
           {t("Open")}

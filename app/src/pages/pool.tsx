@@ -131,7 +131,11 @@ function Forms({ pool, mine, way, earns }: FormsProps) {
       <Tabs name={t("Assets")} of={FORMS} chosen={form} choose={setForm} />
       {way === "provide" && earns && (
         <label>
-          <input type="checkbox" checked={stake} onChange={(event) => setStake(event.target.checked)} />{" "}
+          <input
+            type="checkbox"
+            checked={stake}
+            onChange={(event) => setStake(event.currentTarget.checked)}
+          />{" "}
           {t("Stake it as well, to earn XMS")}
         </label>
       )}

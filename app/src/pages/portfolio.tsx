@@ -73,7 +73,7 @@ function Yours({ address }: { address: string }) {
       <div className="beside portfolio">
         <div className="slip stack">
           {tradesAbroad(network) && (
-            <Suspense>
+            <Suspense fallback={null}>
               <InFlight />
             </Suspense>
           )}
@@ -127,7 +127,7 @@ function Yours({ address }: { address: string }) {
           </p>
           <section className="slip">
             <h2>{t("Your history")}</h2>
-            <Suspense>
+            <Suspense fallback={null}>
               <History queries={accountSearches(network, address)} pageSize={5} />
             </Suspense>
           </section>

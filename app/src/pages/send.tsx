@@ -87,11 +87,11 @@ function Form({ linked, open }: { linked: string; open: (path: string) => void }
               className="receiver"
               autoComplete="off"
               autoCapitalize="none"
-              spellCheck={false}
+              spellcheck={false}
               placeholder={`${prefix}1…`}
               value={typed}
               aria-invalid={typed !== "" && problem !== undefined}
-              onChange={(event) => type(event.target.value.trim())}
+              onChange={(event) => type(event.currentTarget.value.trim())}
             />
             <div className="under">{typed !== "" && problem}</div>
           </div>

@@ -194,7 +194,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
                   )
                   .slice(0, LISTED_POOLS)
                   .map((pool) => (
-                    <Suspense key={pool.pool}>
+                    <Suspense key={pool.pool} fallback={null}>
                       <PoolRow pool={pool} />
                     </Suspense>
                   ))}
@@ -208,11 +208,11 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
               )}
             </div>
           ) : way === "exit" ? (
-            <Suspense>
+            <Suspense fallback={null}>
               <ExitTerms used={used} />
             </Suspense>
           ) : way === "redeem" ? (
-            <Suspense>
+            <Suspense fallback={null}>
               <RedemptionLimits used={used} />
             </Suspense>
           ) : (

@@ -206,7 +206,7 @@ function ChainChoice({
       className="button quiet"
       aria-label={t("Other chain")}
       value={chosen}
-      onChange={(event) => choose(event.target.value)}
+      onChange={(event) => choose(event.currentTarget.value)}
     >
       {Object.entries(options).map(([id, label]) => (
         <option key={id} value={id}>

@@ -27,7 +27,7 @@ export function Footer({ pages }: { pages: PageEntry[] }) {
         <select
           aria-label={t("Language")}
           value={language}
-          onChange={(event) => chooseLanguage(event.target.value)}
+          onChange={(event) => chooseLanguage(event.currentTarget.value)}
         >
           {Object.entries(LANGUAGES).map(([code, name]) => (
             <option key={code} value={code} lang={code}>

@@ -1,4 +1,4 @@
-import { useDeferredValue, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { TransactionStatus } from "../features/forms/transaction-status";
 import { t } from "../i18n";
 import { useApp, useStore } from "../state/hooks";
@@ -10,8 +10,10 @@ import type { Progress } from "../wallet/transactions";
 export default function Notices() {
   const { transactions } = useApp();
   const all = useStore(transactions.watch, () => transactions.all());
-  // Deferred, so that a form which shows a step itself can say so first.
-  const steps = [...useDeferredValue(all)].filter(([place, step]) => all.get(place) === step);
+  // One render behind, so that a form which shows a step itself can say so first.
+  const [earlier, catchUp] = useState<typeof all>(new Map());
+  useEffect(() => catchUp(all), [all]);
+  const steps = [...earlier].filter(([place, step]) => all.get(place) === step);
   return (
     <aside className="notices" aria-label={t("Your transactions")}>
       {steps.map(([place, step]) => (

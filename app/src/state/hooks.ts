@@ -1,4 +1,4 @@
-import { useQueries } from "@tanstack/react-query";
+import { useQueries } from "@tanstack/preact-query";
 import { hasChannels, type Network, nextTime, type Query, unlessRefused } from "mars-sdk";
 import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
 import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from "react";
@@ -23,9 +23,9 @@ export function useApp(): App {
   return app;
 }
 
-/** A value from outside of React. Tests render pages without a browser, which needs the last argument. */
+/** A value from outside of the components. */
 export const useStore = <T>(watch: (changed: () => void) => () => void, read: () => T): T =>
-  useSyncExternalStore(watch, read, read);
+  useSyncExternalStore(watch, read);
 
 const NOTHING: Answer<never> = {};
 export type Answered<T> = Answer<T> & {

@@ -1,4 +1,4 @@
-import { useLocationProperty } from "wouter/use-browser-location";
+import { useLocationProperty } from "wouter-preact/use-browser-location";
 
 const read = (): string => location.href;
 

@@ -1,8 +1,9 @@
-import { QueryClient } from "@tanstack/react-query";
+import { QueryClient } from "@tanstack/preact-query";
 import type { Query } from "mars-sdk";
 import { encodeFields, fromHex } from "mars-sdk/wire";
+import { options } from "preact";
+import { renderToStaticMarkup } from "preact-render-to-string";
 import type { ReactNode } from "react";
-import { renderToStaticMarkup } from "react-dom/server";
 import { Router } from "wouter";
 
 import { type App, AppContext } from "../state/hooks";
@@ -26,6 +27,13 @@ type Scene = {
   listsTokens?: boolean;
   /** Of every contract. */
   version?: string;
+};
+
+// A single pass cannot wait, so the parts that load on demand are left out.
+const earlier = options.vnode;
+options.vnode = (node) => {
+  if (typeof node.type === "function" && node.type.displayName === "Lazy") node.type = () => null;
+  earlier?.(node);
 };
 
 /** The HTML of a page, where the contracts answer like this at the time `now`. */
@@ -110,7 +118,6 @@ export function markupOf(
 export function textOf(page: ReactNode, scene: Scene): string {
   return markupOf(page, scene)
     .replace(/<[^>]+>/g, " ")
-    .replaceAll("&#x27;", "'")
     .replaceAll("&quot;", '"')
     .replaceAll("&amp;", "&")
     .replace(/\s+/g, " ");

@@ -7,7 +7,7 @@ type State = { error?: string };
 export class Boundary extends Component<{ children: ReactNode }, State> {
   override state: State = {};
 
-  static getDerivedStateFromError = (error: unknown): State => ({ error: String(error) });
+  static override getDerivedStateFromError = (error: unknown): State => ({ error: String(error) });
 
   override render() {
     return this.state.error === undefined ? this.props.children : <Broken error={this.state.error} />;

@@ -1,4 +1,4 @@
-import { renderToStaticMarkup } from "react-dom/server";
+import { renderToStaticMarkup } from "preact-render-to-string";
 import { expect, test } from "vitest";
 import { Markdown } from "./markdown";
 
@@ -6,7 +6,7 @@ const html = (text: string) => renderToStaticMarkup(<Markdown text={text} />);
 
 test("a stranger's headings stay out of the outline, and lists, tables and code are rendered", () => {
   expect(html("# Why\n\n- **a** & `<b>`")).toContain(
-    '<p class="heading">Why</p><ul><li><strong>a</strong> &amp; <code>&lt;b&gt;</code></li></ul>',
+    '<p class="heading">Why</p><ul><li><strong>a</strong> &amp; <code>&lt;b></code></li></ul>',
   );
   expect(html("| a |\n|---|\n| 1 |")).toContain("<tr><th>a</th></tr></thead><tbody><tr><td>1</td></tr>");
 });

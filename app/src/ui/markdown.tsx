@@ -1,4 +1,4 @@
-// Markdown from strangers, as React elements. It never becomes HTML, and it loads nothing.
+// Markdown from strangers, as Preact elements. It never becomes HTML, and it loads nothing.
 
 import MarkdownIt, { type Token } from "markdown-it";
 import "./look/markdown.css";
@@ -39,7 +39,7 @@ export function Markdown({ text, resolve }: Props) {
     }
   }, [text, resolve]);
   return (
-    <div key={text} className="markdown" translate="yes">
+    <div key={text} className="markdown" translate>
       {content}
     </div>
   );
@@ -103,7 +103,7 @@ function element(token: Token, inner: ReactNode, source: string, resolve: Props[
       return resolve ? " " : <br />;
     case "hardbreak":
     case "hr":
-      return createElement(token.tag);
+      return createElement(token.tag, null);
     default:
       return token.hidden || token.tag === "" ? inner : createElement(token.tag, null, inner);
   }

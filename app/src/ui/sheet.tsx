@@ -42,7 +42,7 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
           </button>
         </div>
         <Boundary>
-          <Suspense>{children}</Suspense>
+          <Suspense fallback={null}>{children}</Suspense>
         </Boundary>
       </div>
     </dialog>

@@ -58,7 +58,7 @@ function Phrase({ address, done }: { address: string; done: () => void }) {
   return (
     <div className="stack">
       {words ? (
-        <ol className="phrase" lang="en" translate="no">
+        <ol className="phrase" lang="en" translate={false}>
           {words.map((word) => (
             <li key={word}>{word}</li>
           ))}

@@ -25,7 +25,7 @@ export default function Receive({ address }: { address: string }) {
           autoComplete="off"
           maxLength={30}
           value={typed}
-          onChange={(event) => type(event.target.value)}
+          onChange={(event) => type(event.currentTarget.value)}
         />
       </div>
       {typeof amount === "string" ? (

@@ -35,15 +35,19 @@ export function NumberInput({ id, units, integer, value, put }: Props) {
         autoComplete="off"
         value={text}
         aria-invalid={text !== "" && stored === undefined}
-        onChange={({ target }) => {
-          type(target.value);
-          put(read(target.value));
+        onChange={({ currentTarget }) => {
+          type(currentTarget.value);
+          put(read(currentTarget.value));
         }}
       />
       {units.length === 1 ? (
         <span>{unit.name}</span>
       ) : (
-        <select aria-label={t("Unit")} value={unit.name} onChange={({ target }) => choose(target.value)}>
+        <select
+          aria-label={t("Unit")}
+          value={unit.name}
+          onChange={({ currentTarget }) => choose(currentTarget.value)}
+        >
           {units.map((each) => (
             <option key={each.name} value={each.name}>
               {each.name}

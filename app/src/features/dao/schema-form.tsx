@@ -27,7 +27,7 @@ export function SchemaForm(props: Props) {
         aria-label={t("Search parameters")}
         placeholder={t("Search parameters")}
         value={typed}
-        onChange={(event) => type(event.target.value)}
+        onChange={(event) => type(event.currentTarget.value)}
       />
       <div className="parameters">
         {matches(props, sought) ? (
@@ -178,7 +178,7 @@ function Control({ id, shape, place: { network, contract, path }, value, put }: 
       value={text}
       inputMode={number || shape.type?.startsWith("Uint") ? "numeric" : "text"}
       autoComplete="off"
-      onChange={(event) => put(read(event.target.value))}
+      onChange={(event) => put(read(event.currentTarget.value))}
     />
   );
 }
@@ -189,7 +189,7 @@ type ChoiceProps = { id: string; options: Option[]; value: unknown; put: (value:
 function Choice({ id, options, value, put }: ChoiceProps) {
   const at = options.findIndex((option) => JSON.stringify(option.value) === JSON.stringify(value));
   return (
-    <select id={id} value={at} onChange={(event) => put(options[Number(event.target.value)]?.value)}>
+    <select id={id} value={at} onChange={(event) => put(options[Number(event.currentTarget.value)]?.value)}>
       <option value={-1}>–</option>
       {options.map((option, index) => (
         <option key={option.name} value={index}>

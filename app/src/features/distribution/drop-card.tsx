@@ -103,7 +103,7 @@ function OnList({ root, drop, account, found }: Props) {
           id={`list-${drop}`}
           type="file"
           accept=".json"
-          onChange={(event) => void read(event.target.files?.[0])}
+          onChange={(event) => void read(event.currentTarget.files?.[0])}
         />
         <p role="alert">{problem}</p>
       </div>

@@ -58,7 +58,7 @@ export function Accept({ you }: { you: string }) {
       <summary>{t("Accept the vesting XMS of another account")}</summary>
       <div className="input">
         <label htmlFor={id}>{t("Address of the other account")}</label>
-        <input id={id} value={from} onChange={(event) => type(event.target.value.trim())} />
+        <input id={id} value={from} onChange={(event) => type(event.currentTarget.value.trim())} />
       </div>
       {named && (
         <Answer of={offer} height="3rem">

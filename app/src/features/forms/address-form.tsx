@@ -25,7 +25,7 @@ export function AddressForm({ label, place, calls, gives = [], children }: Props
   return (
     <div className="input">
       <label htmlFor={id}>{label}</label>
-      <input id={id} value={typed} onChange={(event) => type(event.target.value.trim())} />
+      <input id={id} value={typed} onChange={(event) => type(event.currentTarget.value.trim())} />
       {loss && <p className="note bad">{loss}</p>}
       <ActionButton
         place={place}

@@ -62,7 +62,7 @@ export function AmountField(props: Props) {
             value={value}
             aria-invalid={invalid}
             style={length(value)}
-            onChange={(event) => change(event.target.value)}
+            onChange={(event) => change(event.currentTarget.value)}
           />
         ) : (
           <output id={id} className={value === "" ? "none" : undefined} style={length(value)}>

@@ -85,7 +85,7 @@ function AssetList({ assets, asset: chosen, choose, routes }: Omit<Props, "label
         aria-label={t("Search by name or address")}
         placeholder={t("Search by name or address")}
         value={typed}
-        onChange={(event) => type(event.target.value)}
+        onChange={(event) => type(event.currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key !== "Enter") return;
           event.preventDefault();

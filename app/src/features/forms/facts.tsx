@@ -42,7 +42,7 @@ export function Facts({ of: { facts, gets }, tolerance, set }: Props) {
                 inputMode="decimal"
                 list={`${id}usual`}
                 value={tolerance}
-                onChange={(event) => set(event.target.value)}
+                onChange={(event) => set(event.currentTarget.value)}
               />
               {"\u00a0%"}
               <datalist id={`${id}usual`}>

@@ -7,11 +7,11 @@ const Button = lazy(async () => ({ default: (await import("./action-button")).Ac
 const Status = lazy(async () => ({ default: (await import("./action-button")).ActionStatus }));
 
 export const ActionButton = (props: ComponentProps<typeof Button>) => (
-  <Suspense>
+  <Suspense fallback={null}>
     <Button {...props} />
   </Suspense>
 );
 
 export const ActionStatus = ({ place }: { place: string }) => (
-  <Suspense>{useProgress(place) && <Status place={place} />}</Suspense>
+  <Suspense fallback={null}>{useProgress(place) && <Status place={place} />}</Suspense>
 );

@@ -9,7 +9,7 @@ export function OnItsChain({ asset, children }: { asset: Asset; children: ReactN
   const file = chainOf(asset)?.file;
   if (file === undefined) return children;
   return (
-    <Suspense>
+    <Suspense fallback={null}>
       <OnChain file={file} connects>
         {children}
       </OnChain>

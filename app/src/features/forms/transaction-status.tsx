@@ -40,7 +40,7 @@ export function TransactionStatus({ step }: { step: Progress }) {
         <p className="dim">{t("The network fee is {fee}.", { fee: formatAmount(step.fee) })}</p>
       )}
       {step.stage === "waiting" && step.raise && (
-        <Suspense>
+        <Suspense fallback={null}>
           <RaiseFee raise={step.raise} />
         </Suspense>
       )}

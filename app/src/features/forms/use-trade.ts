@@ -1,4 +1,4 @@
-import { useQueries } from "@tanstack/react-query";
+import { useQueries } from "@tanstack/preact-query";
 import type { Network, Querier } from "mars-sdk";
 import type { Answered } from "../../state/hooks";
 import { useApp, useSteady } from "../../state/hooks";

@@ -24,7 +24,7 @@ export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
       {warning.text}
       {warning.severe && (
         <label className="tick">
-          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} />{" "}
+          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.currentTarget.checked)} />{" "}
           {t("{verb} anyway", { verb })}
         </label>
       )}

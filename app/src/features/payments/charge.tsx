@@ -95,7 +95,7 @@ export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) 
             autoComplete="off"
             placeholder="0"
             value={text}
-            onChange={(event) => type(event.target.value)}
+            onChange={(event) => type(event.currentTarget.value)}
           />
         </div>
       </div>

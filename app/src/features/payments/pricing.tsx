@@ -61,7 +61,7 @@ export function PricingFields(pricing: Pricing) {
       <select
         id="currency"
         value={settings?.currency ?? ""}
-        onChange={({ target: { value: currency } }) =>
+        onChange={({ currentTarget: { value: currency } }) =>
           store(currency ? { currency, typed: "", time: 0, source: settings?.source ?? "" } : undefined)
         }
       >
@@ -90,7 +90,7 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
           <select
             id="source"
             value={source}
-            onChange={({ target }) => store({ ...settings, source: target.value })}
+            onChange={({ currentTarget }) => store({ ...settings, source: currentTarget.value })}
           >
             <option value="">{t("My own rate")}</option>
             {sources.map((url) => (
@@ -109,7 +109,9 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
             inputMode="decimal"
             autoComplete="off"
             value={typed}
-            onChange={({ target }) => store({ ...settings, typed: target.value, time: clock() })}
+            onChange={({ currentTarget }) =>
+              store({ ...settings, typed: currentTarget.value, time: clock() })
+            }
           />
           {rate && <p>{inverse(rate)}</p>}
         </>

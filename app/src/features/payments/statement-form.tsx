@@ -31,8 +31,8 @@ export function StatementForm({ merchant }: { merchant?: number }) {
     id: `${id}-${name}`,
     value: values[name],
     disabled: outcome.reading,
-    onChange: ({ target }: { target: { value: string } }) => {
-      setTyped({ ...typed, [name]: target.value });
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => {
+      setTyped({ ...typed, [name]: currentTarget.value });
       setOutcome({});
     },
   });

@@ -18,7 +18,7 @@ export function TextField({
         dir="auto"
         autoComplete="off"
         value={value}
-        onChange={(event) => set(event.target.value)}
+        onChange={(event) => set(event.currentTarget.value)}
       />
     </>
   );

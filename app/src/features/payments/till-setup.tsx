@@ -136,7 +136,7 @@ function ByNumber(choice: Choice) {
           id="number"
           inputMode="numeric"
           value={number}
-          onChange={(event) => type(event.target.value)}
+          onChange={(event) => type(event.currentTarget.value)}
         />
       </div>
       {shop && <Shop shop={shop} {...choice} />}
@@ -159,7 +159,7 @@ function Open({ merchants, publicKey, choose }: Shops) {
   return (
     <div className="input">
       <label htmlFor="shop">{t("Name of a new shop")}</label>
-      <input id="shop" dir="auto" value={typed} onChange={(event) => type(event.target.value)} />
+      <input id="shop" dir="auto" value={typed} onChange={(event) => type(event.currentTarget.value)} />
       {typed !== "" && note && <p className="note bad">{note}</p>}
       {you !== undefined && (
         <p className="dim">

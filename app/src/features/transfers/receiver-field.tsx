@@ -33,11 +33,11 @@ export function ReceiverField({ to, value, own, placeholder, problem, note = "\u
         id={id}
         className="receiver"
         autoComplete="off"
-        spellCheck={false}
+        spellcheck={false}
         placeholder={placeholder}
         value={value}
         aria-invalid={invalid}
-        onChange={(event) => type(event.target.value.trim())}
+        onChange={(event) => type(event.currentTarget.value.trim())}
       />
       <div className="under">{invalid ? problem : value === own ? t("Your own address there") : note}</div>
     </div>
