@@ -1,6 +1,7 @@
-import { QueryClient, QueryObserver, queryOptions } from "@tanstack/preact-query";
+import { QueryClient, QueryObserver, queryOptions, replaceEqualDeep } from "@tanstack/preact-query";
 import { lacksIndex, latestBlock, type Network, type Query, Rpc, runQuery, unlessRefused } from "mars-sdk";
 import { t } from "../i18n";
+import { pace, untilVisible } from "./pace";
 
 export type Answer<T> = {
   value?: T;
@@ -17,14 +18,25 @@ export type Connection = "connecting" | "live" | "stalled" | "lost" | "wrong cha
 /** How often the node is asked for its newest block, and again for what it did not have; milliseconds. */
 const POLL = 3_000;
 const RETRY = 10_000;
+/** How often anything but balances is read while the pace is not close; milliseconds. */
+const SWEEP = 30_000;
+/** For how long after a change everything is read with each block, since a node may lag; milliseconds. */
+const SETTLING = 8_000;
 /** The age at which the newest block counts as old, seconds. */
 const STALLED = 60;
 /** Batches in flight at once. A public node allows a client 16 requests. */
 const LANES = 4;
 
+/** Compares two balances: amounts, cw20 responses, or maps of coins. */
+function differs(a: unknown, b: unknown): boolean {
+  const plain = (value: unknown) => (value instanceof Map ? [...value] : value);
+  const before = plain(a);
+  return replaceEqualDeep(before, plain(b)) !== before;
+}
+
 /**
- * Keeps everything on screen up to date: after a new block, the queries in use are sent again. It polls, because
- * public nodes refuse subscriptions or let them fall silent, and a status is hardly larger than a header.
+ * Keeps everything on screen up to date: after a new block, balances are read again, and the other queries in use as
+ * `pace` says. It polls, because public nodes refuse subscriptions or let them fall silent.
  */
 export class Live {
   readonly rpc: Rpc;
@@ -41,6 +53,10 @@ export class Live {
   waking = 0;
   private askControls: boolean;
   private seenAt = 0;
+  /** When everything was last read, by this device's clock and by the chain's; milliseconds. */
+  private swept = { at: 0, chainTime: 0 };
+  private settledAt = 0;
+  private readonly network: Network;
   private readonly status: QueryObserver<null>;
 
   constructor(
@@ -48,14 +64,17 @@ export class Live {
     rpc = new Rpc(network.rpcs, { chainId: network.file.chain_id, lanes: LANES }),
   ) {
     this.rpc = rpc;
+    this.network = network;
     this.chainId = network.file.chain_id;
     this.askControls = network.file.network_type === "devnet";
     this.status = new QueryObserver<null>(this.cache, {
       queryKey: ["status"],
       queryFn: () => this.poll(),
-      refetchInterval: POLL,
+      refetchInterval: () => pace.interval(POLL),
     });
     this.status.subscribe(() => {});
+    pace.onQuickened(() => void this.status.refetch({ cancelRefetch: false }));
+    globalThis.document?.addEventListener("visibilitychange", () => document.hidden || void this.wake());
   }
 
   /** Calls back when the connection or the newest block may have changed. */
@@ -75,13 +94,17 @@ export class Live {
 
   /** Updates everything now, as after a transaction. */
   refresh(): void {
+    this.settledAt = Date.now() + SETTLING;
     void this.status.refetch();
     void this.cache.invalidateQueries({ queryKey: ["state"] });
   }
 
   /** A phone keeps a page for days without running it. Its figures count as old until they are read again. */
-  async wake(): Promise<void> {
-    if (this.age() <= STALLED) return;
+  private async wake(): Promise<void> {
+    if (this.age() <= STALLED) {
+      this.refresh();
+      return this.cache.invalidateQueries({ predicate: ({ meta }) => meta?.repeats === true });
+    }
     this.waking++;
     await this.cache.invalidateQueries();
     this.waking--;
@@ -90,12 +113,28 @@ export class Live {
 
   /** A query that follows the chain, for TanStack Query. */
   watched(question: Query<unknown>) {
-    return this.answering(["state", question.key], async (last) => {
-      const [found] = await Promise.all([runQuery(this.rpc, question), this.identified()]);
-      if (found.height >= (last?.height ?? 0)) return found;
-      // Behind a load balancer, a node that lags must not bring an earlier balance back.
-      return (await unlessRefused(runQuery(this.rpc, question, last?.height))) ?? found;
+    const isBalance = this.isBalance(question);
+    const options = this.answering(["state", question.key], async (last) => {
+      const found = await this.readAfter(last?.height ?? 0, question);
+      // What left the wallet may be in a stake now, and the total must not miss it.
+      if (isBalance && !pace.isClose() && last?.value !== undefined && differs(last.value, found.value))
+        this.update(true);
+      return found;
     });
+    return { ...options, meta: { isBalance } };
+  }
+
+  /** Shares of pools and other positions do not count. */
+  private isBalance({ shownAs: { contract, message } }: Query<unknown>): boolean {
+    if (contract === undefined) return "bank" in Object(message);
+    return "balance" in Object(message) && this.network.knownAsset({ cw20: contract }) !== undefined;
+  }
+
+  /** Behind a load balancer, a node that lags must not bring an earlier balance back. */
+  private async readAfter(height: number, question: Query<unknown>): Promise<Answer<unknown>> {
+    const [found] = await Promise.all([runQuery(this.rpc, question), this.identified()]);
+    if (found.height >= height) return found;
+    return (await unlessRefused(runQuery(this.rpc, question, height))) ?? found;
   }
 
   /** The result of several queries, which follows the chain like a single one. */
@@ -110,9 +149,10 @@ export class Live {
   loaded<T>(key: unknown[], load: () => Promise<T>, every?: number) {
     return queryOptions({
       ...this.answering(["loaded", ...key], async () => ({ value: await load() })),
+      meta: { repeats: every !== undefined },
       staleTime: every === undefined ? 60_000 : 0,
       refetchInterval: ({ state: { data } }) =>
-        !data?.lasting && (every ?? (data?.error !== undefined && RETRY)),
+        !data?.lasting && (every === undefined ? data?.error !== undefined && RETRY : pace.interval(every)),
     });
   }
 
@@ -122,6 +162,7 @@ export class Live {
       queryKey,
       staleTime: POLL,
       queryFn: async (): Promise<Answer<T>> => {
+        await untilVisible();
         const last = this.cache.getQueryData<Answer<T>>(queryKey);
         try {
           return await ask(last);
@@ -144,24 +185,40 @@ export class Live {
   }
 
   private async poll(): Promise<null> {
+    await untilVisible();
     this.connection = await this.readStatus().catch(() => "lost" as const);
     if (this.connection === "stalled" || this.connection === "wrong chain") this.rpc.next();
-    if (this.connection === "live" || this.connection === "stalled") {
-      void this.cache.invalidateQueries(
-        {
-          queryKey: ["state"],
-          predicate: ({ state }) => this.isOutdated(state.data ?? {}, state.dataUpdatedAt),
-        },
-        { cancelRefetch: false },
-      );
-    }
+    if (this.connection === "live" || this.connection === "stalled") this.update(this.isSweepDue());
     return null;
   }
 
-  private isOutdated({ error, height }: Answer<unknown>, loadedAt: number): boolean {
-    if (error === undefined) return height !== this.block?.height;
-    // Finding an account's loans takes many queries for loans that do not exist.
-    return !error.includes("not_found") || Date.now() - loadedAt > RETRY;
+  private clocks() {
+    return { at: Date.now(), chainTime: 1000 * (this.block?.time ?? 0) };
+  }
+
+  private isSweepDue(): boolean {
+    const { at, chainTime } = this.clocks();
+    // A test chain's clock can jump, either way.
+    const passed = Math.max(at - this.swept.at, Math.abs(chainTime - this.swept.chainTime));
+    return pace.isClose() || at < this.settledAt || passed >= SWEEP;
+  }
+
+  /** Reads outdated balances and failed queries again, and in a `sweep` all that is outdated. */
+  private update(sweep: boolean): void {
+    if (sweep) this.swept = this.clocks();
+    void this.cache.invalidateQueries(
+      {
+        queryKey: ["state"],
+        predicate: ({ state, meta }) => {
+          const { error, height }: Answer<unknown> = state.data ?? {};
+          if (error === undefined)
+            return (sweep || meta?.isBalance === true) && height !== this.block?.height;
+          // Finding an account's loans takes many queries for loans that do not exist.
+          return !error.includes("not_found") || (sweep && Date.now() - state.dataUpdatedAt > RETRY);
+        },
+      },
+      { cancelRefetch: false },
+    );
   }
 
   private async readStatus(): Promise<Connection> {

@@ -3,6 +3,7 @@ import { hasChannels, type Network, nextTime, type Query, unlessRefused } from "
 import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
 import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import type { Answer, Live } from "../chain/live";
+import { pace } from "../chain/pace";
 import type { Account, WalletLink } from "../wallet/link";
 import type { Progress, Transactions } from "../wallet/transactions";
 import { seen } from "./seen";
@@ -27,13 +28,18 @@ export function useApp(): App {
 export const useStore = <T>(watch: (changed: () => void) => () => void, read: () => T): T =>
   useSyncExternalStore(watch, read);
 
+/** Follows every block while the component is on screen. For anything that signs, quotes or awaits a payment. */
+export function useClosePace(): void {
+  useEffect(pace.hold, []);
+}
+
 const NOTHING: Answer<never> = {};
 export type Answered<T> = Answer<T> & {
   /** The query has changed, and this is still the answer to the last one. */
   stale?: boolean;
 };
 
-/** Answers as of the newest block. Only the chain's responses are cached: each render converts them anew. */
+/** Answers that follow the chain. Only the chain's responses are cached: each render converts them anew. */
 export function useAnswers<T>(questions: Query<T>[], chain?: Live): Answered<T>[] {
   const app = useApp();
   const live = chain ?? app.live;
@@ -63,8 +69,9 @@ export function useSteady<T>(answers: Answered<T>[]): Answered<T>[] {
 }
 
 /**
- * What takes more than one query, such as history. It is loaded once, or `every` so many milliseconds, and again
- * after a failure. `key` must name everything that `load` depends on; without `load`, nothing is loaded.
+ * What takes more than one query, such as history. It is loaded once, or `every` so many milliseconds (twice as many
+ * unless the pace is close), and again after a failure.
+ * `key` must name everything that `load` depends on; without `load`, nothing is loaded.
  */
 export function useLoad<T>(
   key: unknown[],

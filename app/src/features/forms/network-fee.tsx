@@ -5,7 +5,7 @@ import type { Terms } from "../../actions/exchange";
 import { amountOf, formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
 import { ownKey } from "../../money/located";
-import { useAccount, useAnswer, useApp, useLoad } from "../../state/hooks";
+import { useAccount, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
 import { Row } from "../../ui/row";
 import type { Failure } from "../../wallet/failure";
 import { useUnfunded } from "../account/account-gate";
@@ -23,6 +23,8 @@ export type Rehearsal = { pending: boolean; fee?: AssetAmount; prices?: GasPrice
 
 /** Simulates these messages for the connected account, and again after `every` milliseconds. */
 export function useRehearsal(calls: Calls | undefined, every = CURRENT): Rehearsal {
+  // Everything that signs comes by here.
+  useClosePace();
   const { network, live } = useApp();
   const address = useAccount()?.address;
   const unfunded = useUnfunded();

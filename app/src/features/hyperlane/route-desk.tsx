@@ -1,5 +1,5 @@
 import { type RemoteRoute, remoteRoute } from "mars-sdk/hyperlane";
-import { useApp, useLoad } from "../../state/hooks";
+import { useApp, useClosePace, useLoad } from "../../state/hooks";
 import { Answer } from "../figures/answer";
 import { ReturnDesk } from "./return-desk";
 import { SendDesk } from "./send-desk";
@@ -9,6 +9,7 @@ type Way = { way: "out" | "back" };
 
 /** Transfers to or from the EVM chain of the route `name`. */
 export default function RouteDesk({ name, way }: Way & { name: string }) {
+  useClosePace();
   const { live, network } = useApp();
   const route = useLoad(["route", name], () => remoteRoute(live, network, name), { every: EVERY });
   return (

@@ -1,7 +1,7 @@
 import { type SignedInvoice, verifyPayment } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { useRef } from "react";
-import { type Answered, useAnswer, useApp, useLoad } from "../../state/hooks";
+import { type Answered, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
 import { mapAnswer } from "../figures/answer";
 
 /** `payment` is that of the invoice's id. Unless `paid`, it was for another invoice, and this one cannot be paid. */
@@ -9,6 +9,7 @@ type Settlement = { payment: PaymentResponse | undefined; paid: boolean };
 
 /** `searchFor` is that of `verifyPayment`. A till needs no search, because its ids are random. */
 export function useSettlement(signed: SignedInvoice | undefined, searchFor = 0): Answered<Settlement> {
+  useClosePace();
   const { live, network } = useApp();
   const invoice = signed && { merchant: signed.invoice.merchant, id: signed.invoice.id };
   const answer = useAnswer(invoice && network.query("payments", { invoice }));
