@@ -1,6 +1,6 @@
 // What Hyperlane's validators sign, and the files in which they publish it.
 
-import { concat, encodePacked, type Hex, keccak256 } from "viem";
+import { concat, encodePacked, type Hex, keccak256, size } from "viem";
 import { Failure } from "./errors.ts";
 
 /** A message's place in the Merkle tree of the chain that sent it. */
@@ -20,6 +20,13 @@ export function digestOf({ domain, tree, root, index, id }: Checkpoint): Hex {
 /** The metadata for a multisig module. The signatures must be in the order of its validators. */
 export const proofOf = ({ tree, root, index }: Checkpoint, signatures: Hex[]): Hex =>
   concat([encodePacked(["bytes32", "bytes32", "uint32"], [tree, root, index]), ...signatures]);
+
+/** The metadata for an aggregation: a range of bytes for each module. Their order varies, so all get the proof. */
+export function aggregated(proof: Hex, modules: number): Hex {
+  const start = 8 * modules;
+  const range = encodePacked(["uint32", "uint32"], [start, start + size(proof)]);
+  return concat([...Array<Hex>(modules).fill(range), proof]);
+}
 
 /** Reads an untrusted file. Its other fields are ignored, because the signature must fit the leaf that we know. */
 export function parseCheckpoint(text: string): { root: Hex; signature: Hex } {

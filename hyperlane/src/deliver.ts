@@ -16,17 +16,23 @@ export type Payment = { hash: string; unpaid: bigint };
 export interface End {
   readonly name: string;
   /** The transfers that a transaction sent to the other end. Undefined if this chain has no such transaction. */
-  dispatchesIn(hash: Hex): Promise<Dispatch[] | undefined>;
+  dispatchesIn(hash: string): Promise<Dispatch[] | undefined>;
   locationsOf(validators: readonly Address[]): Promise<Locations>;
   hasDelivered(message: TransferMessage): Promise<boolean>;
   quorumFor(message: TransferMessage): Promise<Quorum>;
   process(message: TransferMessage, proof: Hex): Promise<Payment>;
 }
 
+export const missingAnnounce = (chain: string) =>
+  new Failure(
+    "input",
+    `A return needs --announce: the validatorAnnounce of ${chain} in Hyperlane's registry.`,
+  );
+
 export type Transfer = Dispatch & { from: End; to: End };
 
 /** The transfers of a transaction, whichever end it is on. */
-export async function findTransfers(hash: Hex, one: End, other: End): Promise<Transfer[]> {
+export async function findTransfers(hash: string, one: End, other: End): Promise<Transfer[]> {
   for (const [from, to] of [
     [one, other],
     [other, one],

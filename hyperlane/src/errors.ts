@@ -2,6 +2,8 @@ import { BaseError } from "viem";
 
 export type FailureCode =
   | "input"
+  | "no_answer"
+  | "wrong_chain"
   | "not_found"
   | "bad_location"
   | "bad_checkpoint"

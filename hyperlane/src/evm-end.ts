@@ -2,19 +2,18 @@ import type { Network } from "mars-sdk";
 import { EvmToken, type RemoteRoute, type TransferMessage } from "mars-sdk/hyperlane";
 import {
   type Address,
-  concat,
   encodeFunctionData,
-  encodePacked,
   getContract,
   type Hex,
   isAddressEqual,
+  isHash,
   type LocalAccount,
   type PublicClient,
   parseEventLogs,
-  size,
 } from "viem";
 import { announceAbi, ModuleType, mailboxAbi, moduleAbi, tokenAbi, treeAbi } from "./abi.ts";
-import type { End } from "./deliver.ts";
+import { aggregated } from "./checkpoint.ts";
+import { type End, missingAnnounce } from "./deliver.ts";
 import { Failure } from "./errors.ts";
 import { transact } from "./evm.ts";
 import { addressOf, prefixed } from "./hex.ts";
@@ -40,7 +39,8 @@ export class EvmEnd implements End {
     this.access = access;
   }
 
-  async dispatchesIn(hash: Hex) {
+  async dispatchesIn(hash: string) {
+    if (!isHash(hash)) return undefined;
     const receipt = await this.access.client.request({ method: "eth_getTransactionReceipt", params: [hash] });
     if (receipt === null) return undefined;
     const { domain, tree } = this.route.terms;
@@ -55,12 +55,7 @@ export class EvmEnd implements End {
 
   async locationsOf(validators: readonly Address[]) {
     const { client, announce: address } = this.access;
-    if (address === undefined) {
-      throw new Failure(
-        "input",
-        `A return needs --announce: the validatorAnnounce of ${this.name} in Hyperlane's registry.`,
-      );
-    }
+    if (address === undefined) throw missingAnnounce(this.name);
     return getContract({ client, address, abi: announceAbi }).read.getAnnouncedStorageLocations([validators]);
   }
 
@@ -78,10 +73,7 @@ export class EvmEnd implements End {
 
   async process(message: TransferMessage, proof: Hex) {
     const { mailbox, modules } = await this.securityFor(message);
-    // An aggregation's metadata starts with a range of bytes for each module. Their order varies, so all get the proof.
-    const start = 8 * modules.length;
-    const range = encodePacked(["uint32", "uint32"], [start, start + size(proof)]);
-    const args = [concat([...modules.map(() => range), proof]), prefixed(message.bytes)] as const;
+    const args = [aggregated(proof, modules.length), prefixed(message.bytes)] as const;
     const data = encodeFunctionData({ abi: mailboxAbi, functionName: "process", args });
     const { transactionHash } = await transact(this.access.client, this.access.account, {
       to: mailbox,

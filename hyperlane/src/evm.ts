@@ -27,7 +27,7 @@ export const callOf = ({ to, data, value }: EvmTransaction) => ({ to, data, valu
 
 export function connectEvm(rpc: string): PublicClient {
   if (!/^https?:$/.test(URL.parse(rpc)?.protocol ?? "")) {
-    throw new Failure("input", "The EVM node's address must be a URL that starts with https:// or http://.");
+    throw new Failure("input", "The node's address must be a URL that starts with https:// or http://.");
   }
   // With `ccipRead`, a contract could make the client fetch any URL.
   return createPublicClient({ transport: http(rpc), pollingInterval: 500, ccipRead: false });

@@ -1,27 +1,38 @@
 #!/usr/bin/env node
 import { homedir } from "node:os";
 import { join } from "node:path";
+import { isAddress as isSolanaAddress } from "@solana/kit";
 import { Command, InvalidArgumentError, Option } from "commander";
-import { type Address, type Hex, isAddress } from "viem";
+import { type Address, isAddress } from "viem";
+import { balanceCommand } from "./commands/balance.ts";
 import { deliverCommand } from "./commands/deliver.ts";
 import { devCommand } from "./commands/dev.ts";
 import { returnCommand } from "./commands/return.ts";
 import { CHAINS } from "./dev/local-evm.ts";
+import { SOLANA } from "./dev/local-solana.ts";
 import { reasonOf } from "./errors.ts";
 import { prefixed } from "./hex.ts";
+import { isSignature } from "./solana/end.ts";
 
 /** Keeps the highest port, 26660, within range. */
 const MAX_OFFSET = 38_875;
 
-function parseHash(text: string): Hex {
+function parseHash(text: string): string {
   const [, digits] = /^(?:0x)?([0-9a-f]{64})$/.exec(text.trim().toLowerCase()) ?? [];
   if (digits) return prefixed(digits);
-  throw new InvalidArgumentError("Expected 64 hex digits.");
+  if (isSignature(text.trim())) return text.trim();
+  throw new InvalidArgumentError("Expected 64 hex digits, or a Solana signature in base58.");
 }
 
 function parseAddress(text: string): Address {
   if (isAddress(text)) return text;
   throw new InvalidArgumentError("Expected 0x and 40 hex digits, with a valid checksum.");
+}
+
+function parseAnnounce(text: string): string {
+  if (text.startsWith("0x")) return parseAddress(text);
+  if (isSolanaAddress(text)) return text;
+  throw new InvalidArgumentError("Expected 0x and 40 hex digits, or a Solana address in base58.");
 }
 
 function parseOffset(text: string): number {
@@ -31,8 +42,18 @@ function parseOffset(text: string): number {
 
 const marsdHome = join(homedir(), ".marsd");
 const program = new Command("mars-hyperlane")
-  .description("Return USDM from an EVM chain, deliver its transfers, and try routes on local chains")
+  .description(
+    "Return USDM from an EVM chain or Solana, deliver its transfers, and try routes on local chains",
+  )
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2));
+
+/** An option that falls back to MARS_EVM_NAME, or to MARS_SOLANA_NAME if only a Solana node is set. */
+function chainOption(flags: string, description: string, name: string): Option {
+  const kind = process.env.MARS_SOLANA_RPC && !process.env.MARS_EVM_RPC ? "SOLANA" : "EVM";
+  return new Option(flags, `${description}; for Solana, the variable is MARS_SOLANA_${name}`).env(
+    `MARS_${kind}_${name}`,
+  );
+}
 
 const routeCommand = (name: string) =>
   program
@@ -40,46 +61,62 @@ const routeCommand = (name: string) =>
     .addOption(
       new Option("--network <file>", "marsd's network file")
         .env("MARSD_NETWORK")
-        .default(join(process.env.MARSD_HOME || marsdHome, "network.json")),
+        .default(
+          join(process.env.MARSD_HOME || marsdHome, "network.json"),
+          "network.json in MARSD_HOME or ~/.marsd",
+        ),
     )
-    .addOption(new Option("--rpc <url>", "a node of the EVM chain").env("MARS_EVM_RPC").makeOptionMandatory())
-    .requiredOption("--key-file <file>", "a file with the paying account's private key or mnemonic");
+    .addOption(chainOption("--rpc <url>", "a node of the other chain", "RPC").makeOptionMandatory());
 
-routeCommand("return")
-  .description("burn USDM on an EVM chain, for an account on Mars")
+const signingCommand = (name: string) =>
+  routeCommand(name).requiredOption(
+    "--key-file <file>",
+    "a file with the paying account's private key or mnemonic, or a keypair of solana-keygen",
+  );
+
+routeCommand("balance")
+  .description("show an account's USDM on the other chain")
+  .argument("<address>", "a wallet's address there")
+  .action(balanceCommand);
+
+signingCommand("return")
+  .description("burn USDM on the other chain, for an account on Mars")
   .argument("<amount>", "like 40USDM")
   .argument("<recipient>", "a mars1… address")
   .option("--accept-delay", "burn even if a pause, the daily limit or the escrow will hold up the payment")
   .option("-y, --yes", "sign without asking")
   .action(returnCommand);
 
-routeCommand("deliver")
+signingCommand("deliver")
   .description("deliver the transfers of a transaction, in either direction")
   .argument("<hash>", "the transaction that sent or burned USDM", parseHash)
   .addOption(
-    new Option("--announce <address>", "for returns: Hyperlane's validatorAnnounce on the EVM chain")
-      .env("MARS_EVM_ANNOUNCE")
-      .argParser(parseAddress),
+    chainOption(
+      "--announce <address>",
+      "for returns: Hyperlane's validatorAnnounce on the other chain",
+      "ANNOUNCE",
+    ).argParser(parseAnnounce),
   )
   .option("--allow-files", "read file:// locations, which the validators of `dev` announce")
   .action(deliverCommand);
 
 program
   .command("dev")
-  .description("run a local Mars chain and anvil chains with open routes; all keys are public")
-  .option(
-    "--home <dir>",
-    "the folder for the chains, which each start replaces",
-    join(marsdHome, "hyperlane"),
+  .description("run a local Mars chain with open routes to other local chains; all keys are public")
+  .addOption(
+    new Option("--home <dir>", "the folder for the chains, which each start replaces").default(
+      join(marsdHome, "hyperlane"),
+      "~/.marsd/hyperlane",
+    ),
   )
   .addOption(
-    new Option("--chains <names...>", "the anvil chains")
-      .choices(Object.keys(CHAINS))
+    new Option("--chains <names...>", "the other chains")
+      .choices([...Object.keys(CHAINS), SOLANA.name])
       .default(Object.keys(CHAINS)),
   )
   .option(
     "--port-offset <n>",
-    "add this to the ports 8545 and 8546, and to those of `marsd up`",
+    "add this to the ports 8545, 8546 and 8899, and to those of `marsd up`",
     parseOffset,
     0,
   )

@@ -8,7 +8,7 @@ import {
   type TransferMessage,
 } from "mars-sdk/hyperlane";
 import type { Sender } from "mars-sdk/signing";
-import type { Address, Hex } from "viem";
+import { type Address, type Hex, isHash } from "viem";
 import type { End } from "./deliver.ts";
 import { bare, prefixed } from "./hex.ts";
 
@@ -17,17 +17,19 @@ export class MarsEnd implements End {
   readonly name = "Mars";
   private readonly mars: Mars;
   private readonly route: RemoteRoute;
-  private readonly sender: Sender;
+  private readonly sender: () => Promise<Sender>;
   private readonly contract: string;
 
-  constructor(mars: Mars, route: RemoteRoute, sender: Sender) {
+  /** Only deliveries to Mars call `sender`. */
+  constructor(mars: Mars, route: RemoteRoute, sender: () => Promise<Sender>) {
     this.mars = mars;
     this.route = route;
     this.sender = sender;
     this.contract = mars.network.address("hyperlane");
   }
 
-  async dispatchesIn(hash: Hex) {
+  async dispatchesIn(hash: string) {
+    if (!isHash(hash)) return undefined;
     const found = await findTransaction(this.mars, hash);
     if (found === undefined) return undefined;
     const tree = prefixed(localWord(this.contract));
@@ -62,7 +64,7 @@ export class MarsEnd implements End {
     const call = this.mars.network.call("hyperlane", {
       process: { metadata: bare(proof), message: message.bytes },
     });
-    const { hash, events } = await this.sender.send([call]);
+    const { hash, events } = await (await this.sender()).send([call]);
     const [returned] = findEvents(events, this.contract, "mars_route_returned");
     return { hash, unpaid: BigInt(returned?.unpaid ?? message.amount) };
   }

@@ -47,6 +47,7 @@ fingerprint() { xargs -0 cksum | LC_ALL=C sort | cksum; }
 npm_install() (
     local option=--include=dev stamp=.installed.json installed
     [ "${2-}" != --no-dev ] || option=--omit=dev stamp=.installed-no-dev.json
+    [[ $1 != *hyperlane || -z ${MARS_WITHOUT_HYPERLANE-} ]] || die "this job must not install the packages of $1"
     cd "$root/$1" || exit
     exec 8>.install.lock
     lock 8

@@ -1,23 +1,51 @@
 import { readFile } from "node:fs/promises";
 import { Mars, showAmount } from "mars-sdk";
-import { remoteRoute } from "mars-sdk/hyperlane";
+import { remoteRoute, remoteRoutes } from "mars-sdk/hyperlane";
 import { Failure } from "../errors.ts";
 import { connectEvm } from "../evm.ts";
-import { readKeys } from "../keys.ts";
+import { connectSolana, type SolanaRpc } from "../solana/rpc.ts";
+import { SolanaToken } from "../solana/token.ts";
+import { type Abroad, onEvm, onSolana } from "./abroad.ts";
 
-export type ConnectOptions = { network: string; rpc: string; keyFile: string };
+export type ConnectOptions = { network: string; rpc: string };
 
-/** Opens both chains. The EVM node's chain ID selects the route. */
+/** Opens both chains. The other chain's node selects the route. */
 export async function connect(options: ConnectOptions) {
   const mars = await openMars(options.network);
-  const keys = await readKeys(options.keyFile, mars.network.file.bech32_prefix);
-  const client = connectEvm(options.rpc);
-  const route = await remoteRoute(mars, mars.network, await client.getChainId());
   const usdm = (amount: bigint) => showAmount({ asset: mars.network.asset("USDM"), amount });
-  return { mars, keys, client, route, usdm };
+  return { mars, abroad: await openAbroad(mars, options.rpc), usdm };
 }
 
-async function openMars(path: string): Promise<Mars> {
+function openAbroad(mars: Mars, url: string): Promise<Abroad> {
+  const client = connectEvm(url);
+  return client.getChainId().then(
+    async (domain) => onEvm(client, mars, await remoteRoute(mars, mars.network, domain)),
+    async (error) => {
+      const rpc = connectSolana(url);
+      await rpc
+        .getGenesisHash()
+        .send()
+        .catch(() => Promise.reject(error));
+      return onSolana(await findSolanaToken(mars, rpc));
+    },
+  );
+}
+
+/** A Solana cluster has no chain ID, so its route is the one whose token and domain it has. */
+async function findSolanaToken(mars: Mars, rpc: SolanaRpc): Promise<SolanaToken> {
+  const tokens = (await remoteRoutes(mars, mars.network))
+    .filter(({ terms }) => terms.address_bytes === 32)
+    .map((route) => new SolanaToken(rpc, mars, route));
+  return Promise.any(tokens.map((token) => token.state().then(() => token))).catch(
+    ({ errors }: AggregateError) => {
+      throw (
+        errors[0] ?? new Failure("wrong_chain", "The node runs Solana, to which this network has no route.")
+      );
+    },
+  );
+}
+
+export async function openMars(path: string): Promise<Mars> {
   const text = await readFile(path, "utf8").catch(({ code }) => {
     throw new Failure("input", `The network file ${path} cannot be read (${code}). Name it with --network.`);
   });

@@ -1,21 +1,20 @@
 import { Sender } from "mars-sdk/signing";
-import type { Address, Hex } from "viem";
 import { deliver, findTransfers } from "../deliver.ts";
 import { reasonOf } from "../errors.ts";
-import { EvmEnd } from "../evm-end.ts";
+import { readKeys } from "../keys.ts";
 import { MarsEnd } from "../mars-end.ts";
 import { type ConnectOptions, connect } from "./connect.ts";
 
-type Options = ConnectOptions & { announce?: Address; allowFiles?: boolean };
+type Options = ConnectOptions & { keyFile: string; announce?: string; allowFiles?: boolean };
 
 const PARTLY_PAID = 3;
 
 /** Delivers each transfer of a transaction, even if another one fails. */
-export async function deliverCommand(hash: Hex, options: Options): Promise<void> {
-  const { mars, keys, client, route, usdm } = await connect(options);
-  const abroad = new EvmEnd(mars.network, route, { client, account: keys.evm, announce: options.announce });
-  const home = new MarsEnd(mars, route, await Sender.of(mars, keys.mars));
-  for (const transfer of await findTransfers(hash, abroad, home)) {
+export async function deliverCommand(hash: string, options: Options): Promise<void> {
+  const { mars, abroad, usdm } = await connect(options);
+  const keys = await readKeys(options.keyFile, mars.network.file.bech32_prefix);
+  const home = new MarsEnd(mars, abroad.route, () => Sender.of(mars, keys.mars()));
+  for (const transfer of await findTransfers(hash, abroad.end(keys, options.announce), home)) {
     const subject = `${usdm(transfer.message.amount)} to ${transfer.to.name}`;
     try {
       const payment = await deliver(transfer, options);

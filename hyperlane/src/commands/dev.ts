@@ -8,12 +8,18 @@ import { testAccount } from "../dev/checkout.ts";
 import { claimHome } from "../dev/home.ts";
 import { type ChainName, startEvm } from "../dev/local-evm.ts";
 import { type LocalMars, MARSD, startMars } from "../dev/local-mars.ts";
+import { SOLANA, startSolana } from "../dev/local-solana.ts";
 import { LOOPBACK } from "../dev/loopback.ts";
 import { Processes } from "../dev/processes.ts";
-import { type LocalRoute, openRoutes } from "../dev/routes.ts";
-import { ANVIL_MNEMONIC } from "../dev/test-keys.ts";
+import { type LocalRoute, openRoutes, type SolanaRoute, solanaRoute } from "../dev/routes.ts";
+import { ANVIL_MNEMONIC, solanaKeypairFile } from "../dev/test-keys.ts";
 
-type Options = { home: string; portOffset: number; chains: ChainName[]; readyFile?: string };
+type Options = {
+  home: string;
+  portOffset: number;
+  chains: (ChainName | typeof SOLANA.name)[];
+  readyFile?: string;
+};
 
 /** Runs local chains with open routes, until a signal arrives or a chain fails. */
 export async function devCommand(options: Options): Promise<void> {
@@ -31,13 +37,19 @@ export async function devCommand(options: Options): Promise<void> {
   }
   try {
     console.error("[1/2] starting the chains, and deploying Mars and Hyperlane");
-    const evms = [...new Set(options.chains)].map((name) => startEvm(processes, home, offset, name));
-    const [mars, ...abroad] = await Promise.all([startMars(processes, home, offset), ...evms]);
+    const names = [...new Set(options.chains)];
+    const [mars, solana, ...evms] = await Promise.all([
+      startMars(processes, home, offset),
+      names.includes(SOLANA.name) ? startSolana(processes, home, offset) : undefined,
+      ...names.filter((name) => name !== SOLANA.name).map((name) => startEvm(processes, home, offset, name)),
+    ]);
     console.error("[2/2] deploying the tokens, and voting for their routes");
-    const routes = await openRoutes(mars, abroad);
-    await writeSettings(home, mars, routes);
-    await writeReadyFile(readyFile, mars, routes);
-    console.log(welcome(home, offset, routes));
+    const routes: (LocalRoute | SolanaRoute)[] = await openRoutes(mars, evms, solana);
+    if (solana) routes.push(await solanaRoute(mars, solana));
+    const chains = routes.map(summaryOf);
+    await writeSettings(home, mars, chains);
+    await writeReadyFile(readyFile, mars, chains);
+    console.log(welcome(home, offset, chains));
 
     const agents = new Agents(mars, routes);
     for (; ; await sleep(500)) {
@@ -54,29 +66,63 @@ export async function devCommand(options: Options): Promise<void> {
   }
 }
 
+/** What a user needs to know about a route's chain. */
+function summaryOf(route: LocalRoute | SolanaRoute) {
+  if ("evm" in route) {
+    const { evm, token } = route;
+    const holder = mnemonicToAccount(ANVIL_MNEMONIC).address;
+    return {
+      ...evm,
+      kind: "EVM",
+      token,
+      mint: undefined,
+      holder,
+      facts: `chain ID ${evm.domain}, USDM ${token}`,
+    };
+  }
+  const { solana, abroad, mint } = route;
+  const [token, holder] = [abroad.token.router, solana.roles.holder.address];
+  return {
+    ...solana,
+    kind: "SOLANA",
+    token,
+    mint,
+    holder,
+    facts: `LiteSVM, domain ${solana.domain}, USDM mint ${mint}`,
+  };
+}
+
+type Summary = ReturnType<typeof summaryOf>;
+
 const quoted = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
 
-/** Writes two funded test keys, and for each chain a file that a shell can source. */
-async function writeSettings(home: string, mars: LocalMars, routes: LocalRoute[]): Promise<void> {
+/** Writes funded test keys, and for each chain a file that a shell can source. */
+async function writeSettings(home: string, mars: LocalMars, summaries: Summary[]): Promise<void> {
   await writeFile(join(home, "evm.key"), `${ANVIL_MNEMONIC}\n`);
   await writeFile(join(home, "mars.key"), `${testAccount("minter").mnemonic}\n`);
-  for (const { evm } of routes) {
-    const variables = { ...mars.env, MARS_EVM_RPC: evm.rpc, MARS_EVM_ANNOUNCE: evm.core.validatorAnnounce };
+  await writeFile(join(home, "solana.key"), await solanaKeypairFile("holder"));
+  for (const { name: chain, kind, rpc, core } of summaries) {
+    const variables = {
+      ...mars.env,
+      [`MARS_${kind}_RPC`]: rpc,
+      [`MARS_${kind}_ANNOUNCE`]: core.validatorAnnounce,
+    };
     const lines = [
-      "unset MARSD_NODE MARSD_CHAIN_ID",
+      "unset MARSD_NODE MARSD_CHAIN_ID MARS_EVM_RPC MARS_EVM_ANNOUNCE MARS_SOLANA_RPC MARS_SOLANA_ANNOUNCE",
       `export PATH=${quoted(dirname(MARSD))}:"$PATH"`,
       ...Object.entries(variables).map(([name, value]) => `export ${name}=${quoted(value)}`),
     ];
-    await writeFile(join(home, `${evm.name}.env`), `${lines.join("\n")}\n`);
+    await writeFile(join(home, `${chain}.env`), `${lines.join("\n")}\n`);
   }
 }
 
-async function writeReadyFile(path: string, { env }: LocalMars, routes: LocalRoute[]): Promise<void> {
-  const chains = routes.map(({ evm: { name, domain, rpc, core }, token }) => ({
+async function writeReadyFile(path: string, { env }: LocalMars, summaries: Summary[]): Promise<void> {
+  const chains = summaries.map(({ name, domain, rpc, core, token, mint }) => ({
     name,
     domain,
     rpc,
     token,
+    mint,
     mailbox: core.mailbox,
   }));
   await mkdir(dirname(path), { recursive: true });
@@ -87,20 +133,18 @@ async function writeReadyFile(path: string, { env }: LocalMars, routes: LocalRou
   await rename(`${path}.new`, path);
 }
 
-function welcome(home: string, offset: number, routes: LocalRoute[]): string {
-  const rows = routes.map(
-    ({ evm, token }) => `${evm.name.padEnd(10)} ${evm.rpc}, chain ID ${evm.domain}, USDM ${token}`,
-  );
-  const chain = routes[0]?.evm.name;
+function welcome(home: string, offset: number, summaries: Summary[]): string {
+  const rows = summaries.map(({ name, rpc, facts }) => `${name.padEnd(10)} ${rpc}, ${facts}`);
+  const { name: chain, holder } = summaries[0] ?? {};
   return `
 Ready after ${Math.round(process.uptime())} s. Ctrl-C stops the chains, and the next start creates new ones.
 
   web app    http://${LOOPBACK}:${8180 + offset}
   ${rows.join("\n  ")}
 
-To send USDM to anvil's first account, paste this into another terminal:
+To send USDM to a funded test account, paste this into another terminal:
 
   source ${quoted(join(home, `${chain}.env`))}
-  marsd tx hyperlane send 100USDM ${chain} ${mnemonicToAccount(ANVIL_MNEMONIC).address} --from minter
+  marsd tx hyperlane send 100USDM ${chain} ${holder} --from minter
 `;
 }

@@ -1,28 +1,27 @@
 import { createInterface } from "node:readline/promises";
-import { EvmToken, type RemoteRoute, remoteRoute, returnOutlook } from "mars-sdk/hyperlane";
-import { formatEther } from "viem";
-import { Failure } from "../errors.ts";
-import { callOf, transact } from "../evm.ts";
+import { type RemoteRoute, remoteRoute, returnOutlook } from "mars-sdk/hyperlane";
+import type { End } from "../deliver.ts";
+import { Failure, reasonOf } from "../errors.ts";
+import { readKeys } from "../keys.ts";
 import { type ConnectOptions, connect } from "./connect.ts";
 
-type Options = ConnectOptions & { yes?: boolean; acceptDelay?: boolean };
+type Options = ConnectOptions & { keyFile: string; yes?: boolean; acceptDelay?: boolean };
 
-/** Burns USDM on an EVM chain, and prints the transaction's hash. */
+/** Burns USDM on the other chain, and prints the transaction's hash. */
 export async function returnCommand(typed: string, recipient: string, options: Options): Promise<void> {
-  const { mars, keys, client, route, usdm } = await connect(options);
-  const { network } = mars;
+  const { mars, abroad, usdm } = await connect(options);
+  const keys = await readKeys(options.keyFile, mars.network.file.bech32_prefix);
+  const [{ network }, { route }] = [mars, abroad];
   const { asset, amount } = network.amount(typed);
   if (asset !== network.asset("USDM"))
     throw new Failure("input", `Only USDM can return, not ${asset.symbol}.`);
-  const from = keys.evm.address;
-  const token = new EvmToken(client, network, route);
-  const call = callOf(await token.prepareReturn(mars, { from, recipient, amount }));
+  const burn = await abroad.prepareReturn(keys, recipient, amount);
 
   const checkDelays = async (current: RemoteRoute) => {
     const { paused, uncovered, atOnce, wait, ahead, deficit } = returnOutlook(
       current,
       amount,
-      await token.supply(),
+      await abroad.supply(),
     );
     const delays = [
       paused && "Returns are paused, so nothing is paid until the pause ends.",
@@ -38,21 +37,31 @@ export async function returnCommand(typed: string, recipient: string, options: O
   };
   const delays = await checkDelays(route);
 
-  await transact(client, keys.evm, call, {
-    async onPlanned(maxFee) {
-      console.error(`Burn  ${usdm(amount)} of ${from} on ${route.name}`);
-      console.error(`Pay   ${recipient} on ${network.file.chain_id}`);
-      console.error(
-        `Fees  ${formatEther(call.value)} for Hyperlane and up to ${formatEther(maxFee)} for gas, in that chain's coin`,
-      );
-      console.error([...delays, "There are no refunds."].join("\n"));
-      if (options.yes) return;
-      await confirm();
-      await checkDelays(await remoteRoute(mars, network, route.domain));
-    },
-    onSigned: console.log,
-  });
-  console.error("Burned. If no relayer delivers it, run `deliver` with this hash.");
+  const approve = async (fees: string) => {
+    console.error(`Burn  ${usdm(amount)} of ${burn.from} on ${route.name}`);
+    console.error(`Pay   ${recipient} on ${network.file.chain_id}`);
+    console.error(`Fees  ${fees}`);
+    console.error([...delays, "There are no refunds."].join("\n"));
+    if (options.yes) return;
+    await confirm();
+    // The answer may have taken long.
+    await abroad.prepareReturn(keys, recipient, amount);
+    await checkDelays(await remoteRoute(mars, network, route.domain));
+  };
+  const hash = await burn.send(approve, console.log);
+  console.error("Burned. If no relayer delivers it, run `hyperlane/run deliver` with this hash.");
+  console.error(await howToFollow(abroad.end(keys), hash));
+}
+
+/** Never fails, because an error after the burn would invite a second one. */
+async function howToFollow(end: End, hash: string): Promise<string> {
+  try {
+    const [dispatch] = (await end.dispatchesIn(hash)) ?? [];
+    if (dispatch === undefined) return "The node does not show its message ID yet.";
+    return `Follow it by its message ID: marsd query hyperlane transfer ${dispatch.message.id}`;
+  } catch (error) {
+    return `Its message ID could not be read: ${reasonOf(error)}`;
+  }
 }
 
 async function confirm(): Promise<void> {

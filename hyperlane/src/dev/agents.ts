@@ -2,24 +2,27 @@
 
 import { formatUnits, type Transaction } from "mars-sdk";
 import { sentMessages } from "mars-sdk/hyperlane";
-import { type Hex, pad } from "viem";
+import { type Hex, keccak256, pad } from "viem";
 import { treeAbi } from "../abi.ts";
 import { deliver, type End, type Transfer } from "../deliver.ts";
 import { reasonOf } from "../errors.ts";
 import { prefixed } from "../hex.ts";
+import { hexOf, ofMailbox } from "../solana/addresses.ts";
+import { messagesIn } from "../solana/end.ts";
 import type { LocalEvm } from "./local-evm.ts";
 import type { LocalMars } from "./local-mars.ts";
-import type { LocalRoute } from "./routes.ts";
+import type { LocalSolana } from "./local-solana.ts";
+import type { LocalRoute, SolanaRoute } from "./routes.ts";
 import { rootOf } from "./validators.ts";
 
 /** Time between attempts at one transfer, in milliseconds. */
 const RETRY = 5_000;
 
 /** A message in a tree, with its transaction and block. */
-type Insertion = { id: Hex; hash: Hex; height: bigint };
+type Insertion = { id: Hex; hash: string; height: bigint };
 
 type Source = {
-  chain: LocalMars | LocalEvm;
+  chain: LocalMars | LocalEvm | LocalSolana;
   tree: Hex;
   ways: { from: End; to: End }[];
   signed: Insertion[];
@@ -30,13 +33,11 @@ export class Agents {
   private readonly sources: Source[];
   private readonly waiting = new Map<string, { transfer: Transfer; due: number; state?: string }>();
 
-  constructor(mars: LocalMars, routes: LocalRoute[]) {
-    this.sources = routes.map(({ evm, home, abroad }) => ({
-      chain: evm,
-      tree: pad(evm.core.merkleTreeHook),
-      ways: [{ from: abroad, to: home }],
+  constructor(mars: LocalMars, routes: (LocalRoute | SolanaRoute)[]) {
+    this.sources = routes.map((route) => ({
+      ...treeOf(route),
+      ways: [{ from: route.abroad, to: route.home }],
       signed: [],
-      after: (height) => insertionsOnEvm(evm, height),
     }));
     this.sources.push({
       chain: mars,
@@ -78,6 +79,25 @@ export class Agents {
         report(`${formatUnits(message.amount, 6)} USDM from ${from.name} to ${to.name}: ${state}`);
     }
   }
+}
+
+function treeOf(route: LocalRoute | SolanaRoute): Pick<Source, "chain" | "tree" | "after"> {
+  if ("evm" in route) {
+    const chain = route.evm;
+    return { chain, tree: pad(chain.core.merkleTreeHook), after: (height) => insertionsOnEvm(chain, height) };
+  }
+  const chain = route.solana;
+  return { chain, tree: hexOf(chain.core.mailbox), after: (slot) => insertionsOnSolana(chain, slot) };
+}
+
+async function insertionsOnSolana({ client, core }: LocalSolana, after: bigint): Promise<Insertion[]> {
+  const newestFirst = await client.getSignaturesForAddress(await ofMailbox.outbox(core.mailbox)).send();
+  const insertions: Insertion[] = [];
+  for (const { signature, slot } of newestFirst.filter(({ slot }) => slot > after).reverse()) {
+    for (const message of (await messagesIn(client, core.mailbox, signature)) ?? [])
+      insertions.push({ id: keccak256(prefixed(message)), hash: signature, height: slot });
+  }
+  return insertions;
 }
 
 async function insertionsOnEvm({ client, core }: LocalEvm, after: bigint): Promise<Insertion[]> {

@@ -1,14 +1,11 @@
 // An anvil chain with Hyperlane's core contracts.
 
-import { once } from "node:events";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { type Address, encodeFunctionData, type PublicClient, pad, parseEther, testActions } from "viem";
 import { announceAbi } from "../abi.ts";
-import { Failure } from "../errors.ts";
 import { connectEvm, transact } from "../evm.ts";
 import { inCheckout } from "./checkout.ts";
-import { LOOPBACK } from "./loopback.ts";
+import { LOOPBACK, requireFreePort } from "./loopback.ts";
 import type { Processes } from "./processes.ts";
 import { Registry } from "./registry.ts";
 import { testKey, testSigner } from "./test-keys.ts";
@@ -113,15 +110,7 @@ async function startAnvil(
   port: number,
   chainId: number,
 ): Promise<string> {
-  // Otherwise somebody else's node would answer, and get the deployment.
-  const probe = createServer().listen(port, LOOPBACK);
-  await once(probe, "listening").catch(({ code }) => {
-    throw new Failure(
-      "local_chain",
-      `Port ${port} is not free (${code}). Stop its process, or pass --port-offset.`,
-    );
-  });
-  await once(probe.close(), "close");
+  await requireFreePort(port);
   // The keeper needs new blocks even when nobody sends anything.
   const args = `--quiet --host ${LOOPBACK} --port ${port} --chain-id ${chainId} --block-time 2 --mixed-mining`;
   const anvil = inCheckout("hyperlane/node_modules/@foundry-rs/anvil/bin.mjs");

@@ -11,12 +11,12 @@ const CLI = inCheckout("hyperlane/node_modules/.bin/hyperlane");
 export class Registry {
   private readonly processes: Processes;
   private readonly folder: string;
-  private readonly key: Hex;
+  private readonly key: Record<string, Hex>;
 
-  constructor(processes: Processes, folder: string, key: Hex) {
+  constructor(processes: Processes, folder: string, key: Hex, variable = "HYP_KEY") {
     this.processes = processes;
     this.folder = folder;
-    this.key = key;
+    this.key = { [variable]: key };
   }
 
   async write(path: string, value: unknown): Promise<void> {
@@ -30,7 +30,7 @@ export class Registry {
 
   hyperlane(...args: string[]): Promise<string> {
     // None of the user's settings, keys or proxies.
-    const env = { HOME: this.folder, HYP_KEY: this.key, HYPERLANE_SKIP_VERSION_CHECK: "1" };
+    const env = { HOME: this.folder, ...this.key, HYPERLANE_SKIP_VERSION_CHECK: "1" };
     const line = [
       "--import",
       import.meta.resolve("./offline.ts"),

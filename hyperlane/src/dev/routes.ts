@@ -1,5 +1,6 @@
 // Opens routes as docs/operate/hyperlane.md describes, with the limits that it proposes.
 
+import type { Address as SolanaAddress } from "@solana/kit";
 import { remoteRoute } from "mars-sdk/hyperlane";
 import type { RouteTerms } from "mars-sdk/schema/hyperlane";
 import type { Address } from "viem";
@@ -7,10 +8,15 @@ import { parse } from "yaml";
 import { EvmEnd } from "../evm-end.ts";
 import { bare, wordOf } from "../hex.ts";
 import { MarsEnd } from "../mars-end.ts";
+import { hexOf, ofRouter } from "../solana/addresses.ts";
+import { SolanaEnd } from "../solana/end.ts";
+import { SolanaToken } from "../solana/token.ts";
 import { fillTemplate } from "./checkout.ts";
 import { enact } from "./dao.ts";
 import { type LocalEvm, ROLES } from "./local-evm.ts";
 import type { LocalMars } from "./local-mars.ts";
+import type { LocalSolana } from "./local-solana.ts";
+import type { Registry } from "./registry.ts";
 import type { TestValidators } from "./validators.ts";
 
 /** In uusdm. */
@@ -18,11 +24,21 @@ const LIMITS = { cap: "500000000000", home: "100000000000", out: "50000000000", 
 
 export type LocalRoute = { evm: LocalEvm; token: Address; home: MarsEnd; abroad: EvmEnd };
 
+export type SolanaRoute = { solana: LocalSolana; mint: SolanaAddress; home: MarsEnd; abroad: SolanaEnd };
+
 type Place = Pick<RouteTerms, "domain" | "name" | "router" | "address_bytes" | "tree">;
 
-export async function openRoutes(mars: LocalMars, evms: LocalEvm[]): Promise<LocalRoute[]> {
+/** Opens all routes in one vote, and returns those to EVM chains. `solanaRoute` returns the other. */
+export async function openRoutes(
+  mars: LocalMars,
+  evms: LocalEvm[],
+  solana?: LocalSolana,
+): Promise<LocalRoute[]> {
   const { network } = mars.client;
-  const deployed = await Promise.all(evms.map(async (evm) => ({ evm, token: await deployToken(mars, evm) })));
+  const [solanaTerms, ...deployed] = await Promise.all([
+    solana && deployOnSolana(mars, solana),
+    ...evms.map(async (evm) => ({ evm, token: await deployToken(mars, evm) })),
+  ]);
   await enact(mars, "Open Hyperlane routes", [
     network.call("governance", {
       update_contracts: { add: [{ role: "other", address: network.address("hyperlane") }], remove: [] },
@@ -37,6 +53,7 @@ export async function openRoutes(mars: LocalMars, evms: LocalEvm[]): Promise<Loc
       };
       return network.call("hyperlane", { set_route: firstTerms(mars, place, validators) });
     }),
+    ...(solanaTerms ? [network.call("hyperlane", { set_route: solanaTerms })] : []),
   ]);
   return Promise.all(
     deployed.map(async ({ evm, token }) => {
@@ -45,11 +62,25 @@ export async function openRoutes(mars: LocalMars, evms: LocalEvm[]): Promise<Loc
       return {
         evm,
         token,
-        home: new MarsEnd(mars.client, route, mars.relayer),
+        home: new MarsEnd(mars.client, route, async () => mars.relayer),
         abroad: new EvmEnd(network, route, access),
       };
     }),
   );
+}
+
+export async function solanaRoute(mars: LocalMars, solana: LocalSolana): Promise<SolanaRoute> {
+  const route = await remoteRoute(mars.client, mars.client.network, solana.domain);
+  const token = new SolanaToken(solana.client, mars.client, route);
+  return {
+    solana,
+    mint: await ofRouter.mint(token.router),
+    home: new MarsEnd(mars.client, route, async () => mars.relayer),
+    abroad: new SolanaEnd(token, {
+      payer: () => solana.roles.relayer,
+      announce: solana.core.validatorAnnounce,
+    }),
+  };
 }
 
 export const firstTerms = (
@@ -68,14 +99,52 @@ export const firstTerms = (
 /** What Hyperlane's CLI calls the token of a Mars network. */
 export const warpRouteId = ({ domain }: LocalMars) => `USDM/mars-${domain}`;
 
-async function deployToken(mars: LocalMars, { name, registry, core }: LocalEvm): Promise<Address> {
-  const { chain_id, apis } = mars.client.network.file;
-  const node = mars.client.rpc.address;
-  const values = {
+function deployToken(mars: LocalMars, { name, registry, core }: LocalEvm): Promise<Address> {
+  return warp("deploy", mars, registry, "token.yaml", {
     CHAIN: name,
     TREE: core.merkleTreeHook,
     TIMELOCK: ROLES.owner.address,
     GUARDIAN: ROLES.guardian.address,
+  });
+}
+
+async function deployOnSolana(mars: LocalMars, solana: LocalSolana): Promise<RouteTerms> {
+  const { name, domain, rpc, registry, core, roles, validators } = solana;
+  const run = (command: WarpCommand, owner: SolanaAddress, router: SolanaAddress) =>
+    warp<SolanaAddress>(command, mars, registry, "solana-token.yaml", {
+      CHAIN: name,
+      MAILBOX: core.mailbox,
+      METADATA_URI: `${rpc}/usdm.json`,
+      OWNER: owner,
+      ROUTER: hexOf(router),
+    });
+  // The template explains the two steps.
+  const router = await run("deploy", roles.deployer.address, roles.deployer.address);
+  await run("apply", roles.owner.address, router);
+  const place = {
+    domain,
+    name,
+    router: bare(hexOf(router)),
+    address_bytes: 32,
+    tree: bare(hexOf(core.mailbox)),
+  };
+  return firstTerms(mars, place, validators);
+}
+
+type WarpCommand = "deploy" | "apply";
+
+/** Runs Hyperlane's CLI on a token's template, and returns the token's address. */
+async function warp<Token>(
+  command: WarpCommand,
+  mars: LocalMars,
+  registry: Registry,
+  template: string,
+  chainValues: Record<string, string>,
+): Promise<Token> {
+  const { chain_id, apis } = mars.client.network.file;
+  const node = mars.client.rpc.address;
+  const values = {
+    ...chainValues,
     SIGNERS: JSON.stringify(mars.validators.addresses),
     MINT_LIMIT: (BigInt(LIMITS.out) * 11n) / 10n,
     MARS_CHAIN_ID: chain_id,
@@ -92,8 +161,8 @@ async function deployToken(mars: LocalMars, { name, registry, core }: LocalEvm):
     "chains/mars/metadata.yaml",
     JSON.parse(fillTemplate("mars.json", values)).chains.mars,
   );
-  await registry.write(`${files}-deploy.yaml`, parse(fillTemplate("token.yaml", values)));
-  await registry.hyperlane("warp", "deploy", "--warp-route-id", warpRouteId(mars));
-  const { tokens } = await registry.read<{ tokens: [{ addressOrDenom: Address }] }>(`${files}-config.yaml`);
+  await registry.write(`${files}-deploy.yaml`, parse(fillTemplate(template, values)));
+  await registry.hyperlane("warp", command, "--warp-route-id", warpRouteId(mars));
+  const { tokens } = await registry.read<{ tokens: [{ addressOrDenom: Token }] }>(`${files}-config.yaml`);
   return tokens[0].addressOrDenom;
 }

@@ -46,6 +46,7 @@ export function commands(world: World): void {
       /^2.5 USDM to Mars: delivered/,
     );
     assert.equal(await world.balance(address), balance + 2_500_000n);
+    assert.equal(await tool(world, `balance ${HOLDER.address}`), "62.5 USDM\n");
   });
 
   it("return signs nothing that would be lost or was not confirmed", async () => {

@@ -1,24 +1,10 @@
 import assert from "node:assert/strict";
 import { before, it } from "node:test";
-import { localWord, quoteSend } from "mars-sdk/hyperlane";
 import { pad, parseAbi } from "viem";
-import { enact } from "../../src/dev/dao.ts";
-import { firstTerms, warpRouteId } from "../../src/dev/routes.ts";
-import { rootOf, TestValidators } from "../../src/dev/validators.ts";
-import { bare, prefixed } from "../../src/hex.ts";
-import { MarsEnd } from "../../src/mars-end.ts";
-import { deploySolanaToken } from "../solana/token.ts";
-import { altered, cheatAround, ON_EVM, ON_MARS, type Reasons, STRANGER, submit } from "./forgery.ts";
+import { warpRouteId } from "../../src/dev/routes.ts";
+import { rootOf } from "../../src/dev/validators.ts";
+import { altered, cheatAround, ON_EVM, ON_MARS, STRANGER, submit } from "./forgery.ts";
 import { HOLDER, USDM, type World } from "./world.ts";
-
-/** Hyperlane's Solana programs number their errors. */
-const ON_SOLANA: Reasons = {
-  signers: /custom program error: 0x7$/,
-  tooFew: /Panicked in libraries\/multisig/,
-  destination: /custom program error: 0x4$/,
-  sender: /invalid instruction data$/,
-  replay: /custom program error: 0x5$/,
-};
 
 export function roundTrips(world: World): void {
   const { mars } = world;
@@ -83,42 +69,9 @@ export function roundTrips(world: World): void {
     for (const transfer of [sent, burned]) await world.deliver(transfer);
   });
 
-  it("USDM goes to Solana's runtime and returns, while forgeries and replays fail", async () => {
-    const solana = await deploySolanaToken(mars);
-    const { domain, tree } = solana;
-    const validators = new TestValidators("solana", "");
-    const place = {
-      domain,
-      name: "solana",
-      router: bare(solana.router),
-      address_bytes: 32,
-      tree: bare(tree),
-    };
-    await enact(mars, "Open Solana", [
-      network.call("hyperlane", { set_route: firstTerms(mars, place, validators) }),
-    ]);
-    const home = new MarsEnd(mars.client, await world.state("solana"), mars.relayer);
-
-    const request = { chain: "solana", recipient: solana.holder, amount: "100 USDM" };
-    const { hash } = await world.user.send(await quoteSend(mars.client, network, request));
-    const [dispatch] = (await home.dispatchesIn(prefixed(hash))) ?? [];
-    assert(dispatch);
-    const sent = { ...dispatch, to: solana };
-    await cheatAround(sent, mars.validators, ON_SOLANA, () => submit(sent, mars.validators.keys));
-    assert.equal(solana.balance(), 100n * USDM);
-
-    const balance = await world.balance();
-    const message = await solana.burn(prefixed(localWord(world.user.address)), 40n * USDM);
-    const burned = { message, leaf: { domain, tree, index: 0, id: prefixed(message.id) }, to: home };
-    await cheatAround(burned, validators, ON_MARS, () => submit(burned, validators.keys));
-    assert.equal(await world.balance(), balance + 40n * USDM);
-    assert.equal(solana.supply(), 60n * USDM);
-    assert.equal((await world.state("solana")).escrow, 60n * USDM);
-  });
-
-  it("backing and coverage have not moved, and the contract holds all three escrows", async () => {
+  it("backing and coverage have not moved, and the contract holds both escrows", async () => {
     assert(Number(untouched.coverage) > 0, "the treasury had no prices");
     assert.deepEqual(await treasury(), untouched);
-    assert.equal(await world.balance(network.address("hyperlane")), 180n * USDM);
+    assert.equal(await world.balance(network.address("hyperlane")), 120n * USDM);
   });
 }

@@ -2,12 +2,13 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { quoteSend, remoteRoute } from "mars-sdk/hyperlane";
 import type { Sender } from "mars-sdk/signing";
-import { erc20Abi, type Hex, testActions } from "viem";
+import { erc20Abi, testActions } from "viem";
 import { mnemonicToAccount } from "viem/accounts";
-import { deliver, findTransfers, type Transfer } from "../../src/deliver.ts";
+import { deliver, type End, findTransfers, type Transfer } from "../../src/deliver.ts";
 import { Agents } from "../../src/dev/agents.ts";
 import type { ChainName, LocalEvm } from "../../src/dev/local-evm.ts";
 import { type LocalMars, testSender } from "../../src/dev/local-mars.ts";
+import type { LocalSolana } from "../../src/dev/local-solana.ts";
 import { type LocalRoute, openRoutes } from "../../src/dev/routes.ts";
 import { ANVIL_MNEMONIC } from "../../src/dev/test-keys.ts";
 import { callOf, transact } from "../../src/evm.ts";
@@ -32,8 +33,8 @@ export class World {
     this.agents = new Agents(mars, routes);
   }
 
-  static async open(mars: LocalMars, evms: LocalEvm[]): Promise<World> {
-    return new World(mars, await openRoutes(mars, evms), await testSender(mars.client, "minter"));
+  static async open(mars: LocalMars, evms: LocalEvm[], solana?: LocalSolana): Promise<World> {
+    return new World(mars, await openRoutes(mars, evms, solana), await testSender(mars.client, "minter"));
   }
 
   route(name: ChainName): LocalRoute {
@@ -99,7 +100,10 @@ export class World {
   }
 }
 
-async function transferIn({ home, abroad }: LocalRoute, hash: Hex) {
+export async function transferIn<Hash extends string>(
+  { home, abroad }: { home: End; abroad: End },
+  hash: Hash,
+) {
   const [transfer, ...others] = await findTransfers(hash, home, abroad);
   assert(transfer && others.length === 0);
   return { ...transfer, hash };
