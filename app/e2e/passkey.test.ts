@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
+import { ADDRESS, PHRASE } from "../src/test/passkey";
+import { violations } from "./accessibility";
 import { press, sees, sign, type } from "./act";
 import { BROWSER_ARGUMENTS, browserPath } from "./browser";
 import { WAIT_LIMIT } from "./limits";
@@ -16,13 +18,12 @@ const marsd = (line: string) => stage().chain.marsd(...line.split(" "));
 
 /** Leaves the account's dialog open, and returns its address. */
 async function createWallet(page: Page): Promise<string> {
-  await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
-  await press(page, "Create a wallet");
+  await connect(page, "Create a wallet");
   await press(page, /^Wallet [0-9A-F]{6}/);
   return page.getByRole("dialog").locator(".address").innerText();
 }
 
-test("somebody without a wallet creates one, receives USDM, pays a till, and gets the account back", async () => {
+test("somebody without a wallet creates one, receives USDM, pays a till, loses the passkey, and pays again", async () => {
   const file = await stage().chain.network();
   await stage().chain.writeNetwork({ ...file, mars: { ...file.mars, convert: true } });
   await marsd("tx treasury mint 200USDC --from minter --yes");
@@ -47,7 +48,155 @@ test("a second wallet leaves the first passkey alone, and signs only after a rev
   await recognizes(false);
   await sign(page, "Remove");
   await sees(page, /The passkey request was canceled.* Nothing was sent/);
-  expect(await page.getByText("Back up your wallet").count()).toBe(0);
+  await sees(page, "Back up your wallet");
+});
+
+async function connect(page: Page, way: string): Promise<void> {
+  await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
+  await press(page, way);
+}
+
+async function enterWords(page: Page, words: string): Promise<void> {
+  await type(page, "Your 24 words, in order", words);
+  await press(page, "Continue");
+}
+
+const opens = (page: Page, address: string) =>
+  page
+    .getByRole("banner")
+    .getByText(`…${address.slice(-5)}`)
+    .waitFor({ state: "attached" });
+
+/** Until a reload, the phone creates passkeys but finds none. */
+const hidePasskeys = (page: Page) =>
+  page.evaluate(() => {
+    navigator.credentials.get = () => Promise.reject(new DOMException("", "NotAllowedError"));
+  });
+
+test("the words stay private, and a restored passkey asks for them in each browser", async () => {
+  const { page, uses, clearStorage } = await openPhone(stage(), "/");
+  const traces: string[] = [];
+  page.on("request", (request) => traces.push(request.url(), request.postData() ?? ""));
+  page.on("console", (message) => traces.push(message.text()));
+  await connect(page, "I lost my passkey");
+  await enterWords(page, PHRASE);
+  await sees(page, "This account has never been used");
+  const field = await page
+    .locator("textarea")
+    .evaluate(({ spellcheck, translate, autocomplete }: HTMLTextAreaElement) => ({
+      spellcheck,
+      translate,
+      autocomplete,
+    }));
+  expect(field).toEqual({ spellcheck: false, translate: false, autocomplete: "off" });
+  traces.push(await page.content());
+  await press(page, "Restore this wallet");
+  await opens(page, ADDRESS);
+  traces.push(
+    await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state, location.href])),
+  );
+  expect(traces.join()).not.toMatch(/rhythm|0a0b0c0d0e0f/);
+
+  await press(page, /^Wallet /);
+  await press(page, "Disconnect");
+  await connect(page, "I already have a passkey");
+  await opens(page, ADDRESS);
+
+  await clearStorage();
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("", "QuotaExceededError");
+    };
+  });
+  await connect(page, "I already have a passkey");
+  await sees(page, "needs its 24 words once in each browser");
+  await enterWords(page, `${"abandon ".repeat(23)}art`);
+  await sees(page, "belong to a different account than this passkey");
+  await enterWords(page, PHRASE);
+  await press(page, "Restore this wallet");
+  await opens(page, ADDRESS);
+  await sees(page, /could not save your wallet.* need your 24 words again/);
+  expect(await uses()).toHaveLength(1);
+});
+
+test("a retry continues with its passkey, unless the user starts over", async () => {
+  const { page, uses } = await openPhone(stage(), "/");
+  await hidePasskeys(page);
+  await connect(page, "Create a wallet");
+  await press(page, "Start over with a new passkey");
+  await expect.poll(uses).toEqual([1, 1]);
+  await sees(page, "press the button above to finish");
+  await page.reload();
+  await createWallet(page);
+  expect((await uses()).sort()).toEqual([1, 3]);
+});
+
+test("an account that is unused, unchecked or changed opens only after a warning", async () => {
+  const { page, clearStorage } = await openPhone(stage(), "/");
+  const address = await createWallet(page);
+  await clearStorage();
+  await connect(page, "I already have a passkey");
+  await sees(page, "has never been used");
+  await press(page, "Go back");
+  await page.route(stage().chain.rpc, (route) => route.fulfill({ body: "Down for maintenance" }));
+  await press(page, "I already have a passkey");
+  await sees(page, "cannot tell your account from a different one");
+  await page.unrouteAll({ behavior: "wait" });
+  await press(page, "Open this account anyway");
+  await opens(page, address);
+
+  await press(page, /^Wallet /);
+  await press(page, "Disconnect");
+  await page.evaluate(() => {
+    const first = new Uint8Array(32).fill(7);
+    PublicKeyCredential.prototype.getClientExtensionResults = () => ({ prf: { results: { first } } });
+  });
+  await connect(page, "I already have a passkey");
+  await sees(page, "now opens a different account");
+  await sees(page, address);
+  expect(await violations(page)).toEqual([]);
+});
+
+test("without a backup, Receive needs the passkey; the account's dialog restores a wallet", async () => {
+  const { page, losePasskeys } = await openPhone(stage(), "/");
+  await createWallet(page);
+  await page.reload();
+  await press(page, "Receive");
+  await page.locator(".qr").waitFor();
+  await losePasskeys();
+  await page.reload();
+  await press(page, "Receive");
+  await sees(page, "money sent to this wallet is lost");
+  expect(await page.locator(".qr").count()).toBe(0);
+
+  await press(page, "Close");
+  await press(page, /^Wallet /);
+  await press(page, "I lost my passkey");
+  await enterWords(page, PHRASE);
+  await press(page, "Restore this wallet");
+  await opens(page, ADDRESS);
+});
+
+test("an owner keeps the wallet when no script but the first ones loads", async () => {
+  const { page } = await openPhone(stage(), "/");
+  const address = await createWallet(page);
+  const html = await (await fetch(stage().url)).text();
+  await page.route(
+    ({ pathname }) => pathname.endsWith(".js") && !html.includes(pathname),
+    (route) => route.abort(),
+  );
+  await page.reload();
+  await opens(page, address);
+  await page.close();
+  expect(stage().faults.splice(0)).toContainEqual(expect.stringContaining("ERR_FAILED"));
+});
+
+test("a chat app's browser sends people to their own", async () => {
+  const prepare = async (page: Page) => void (await page.addInitScript("delete window.PublicKeyCredential"));
+  const page = await stage().open(stage().namedUrl, { wallet: null, width: 360, prepare });
+  await press(page, "Connect wallet");
+  await sees(page, "Open this page in your browser");
+  await sees(page, "Copy the link");
 });
 
 test("without PRF, the app says so and offers Keplr", async () => {

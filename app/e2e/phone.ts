@@ -14,6 +14,7 @@ export type Phone = {
   uses(): Promise<number[]>;
   /** Whether the fingerprint sensor accepts the user from now on. */
   recognizes(isUserVerified: boolean): Promise<unknown>;
+  losePasskeys(): Promise<unknown>;
   clearStorage(): Promise<void>;
 };
 
@@ -41,6 +42,7 @@ export async function openPhone(
     uses: async () =>
       (await browser.send("WebAuthn.getCredentials", sensor)).credentials.map(({ signCount }) => signCount),
     recognizes: (isUserVerified) => browser.send("WebAuthn.setUserVerified", { ...sensor, isUserVerified }),
+    losePasskeys: () => browser.send("WebAuthn.clearCredentials", sensor),
     async clearStorage() {
       await page.evaluate(() => sessionStorage.clear());
       await browser.send("Storage.clearDataForOrigin", { origin: stage.namedUrl, storageTypes: "all" });
@@ -55,7 +57,8 @@ async function asTestAccount(page: Page): Promise<void> {
 
 /**
  * Somebody at a till creates a wallet, receives 120 USDM from the account `minter`, pays, loses the browser's storage,
- * and backs the wallet up. If SCREENSHOTS names a folder, every screen is saved there.
+ * and backs the wallet up. Then they lose the passkey too, restore the wallet, and pay again.
+ * If SCREENSHOTS names a folder, every screen is saved there.
  */
 export async function phoneStory(
   stage: Stage<AnyChain>,
@@ -132,7 +135,6 @@ export async function phoneStory(
   await press(till, say("Next customer"));
   await till.getByRole("listitem").getByText("81.00 MXN").scrollIntoViewIfNeeded();
   await inspect(till, "payments");
-  await till.close();
 
   await phone.clearStorage();
   await press(page, say("Connect wallet"));
@@ -145,8 +147,55 @@ export async function phoneStory(
   await press(page, say("Show the 24 words"));
   await sees(page, /^24\. /);
   await inspect(page, "phrase");
-  const words = await page.locator(".phrase li[translate=no]").allInnerTexts();
+  const lines = await page.locator(".phrase li[translate=no]").allInnerTexts();
+  const words = lines.map((line) => line.replace(/^\d+\. /, ""));
   await press(page, say("I have written them down"));
+  await ready(page, say("Finish the backup"));
+  expect(await page.locator(".phrase").count()).toBe(0);
+  const labels = await page.getByRole("dialog").locator("label").allInnerTexts();
+  expect(labels).toHaveLength(2);
+  for (const label of labels) {
+    const place = label.replace(/\D/g, "");
+    await press(page, say("Finish the backup"));
+    await sees(page, say("Word {place} does not match. Check your copy against the words.", { place }));
+    await type(page, label, `${words[Number(place) - 1]?.toUpperCase()} `);
+  }
+  await inspect(page, "two-words");
+  await press(page, say("Finish the backup"));
   await page.getByText(say("Back up your wallet")).first().waitFor({ state: "detached" });
-  return { page, address, phrase: words.map((word) => word.replace(/^\d+\. /, "")).join(" ") };
+
+  await phone.losePasskeys();
+  await phone.clearStorage();
+  await press(page, say("Connect wallet"));
+  await press(page, say("I already have a passkey"));
+  await sees(page, say("If it is lost, your 24 words restore the wallet."));
+  await inspect(page, "no-passkey");
+  await press(page, say("I lost my passkey"));
+  await type(page, say("Your 24 words, in order"), words.with(6, "mistaek").join(" "));
+  await press(page, say("Continue"));
+  await page
+    .locator("[role=alert][translate=no]")
+    .getByText(/7.*mistaek/)
+    .waitFor();
+  await inspect(page, "restore");
+  await type(page, say("Your 24 words, in order"), lines.join("\n"));
+  await press(page, say("Continue"));
+  await sees(page, address);
+  await sees(page, /115\.4\d USDM/);
+  await inspect(page, "restore-review");
+  expect(await phone.uses()).toEqual([]);
+  await press(page, say("Restore this wallet"));
+  await page.getByRole("heading", { name: /115\.4\d/ }).waitFor();
+  await inspect(page, "restored");
+
+  await type(till, say("Price in {currency}", { currency: "MXN" }), "36");
+  await press(till, say("Charge"));
+  await page.goto(await scan(till.locator(".qr")));
+  await press(page, say("Pay {amount}", { amount: "2.00 USDM" }));
+  await press(page, say("Confirm"));
+  for (const each of [page, till])
+    await each.getByRole("heading", { name: `${say("Paid")} 36.00 MXN 2.00 USDM` }).waitFor();
+  expect(await phone.uses()).toEqual([3]);
+  await till.close();
+  return { page, address, phrase: words.join(" ") };
 }

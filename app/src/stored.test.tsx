@@ -175,15 +175,13 @@ test("0.19.0: returns from Ethereum", async () => {
   expect(text).not.toContain("2 USDM arrived");
 });
 
-test("0.19.0: a passkey wallet, which urges a backup above 100 USDM until it has one", async () => {
+test("0.19.0: a passkey wallet, which urges a backup until it has one", async () => {
   const address = "mars16yy67pj7ncthhpmfmyascn2qp2al0g0e60veav";
-  const notice = (balance: string) =>
-    textOf(<BackupNotice address={address} />, { ...scene, answers: { usdm: { balance: { balance } } } });
+  const notice = () => textOf(<BackupNotice address={address} />, scene);
   restore();
-  expect(notice("100000000")).toBe("");
-  expect(notice("100000001")).toContain("Back up your wallet");
+  expect(notice()).toContain("Back up your wallet");
   restore(addedIn19);
-  expect(notice("100000001")).toBe("");
+  expect(notice()).toBe("");
   expect((await passkeyWallet(network).getKey("")).bech32Address).toBe(address);
 });
 

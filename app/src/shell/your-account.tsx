@@ -1,4 +1,5 @@
 import { balance } from "mars-sdk";
+import { lazy, useState } from "react";
 import { Link } from "wouter";
 import { Backup } from "../features/account/backup";
 import { ShowToken } from "../features/account/show-token";
@@ -10,6 +11,8 @@ import { useAccount, useAnswers, useApp } from "../state/hooks";
 import { CopyButton } from "../ui/copy-button";
 import { AssetMark } from "../ui/marks";
 
+const Restore = lazy(() => import("../features/account/restore"));
+
 /** The connected account's balances and address. */
 export default function YourAccount({ close }: { close: () => void }) {
   const { network, link } = useApp();
@@ -18,6 +21,12 @@ export default function YourAccount({ close }: { close: () => void }) {
   const address = account?.address ?? "";
   const balances = useAnswers(network.assets.map((asset) => balance(address, asset)));
   const test = account?.wallet === "Test account";
+  const [restoring, setRestoring] = useState(false);
+  const opened = (): void => {
+    close();
+    void link.connect("Passkey");
+  };
+  if (restoring) return <Restore opened={opened} back={() => setRestoring(false)} />;
 
   return (
     <div className="stack">
@@ -51,7 +60,14 @@ export default function YourAccount({ close }: { close: () => void }) {
           {t("Disconnect")}
         </button>
       </div>
-      {account?.wallet === "Passkey" && <Backup address={address} className="button quiet" />}
+      {account?.wallet === "Passkey" && (
+        <>
+          <Backup address={address} className="button quiet" />
+          <button type="button" className="plain" onClick={() => setRestoring(true)}>
+            {t("I lost my passkey")}
+          </button>
+        </>
+      )}
       {test && <TestAccounts />}
     </div>
   );

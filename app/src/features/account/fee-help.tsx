@@ -1,6 +1,6 @@
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
-import { useAccount, useApp, useTestChain } from "../../state/hooks";
+import { useAccount, useApp } from "../../state/hooks";
 import { AddFundsButton, ReceiveButton } from "./fund-buttons";
 import { TestCoins } from "./test-coins";
 
@@ -8,7 +8,6 @@ import { TestCoins } from "./test-coins";
 export function FeeHelp() {
   const { network } = useApp();
   const account = useAccount();
-  const test = useTestChain();
   return (
     <div className="note warn stack">
       <p>
@@ -19,7 +18,7 @@ export function FeeHelp() {
         })}{" "}
         {t("You need a little on top of what you pay.")}
       </p>
-      {test && account && <TestCoins address={account.address} className="button main" />}
+      {account && <TestCoins address={account.address} className="button main" />}
       <div className="row">
         {account && <ReceiveButton address={account.address} />}
         <AddFundsButton />

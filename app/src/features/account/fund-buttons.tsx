@@ -3,18 +3,23 @@
 import { lazy } from "react";
 import { t } from "../../i18n";
 import { SheetButton } from "../../ui/sheet-button";
+import { PasskeyCheck } from "./passkey-check";
 
 const Funding = lazy(() => import("./funding"));
 const Receive = lazy(() => import("./receive"));
 
 export const AddFundsButton = () => (
   <SheetButton name={t("Add funds")}>
-    <Funding />
+    <PasskeyCheck>
+      <Funding />
+    </PasskeyCheck>
   </SheetButton>
 );
 
 export const ReceiveButton = ({ address }: { address: string }) => (
   <SheetButton name={t("Receive")}>
-    <Receive address={address} />
+    <PasskeyCheck>
+      <Receive address={address} />
+    </PasskeyCheck>
   </SheetButton>
 );

@@ -1,7 +1,7 @@
 import { Link } from "wouter";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
-import { useAccount, useApp, useConnected, useTestChain } from "../../state/hooks";
+import { useAccount, useApp, useConnected } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Connect } from "./connect";
 import { FundingRoutes } from "./funding-routes";
@@ -11,12 +11,11 @@ import { TestCoins } from "./test-coins";
 export default function Funding({ isolated = false }: { isolated?: boolean }) {
   const { home, network } = useApp();
   const address = useAccount()?.address;
-  const test = useTestChain();
   const connected = useConnected() && network.has("usdm") && !isolated;
   if (address === undefined) return <Connect className="button main" />;
   return (
     <div className="stack funding">
-      {test && <TestCoins address={address} className="button main" />}
+      <TestCoins address={address} className="button main" />
       {(connected || home) && <FundingRoutes />}
       {connected && (
         <Link href="/transfer?way=back" className="button quiet">

@@ -1,74 +1,152 @@
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { rich, t } from "../../i18n";
-import { useApp } from "../../state/hooks";
+import { AppContext, useApp } from "../../state/hooks";
 import { useHref } from "../../state/use-href";
+import { CopyButton } from "../../ui/copy-button";
+import { isHandheld } from "../../ui/handheld";
+import { draftOf, dropDraft } from "../../wallet/passkey/draft";
 import { PasskeyError } from "../../wallet/passkey/error";
-import { choosePasskey, hadPasskey } from "../../wallet/passkey/wallet";
-import { askPasskey, createPasskey, obstacle, type Use } from "../../wallet/passkey/webauthn";
+import type { Doubt, Locked } from "../../wallet/passkey/open";
+import { CURRENT, readPasskey } from "../../wallet/passkey/store";
+import { notLoaded } from "../../wallet/passkey/wallet";
+import { askPasskey, beginWallet, obstacle, type Use } from "../../wallet/passkey/webauthn";
+import { Unfinished } from "./unfinished";
 
-/** Creates a passkey wallet, or opens one. `quiet`: the browser has another wallet, which comes first. */
+const Restore = lazy(() => import("./restore"));
+const UnexpectedAccount = lazy(() => import("./unexpected-account"));
+
+/** Creates, opens or restores a passkey wallet. `quiet`: the browser has another wallet, which comes first. */
 export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
   const app = useApp();
-  const { link, network } = app.home ?? app;
+  const home = app.home ?? app;
+  const { link, live, network } = home;
   const [asking, setAsking] = useState(false);
   const [error, setError] = useState<Error>();
+  const [step, setStep] = useState<Doubt | Locked | "lost">();
   const blocked = obstacle();
-  if (blocked) return <Unavailable why={blocked} />;
-  const look = (likely: boolean): string => (likely && !quiet ? "button main" : "button quiet");
-  const open = (first: Promise<Use>): void => {
+  if (blocked) return <Unavailable why={blocked} quiet={quiet} />;
+
+  const opened = (): Promise<void> => link.connect("Passkey");
+  const restore = (): void => setStep("lost");
+  if (step !== undefined) {
+    const exits = { opened, back: () => setStep(undefined) };
+    return (
+      <Suspense
+        fallback={
+          <p className="passkey-step" role="status">
+            {t("Loading")}
+          </p>
+        }
+      >
+        <AppContext value={home}>
+          {step !== "lost" && "passkey" in step ? (
+            <UnexpectedAccount doubt={step} restore={restore} {...exits} />
+          ) : (
+            <Restore locked={step === "lost" ? undefined : step} {...exits} />
+          )}
+        </AppContext>
+      </Suspense>
+    );
+  }
+
+  // The first prompt does not wait for the script, because browsers want it to follow the tap.
+  const open = async (first: Promise<Use>): Promise<void> => {
     setAsking(true);
     setError(undefined);
-    choosePasskey(network, first)
-      .then(() => link.connect("Passkey"), setError)
-      .finally(() => setAsking(false));
+    try {
+      const [use, { openPasskey, usageOf }] = await Promise.all([
+        first,
+        import("../../wallet/passkey/open").catch(notLoaded),
+      ]);
+      const opening = await openPasskey(network.file, use, (address) => usageOf(live, network, address));
+      if (opening.outcome === "open") await opened();
+      else setStep(opening);
+    } catch (error) {
+      setError(error as Error);
+    }
+    setAsking(false);
   };
+  const startOver = (): void => {
+    dropDraft("derived");
+    void open(beginWallet());
+  };
+  const draft = draftOf("derived");
+  const hadWallet = readPasskey(CURRENT) !== undefined;
+  const creates = draft !== undefined || !hadWallet;
+  const look = (likely: boolean): string => (likely && !quiet ? "button main" : "button quiet");
+  const reason = error instanceof PasskeyError ? error.reason : undefined;
   return (
     <>
-      <button
-        type="button"
-        className={look(!hadPasskey())}
-        disabled={asking}
-        onClick={() => open(createPasskey())}
-      >
+      <button type="button" className={look(creates)} disabled={asking} onClick={() => open(beginWallet())}>
         {t("Create a wallet")}
       </button>
-      <p className="dim small">
-        {rich(
-          "It uses a passkey: your fingerprint, face or PIN. You will be asked twice. It works only on the site <b>{host}</b>, so keep just spending money in it.",
-          { host: location.hostname },
-        )}
-      </p>
-      <button
-        type="button"
-        className={look(hadPasskey())}
-        disabled={asking}
-        onClick={() => open(askPasskey())}
-      >
+      {draft && !asking ? (
+        <Unfinished draft={draft} startOver={startOver} />
+      ) : (
+        <p className="dim small">
+          {rich(
+            "It uses a passkey: your fingerprint, face or PIN. You will be asked twice. It works only on the site <b>{host}</b>, so keep just spending money in it.",
+            { host: location.hostname },
+          )}
+        </p>
+      )}
+      <button type="button" className={look(!creates)} disabled={asking} onClick={() => open(askPasskey())}>
         {t("I already have a passkey")}
       </button>
       {error && (
         <p className="note bad" role="alert">
           <b>{t("No wallet was opened.")}</b> {error.message}{" "}
-          {!(error instanceof PasskeyError && error.reason === "unused") && t("You can use Keplr instead.")}
+          {(reason === "unsupported" || reason === "unsteady") && t("You can use Keplr instead.")}
+          {reason === "unused" && !draft && t("If it is lost, your 24 words restore the wallet.")}
         </p>
+      )}
+      <button type="button" className="button quiet" disabled={asking} onClick={restore}>
+        {t("I lost my passkey")}
+      </button>
+      {!quiet && !draft && !hadWallet && (reason === "unsupported" || reason === "unused") && (
+        <LeaveChatApp />
       )}
     </>
   );
 }
 
-function Unavailable({ why }: { why: PasskeyError }) {
+/** The browser inside a chat app either lacks passkeys, or refuses them as if the user had canceled. */
+function LeaveChatApp() {
+  const href = useHref();
+  if (!isHandheld()) return null;
+  return (
+    <>
+      <p className="note">
+        {rich(
+          "<b>Inside a chat app? Open this page in your browser.</b> Use that app's menu, or paste the link into Safari or Chrome.",
+        )}
+      </p>
+      <CopyButton text={href}>{t("Copy the link")}</CopyButton>
+    </>
+  );
+}
+
+function Unavailable({ why, quiet }: { why: PasskeyError; quiet: boolean }) {
   const url = new URL(useHref());
-  if (!["127.0.0.1", "[::1]"].includes(url.hostname)) {
+  if (["127.0.0.1", "[::1]"].includes(url.hostname)) {
+    url.hostname = "localhost";
     return (
       <p className="note">
-        {why.message} {t("You can use Keplr instead.")}
+        {t("A passkey wallet needs a host name.")} <a href={url.href}>{t("Continue on localhost")}</a>
       </p>
     );
   }
-  url.hostname = "localhost";
+  if (why.reason === "unsupported" && !quiet && isHandheld()) {
+    return (
+      <>
+        <p>{why.message}</p>
+        <LeaveChatApp />
+      </>
+    );
+  }
   return (
     <p className="note">
-      {t("A passkey wallet needs a host name.")} <a href={url.href}>{t("Continue on localhost")}</a>
+      {why.message} {t("You can use Keplr instead.")}
     </p>
   );
 }

@@ -1,26 +1,27 @@
-import { bankBalances } from "mars-sdk";
 import { useState } from "react";
 
 import { t } from "../../i18n";
-import { useApp } from "../../state/hooks";
+import { useApp, useTestChain } from "../../state/hooks";
+import { notLoaded } from "../../wallet/passkey/wallet";
 
-/** Coins for an account on a test chain: for fees, and to mint with. */
-const COINS: Record<string, bigint> = { MARS: 100_000_000n, USDC: 10_000_000_000n };
-
-/** Gives coins to an account, which a test chain lets anybody do. */
+/** Gets coins from a local chain's controls or a testnet's faucet. On any other chain, it shows nothing. */
 export function TestCoins({ address, className }: { address: string; className: string }) {
   const { live, network } = useApp();
+  const hasControls = useTestChain();
   const [asked, ask] = useState(false);
   const [result, setResult] = useState<string>();
+  // The network file of a Mars testnet lists a test coin among its fee coins if a faucet gives that coin out.
+  const fees = network.feeCoins.map(({ denom }) => denom);
+  const isMarsTestnet = network.file.network_type === "testnet" && fees.includes("uusdm");
+  const offered = isMarsTestnet ? fees.filter((denom) => /^(?!uusdm$|uxms$)[a-z]+$/.test(denom)) : [];
+  const denom = offered.includes("uusdc") ? "uusdc" : offered[0];
+  if (!hasControls && denom === undefined) return null;
   const give = async () => {
     ask(true);
+    setResult(undefined);
     try {
-      const had = await live.query(bankBalances(address));
-      const given = Object.entries(COINS).map(([symbol, amount]) => {
-        const denom = network.asset(symbol).key.replace("native:", "");
-        return `${(had.get(denom) ?? 0n) + amount}${denom}`;
-      });
-      await live.rpc.call("dev_setBalance", { address, coins: given.join(",") });
+      const { askFaucet, createCoins } = await import("../../chain/faucet").catch(notLoaded);
+      await (denom ? askFaucet(network, address, denom) : createCoins(live, network, address));
       live.refresh();
       setResult(t("The test coins have arrived."));
     } catch (error) {

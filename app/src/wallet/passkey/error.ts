@@ -6,7 +6,15 @@ const PROBLEMS = {
   unused: t("The passkey request was canceled, or this device does not have the passkey."),
   unsteady: t("This passkey gave two different keys, so it cannot keep money safely."),
   "other account": t("The passkey opened a different account from the one shown."),
-  closed: t("Disconnect, and open your passkey wallet again."),
+  sealed: t(
+    "The passkey could not unlock your wallet. Press your wallet's name, and restore it with your 24 words.",
+  ),
+  "other words": t(
+    "These 24 words belong to a different account than this passkey. To open that account, go back and press “I lost my passkey”.",
+  ),
+  unidentified: t(
+    "This device did not say which wallet the passkey belongs to, and the app found no account for it. Try again, or use your 24 words.",
+  ),
 };
 
 /** Why a passkey cannot be used. The message is for its user. */

@@ -1,6 +1,7 @@
 // Gets a secret from a passkey through WebAuthn's PRF extension. No server checks the passkey's own signatures.
 
 import { fromHex, toHex } from "mars-sdk/wire";
+import { type Draft, draftOf, type Kind, saveDraft } from "./draft";
 import { PasskeyError } from "./error";
 
 // Never change these two. An authenticator gives another secret for another input, or without user verification.
@@ -11,11 +12,14 @@ const SECRET_BYTES = 32;
 /** ES256, EdDSA and RS256: every authenticator has one of them. */
 const ALGORITHMS = [-7, -8, -257];
 
-/** One use of a passkey. `tag` tells it from the user's other passkeys, in the app and in the device's list. */
-export type Use = { id: string; tag: string; secret: Uint8Array };
+/** One use of a passkey. `user` is its user handle, in hex, which some authenticators leave out. */
+export type Use = { id: string; user: string | undefined; secret: Uint8Array };
+
+export const tagOf = (user: string): string => user.slice(0, 6).toUpperCase();
+/** What the device's list calls the passkey. */
+export const nameOf = (user: string): string => `Mars ${tagOf(user)}`;
 
 const random = (): Uint8Array<ArrayBuffer> => crypto.getRandomValues(new Uint8Array(32));
-const tagOf = (user: Uint8Array): string => toHex(user.slice(0, 3)).toUpperCase();
 const idOf = ({ rawId }: PublicKeyCredential): string => toHex(new Uint8Array(rawId));
 
 /** What rules passkeys out on this page, as far as the browser tells without a prompt. */
@@ -54,20 +58,33 @@ export async function askPasskey(id?: string): Promise<Use> {
   const secret = secretOf(credential);
   if (secret === undefined) throw new PasskeyError("unsupported");
   const { userHandle } = credential.response as AuthenticatorAssertionResponse;
-  return { id: idOf(credential), tag: tagOf(new Uint8Array(userHandle ?? credential.rawId)), secret };
+  return {
+    id: idOf(credential),
+    user: toHex(new Uint8Array(userHandle ?? new ArrayBuffer(0))) || undefined,
+    secret,
+  };
 }
 
-export async function createPasskey(): Promise<Use> {
-  // A new passkey replaces one with the same user id, or in some password managers one with the same name.
-  const user = random();
-  const tag = tagOf(user);
-  const name = `Mars ${tag}`;
+export const resumePasskey = async ({ id, user }: Draft): Promise<Use & Draft> => ({
+  ...(await askPasskey(id)),
+  user,
+});
+
+/** The first use of the passkey for a new wallet. */
+export function beginWallet(): Promise<Use> {
+  const draft = draftOf("derived");
+  return draft ? resumePasskey(draft) : createPasskey("derived", toHex(random()));
+}
+
+/** `user` must begin randomly: a new passkey replaces one with the same handle, or in some managers the same name. */
+export async function createPasskey(kind: Kind, user: string): Promise<Use & Draft> {
+  const name = nameOf(user);
   const credential = await answerTo(
     navigator.credentials.create({
       publicKey: {
         challenge: random(),
         rp: { name: "Mars" },
-        user: { id: user, name, displayName: name },
+        user: { id: new Uint8Array(fromHex(user)), name, displayName: name },
         pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: "public-key", alg })),
         authenticatorSelection: { residentKey: "required", requireResidentKey: true, userVerification },
         extensions,
@@ -75,7 +92,9 @@ export async function createPasskey(): Promise<Use> {
     }),
   );
   if (credential.getClientExtensionResults().prf?.enabled === false) throw new PasskeyError("unsupported");
-  const id = idOf(credential);
+  const draft = { id: idOf(credential), user };
+  saveDraft(kind, draft);
+  const secret = secretOf(credential);
   // Some authenticators give no secret while they create a passkey.
-  return { id, tag, secret: secretOf(credential) ?? (await askPasskey(id)).secret };
+  return secret ? { ...draft, secret } : resumePasskey(draft);
 }

@@ -1,0 +1,153 @@
+import { useId, useRef, useState } from "react";
+import { chainName } from "../../chain/name";
+import { rich, t } from "../../i18n";
+import { useApp, useLoad } from "../../state/hooks";
+import { markBackedUp } from "../../wallet/passkey/backed-up";
+import { dropDraft } from "../../wallet/passkey/draft";
+import { PasskeyError } from "../../wallet/passkey/error";
+import { isFor } from "../../wallet/passkey/handle";
+import { accountOn } from "../../wallet/passkey/keys";
+import { draftFor, type Locked, restoreWallet, usageOf } from "../../wallet/passkey/open";
+import { nameOf } from "../../wallet/passkey/webauthn";
+import { readPhrase } from "../../wallet/passkey/words";
+import { AccountPreview } from "./account-preview";
+import { PasskeyStep } from "./passkey-step";
+import { SECRET_FIELD } from "./secret-field";
+import { Unfinished } from "./unfinished";
+
+type Props = { locked?: Locked | undefined; opened: () => void; back: () => void };
+type Found = { entropy: Uint8Array; address: string };
+
+/** Takes the 24 words, shows their account, and keeps them under a new passkey, or under the `locked` one. */
+export default function Restore({ locked, opened, back }: Props) {
+  const { network } = useApp();
+  const id = useId();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [flaw, setFlaw] = useState<string>();
+  const [found, setFound] = useState<Found>();
+  const read = async (): Promise<void> => {
+    const entropy = readPhrase(field.current?.value ?? "");
+    if (typeof entropy === "string") return setFlaw(entropy);
+    if (locked && !isFor(locked.credential.user, entropy)) throw new PasskeyError("other words");
+    setFound({ entropy, address: (await accountOn(network.file, entropy)).address });
+  };
+  return (
+    <PasskeyStep title={found ? t("Is this your wallet?") : t("Restore your wallet")}>
+      {/* It stays, so that going back to correct one word does not lose the others. */}
+      <div hidden={found !== undefined}>
+        <div className="stack">
+          {locked && <p role="alert">{whyLocked(locked)}</p>}
+          <p className="note warn">
+            {rich(
+              "<b>Never enter the phrase of another wallet.</b> Enter only the words that this app gave you, and only if you trust {host}. A site that has them can take your money.",
+              { host: location.hostname },
+            )}
+          </p>
+          <div className="input">
+            <label htmlFor={id}>{t("Your 24 words, in order")}</label>
+            <textarea
+              id={id}
+              ref={field}
+              rows={6}
+              aria-invalid={flaw !== undefined}
+              onInput={() => setFlaw(undefined)}
+              {...SECRET_FIELD}
+            />
+          </div>
+          {flaw && (
+            <p className="note bad" role="alert" translate={false}>
+              {flaw}
+            </p>
+          )}
+          <button
+            type="button"
+            className="button main"
+            onClick={() => read().catch((error: Error) => setFlaw(error.message))}
+          >
+            {t("Continue")}
+          </button>
+          <button type="button" className="plain" onClick={back}>
+            {t("Go back")}
+          </button>
+        </div>
+      </div>
+      {found && <Review {...found} locked={locked} opened={opened} back={() => setFound(undefined)} />}
+    </PasskeyStep>
+  );
+}
+
+function whyLocked({ outcome, credential }: Locked): string {
+  const name = nameOf(credential.user);
+  return outcome === "no copy"
+    ? t("The passkey “{name}” belongs to a restored wallet, which needs its 24 words once in each browser.", {
+        name,
+      })
+    : t(
+        "The passkey “{name}” could not unlock this browser's copy of your wallet. Your 24 words will open it again.",
+        { name },
+      );
+}
+
+function Review({ entropy, address, locked, opened, back }: Props & Found) {
+  const { live, network } = useApp();
+  const usage = useLoad(["usage", address], () => usageOf(live, network, address), { every: 10_000 }).value;
+  const [asking, setAsking] = useState(false);
+  const [error, setError] = useState<Error>();
+  const draft = !locked && !asking && draftFor(entropy);
+  const restore = async (): Promise<void> => {
+    setAsking(true);
+    setError(undefined);
+    try {
+      await restoreWallet(network.file, entropy, locked?.credential);
+      markBackedUp(address);
+      opened();
+    } catch (error) {
+      setError(error as Error);
+      setAsking(false);
+    }
+  };
+  const startOver = (): void => {
+    dropDraft("restored");
+    void restore();
+  };
+  return (
+    <>
+      <AccountPreview name={t("Your words open this account:")} address={address} />
+      {usage === "unused" && (
+        <p className="note warn" role="alert">
+          {t(
+            "This account has never been used on {chain}. If you expected money, go back and check each word.",
+            { chain: chainName(network) },
+          )}
+        </p>
+      )}
+      {usage === "unchecked" && (
+        <p className="note warn" role="alert">
+          {t("The node cannot be reached.")}
+        </p>
+      )}
+      <p>
+        {locked
+          ? t("You will be asked for your passkey twice.")
+          : t("A new passkey will protect it. You will be asked twice for your fingerprint, face or PIN.")}
+      </p>
+      <p>
+        {rich(
+          "<b>Keep your 24 words.</b> You will need them again on another device, or if this browser's data is cleared.",
+        )}
+      </p>
+      <button type="button" className="button main" disabled={asking} onClick={restore}>
+        {t("Restore this wallet")}
+      </button>
+      {draft && <Unfinished draft={draft} startOver={startOver} />}
+      {error && (
+        <p className="note bad" role="alert">
+          <b>{t("No wallet was opened.")}</b> {error.message}
+        </p>
+      )}
+      <button type="button" className="plain" disabled={asking} onClick={back}>
+        {t("Go back")}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,21 @@
+// Whether the user has shown, in this browser, that an account's recovery phrase is written down.
+
+import { useStore } from "../../state/hooks";
+import { deviceStore } from "../../state/storage";
+
+const keyOf = (address: string): string => `mars.backed-up.${address}`;
+
+function watch(changed: () => void): () => void {
+  addEventListener("storage", changed);
+  return () => removeEventListener("storage", changed);
+}
+
+export const useBackedUp = (address: string): boolean =>
+  useStore(watch, () => deviceStore.getItem(keyOf(address)) !== null);
+
+export function markBackedUp(address: string): void {
+  const key = keyOf(address);
+  deviceStore.setItem(key, "true");
+  // The browser tells only the other tabs.
+  dispatchEvent(new StorageEvent("storage", { key }));
+}
