@@ -8,7 +8,7 @@ import { staged, type Visitor } from "./stage";
 const stage = staged();
 
 const PAGES = {
-  "/": "Your portfolio is worth",
+  "/": "Your history",
   "/overview": "1 USDM pays $0.9995 now",
   "/mint?way=mint&pay=2000000USDC": "Mint limits",
   "/mint?way=redeem": "Redemption limits",

@@ -117,7 +117,10 @@ export async function phoneStory(
   await page.getByRole("heading", { name: "120.00" }).waitFor();
   await inspect(page, "home");
   // Three taps, and then the passkey.
-  await page.getByRole("link", { name: say("Pay"), exact: true }).click();
+  await page
+    .getByRole("main")
+    .getByRole("link", { name: say("Pay"), exact: true })
+    .click();
   const pay = say("Pay {amount}", { amount: "4.50 USDM" });
   await ready(page, pay);
   await inspect(page, "invoice");

@@ -11,6 +11,7 @@ import {
 } from "@injectivelabs/sdk-ts";
 import { BaseAccount } from "cosmjs-types/cosmos/auth/v1beta1/auth";
 import { QueryBalanceRequest } from "cosmjs-types/cosmos/bank/v1beta1/query";
+import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
 import { Tx } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
 import type { NetworkFile } from "mars-sdk";
@@ -21,7 +22,7 @@ import published from "../../../packages/marsd/assets/accounts?raw";
 import { channel, clientOf, message } from "../../../sdk/test/protobuf";
 import { addressOn } from "../../src/actions/addresses";
 import { voucher } from "../../src/actions/channels";
-import { sees, sign } from "../act";
+import { press, sees, sign, type } from "../act";
 import { WAIT_LIMIT } from "../limits";
 import { answer } from "../orbit";
 import { staged } from "../stage";
@@ -148,6 +149,36 @@ test("a transfer has the bytes that Injective's package signs, and goes to an ad
   });
   const theirs = CosmosTxV1Beta1TxPb.TxRaw.toBinary({ ...txRaw, signatures: [await key.sign(signBytes)] });
   expect(ours).toBe(toBase64(theirs));
+});
+
+test("the first page leads to the balance there, and all of it is sent with a memo", async () => {
+  const sent: string[] = [];
+  const keplr = await openKeplr(mnemonic);
+  const page = await stage().open("/", {
+    wallet: (page) => keplr.install(page).then(() => mockInjective(page, sent)),
+  });
+  await page.getByRole("link", { name: "Connect to Injective" }).click();
+  const here = await stage().chain.addressOf("guardian");
+  await type(page, "To an address on Injective", here);
+  await sees(page, "This is not an address on Injective. To send to it, choose an asset on Mars");
+  await type(page, "To an address on Injective", addressOn("inj", here));
+  await type(page, "Memo (optional, public)", "104729");
+  await press(page, "Max");
+  await sign(page, "Send 250 USDX");
+  const { body, authInfo } = Tx.decode(
+    fromBase64(await vi.waitUntil(() => sent[0], { timeout: WAIT_LIMIT })),
+  );
+  expect(body?.memo).toBe("104729");
+  expect(authInfo?.signerInfos[0]?.publicKey?.typeUrl).toBe(key.toPublicKey().toAny().typeUrl);
+  expect(body?.messages.map(({ value }) => MsgSend.decode(value))).toEqual([
+    {
+      fromAddress: key.toBech32(),
+      toAddress: addressOn("inj", here),
+      amount: [{ denom: DENOM, amount: "250000000" }],
+    },
+  ]);
+  await page.getByRole("link", { name: "Portfolio" }).click();
+  await sees(page, "USDX on Injective250 USDX");
 });
 
 test("a Ledger is refused, with what to do instead", async () => {

@@ -169,6 +169,23 @@ test("keeps USDM on the other chain, and exits from there", async () => {
   expect(await usdc()).toBe(before + 199_900_000n - fee);
 });
 
+/** Sends from the first page's USDC on the other chain to the newcomer, who stands in for an exchange. */
+async function sendToExchange(phone: Page): Promise<void> {
+  const before = await usdc();
+  const exchange = (await keplr.provider.getKey("orbit-local-1")).bech32Address;
+  await phone.goto(stage.namedUrl);
+  await phone.getByRole("link", { name: /^USDC on Orbit Local/ }).click();
+  await type(phone, "To an address on Orbit Local", exchange);
+  await type(phone, "You send", "7");
+  await type(phone, "Memo (optional, public)", "104729");
+  await sign(phone, "Send 7 USDC");
+  await sees(phone, "You sent 7 USDC");
+  await expect.poll(usdc).toBe(before + 7_000_000n);
+  // The list of recipients takes the memo from the signed bytes in that chain's index.
+  await press(phone, "Clear");
+  await sees(phone, "Memo: 104729");
+}
+
 test.each(["en-US", "es-MX", "zh-CN"])(
   "a phone pays a till, and its phrase opens Keplr and marsd: %s",
   async (locale) => {
@@ -187,6 +204,7 @@ test.each(["en-US", "es-MX", "zh-CN"])(
       await phone.goto(`${stage.namedUrl}/mint?pay=20USDC@orbit-local-1&get=USDM`);
       await sign(phone, "Mint 20 USDM");
       await sees(phone, "20 USDM arrived on Mars Local");
+      await sendToExchange(phone);
     }
     await phone.close();
   },

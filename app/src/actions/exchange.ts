@@ -51,6 +51,8 @@ export type Terms = {
   pays: AssetAmount[];
   gets: AssetAmount[];
   facts: Fact[];
+  /** That of the transaction. One of the facts must show it. */
+  memo?: string;
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
   /** For the treasury's own simulation: what the package is to appraise. */
@@ -116,6 +118,8 @@ export type Exchange = {
   capped?: (whole: Input, chain: Querier) => boolean | Promise<boolean>;
   /** Max enters no more than this. */
   most?: bigint;
+  /** Max keeps the fee for this much gas, instead of that for the largest transaction. */
+  gas?: number;
   /** What is received should be worth what is paid. The form warns if it is not. */
   atPar?: boolean;
   /** The slippage tolerance cannot be chosen. */

@@ -5,6 +5,7 @@ import { buyerOf, invoiceName } from "../actions/pay-invoice";
 import { listOf, t, translate } from "../i18n";
 import { formatSignificant, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
+import { isSignedBy } from "./moves";
 import meanings from "./schema/events.json";
 import { capitalize } from "./words";
 
@@ -339,10 +340,16 @@ export function describe(network: Network, events: Event[], you?: string): strin
     const { sender = "", recipient = "" } = event.type === "transfer" ? attributesOf(event) : {};
     return [sender, recipient].some((cw20) => network.knownAsset({ cw20 })?.coin !== undefined);
   };
+  // A stranger's contract can claim any transfer, in anybody's name.
+  const isHearsay = (event: Event) => {
+    const { _contract_address: cw20 = "", from, amount = "" } = attributesOf(event);
+    if (event.type !== "wasm" || network.knownAsset({ cw20 })) return false;
+    return !isSignedBy(events, from) || !/^\d+$/.test(amount);
+  };
   return told.length > 0
     ? told
     : transfers(
-        events.filter((event) => !converts(event)),
+        events.filter((event) => !converts(event) && !isHearsay(event)),
         formatters,
       );
 }

@@ -19,9 +19,11 @@ export class Feed {
   private readonly live: Live;
   private readonly searches: Search[];
   private readonly found = new Map<string, Transaction>();
-  private checkedAt: number | undefined;
+  private readonly after: number;
 
-  constructor(live: Live, queries: string[]) {
+  /** It leaves out the blocks up to `after`. */
+  constructor(live: Live, queries: string[], after = 0) {
+    this.after = after;
     this.live = live;
     this.searches = queries.map((query) => ({
       query,
@@ -33,10 +35,7 @@ export class Feed {
 
   /** The newest `count` transactions without gaps, and whether there may be more. */
   async read(count: number): Promise<{ transactions: Transaction[]; more: boolean }> {
-    const height = this.live.block?.height;
-    if (height !== this.checkedAt)
-      await Promise.all(this.searches.filter(({ pages }) => pages > 0).map((search) => this.newer(search)));
-    this.checkedAt = height;
+    await Promise.all(this.searches.filter(({ pages }) => pages > 0).map((search) => this.newer(search)));
     for (;;) {
       const horizon = Math.max(0, ...this.searches.map(({ oldest }) => oldest));
       const sure = [...this.found.values()]
@@ -52,21 +51,22 @@ export class Feed {
 
   private async older(search: Search): Promise<void> {
     const page = search.pages + 1;
-    const heights = await this.fetch(search.query, page);
+    const heights = await this.fetch(search.query, this.after, page);
     search.pages = page;
-    if (page === 1) search.newest = Math.max(0, ...heights);
+    if (page === 1) search.newest = Math.max(this.after, ...heights);
     search.oldest = heights.length < PAGE ? 0 : Math.min(...heights);
   }
 
   private async newer(search: Search): Promise<void> {
-    const heights = await this.fetch(`${search.query} AND tx.height>${search.newest}`, 1);
+    const heights = await this.fetch(search.query, search.newest, 1);
     search.newest = Math.max(search.newest, ...heights);
     // A full page may leave a gap below it, so the search continues from there.
     if (heights.length === PAGE) Object.assign(search, { pages: 1, oldest: Math.min(...heights) });
   }
 
-  private async fetch(query: string, page: number): Promise<number[]> {
-    const transactions = await searchTransactions(this.live, query, page, PAGE);
+  private async fetch(query: string, after: number, page: number): Promise<number[]> {
+    const bounded = after > 0 ? `${query} AND tx.height>${after}` : query;
+    const transactions = await searchTransactions(this.live, bounded, page, PAGE);
     for (const transaction of transactions) this.found.set(transaction.hash, transaction);
     return transactions.map(({ height }) => Number(height));
   }

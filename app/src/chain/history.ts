@@ -41,9 +41,13 @@ export const loanSearch = (
 ): string =>
   `wasm-${name}.borrower='${borrower}' AND wasm-${name}._contract_address='${network.address("fixed-income")}'`;
 
+export const incomingSearches = (address: string): string[] =>
+  ["wasm.to", "transfer.recipient"].map((key) => `${key}='${address}'`);
+
 /** Find what an account sent, the tokens and coins that it received, its orders, and what happened to its loans. */
 export const accountSearches = (network: Network, address: string): string[] => [
-  ...["message.sender", "wasm.to", "transfer.recipient"].map((key) => `${key}='${address}'`),
+  `message.sender='${address}'`,
+  ...incomingSearches(address),
   ...(network.has("gateway")
     ? [
         `wasm-mars_gateway_order.owner='${address}' AND wasm-mars_gateway_order._contract_address='${network.address("gateway")}'`,

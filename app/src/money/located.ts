@@ -29,6 +29,8 @@ export const labelOf = (asset: Asset): string =>
 export const linkName = (asset: Asset): string =>
   isForeign(asset) ? `${asset.symbol}@${asset.chain.file.chain_id}` : asset.symbol;
 
+export const sendLink = (asset: Asset): string => `/send?pay=${encodeURIComponent(linkName(asset))}`;
+
 /** Whether forms may offer assets on other chains. */
 export const tradesAbroad = (network: Network): boolean =>
   network.has("gateway") && Boolean(network.file.mars.chains?.length);

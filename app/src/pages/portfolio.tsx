@@ -1,7 +1,6 @@
-import { bankBalances, knownPools, type Prices, totalValue } from "mars-sdk";
+import { knownPools, type Prices, totalValue } from "mars-sdk";
 import { lazy, Suspense } from "react";
 import { Link } from "wouter";
-import { formatRounded } from "../actions/preview";
 import { accountSearches } from "../chain/history";
 import { Connect } from "../features/account/connect";
 import { AddFundsButton, ReceiveButton } from "../features/account/fund-buttons";
@@ -11,15 +10,17 @@ import UnseenTokens from "../features/forms/unseen-tokens";
 import { YourLoans } from "../features/loans/your-loans";
 import { Outbox } from "../features/transfers/outbox";
 import { UsdmNotice } from "../features/treasury/usdm-card";
+import { HoldingList } from "../features/wallet/holding-list";
+import { Uncounted, useHasUnlisted } from "../features/wallet/uncounted";
 import { t } from "../i18n";
 import { formatDollars, UNKNOWN } from "../money/amount";
 import { dollarValue } from "../money/dollars";
 import { sellLink, tradesAbroad } from "../money/located";
 import type { Holding } from "../portfolio/holdings";
+import { useAbroad } from "../portfolio/use-balances";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
-import { AssetMark } from "../ui/marks";
 import { Row } from "../ui/row";
 
 const History = lazy(async () => ({ default: (await import("../features/activity/history")).History }));
@@ -40,16 +41,14 @@ export default function Portfolio() {
 
 function Yours({ address }: { address: string }) {
   const { network } = useApp();
-  const coins = useAnswer(bankBalances(address, network)).value ?? [];
-  const hasUnlisted = [...coins].some(
-    ([native]) => native.startsWith("ibc/") && !network.knownAsset({ native }),
-  );
+  const hasUnlisted = useHasUnlisted(address);
+  const abroad = useAbroad();
   const prices = usePrices().value;
-  const sections = usePortfolio(address);
+  const sections = usePortfolio(address, abroad.amounts);
   const all = sections.flatMap(({ holdings }) => holdings.value ?? []);
   const assets = new Map(all.flatMap(({ amounts }) => amounts).map(({ asset }) => [asset.key, asset]));
   const complete = sections.every(({ holdings }) => holdings.value !== undefined);
-  const total = prices && complete ? worth(sections, prices) : undefined;
+  const total = prices && complete ? worth(sections, prices, abroad.complete) : undefined;
   return (
     <>
       <div className="lead">
@@ -90,14 +89,8 @@ function Yours({ address }: { address: string }) {
         <div className="limits">
           {network.has("gateway") && <Outbox />}
           <UnseenTokens />
-          {hasUnlisted && (
-            <p className="note">
-              {t(
-                "This account holds coins from another chain that the app does not list, such as USDC that came by another route. Your wallet can send them back.",
-              )}
-            </p>
-          )}
-          {complete && all.length === 0 && !hasUnlisted && (
+          <Uncounted chains={abroad.chains} hasUnlisted={hasUnlisted} />
+          {complete && abroad.complete && all.length === 0 && !hasUnlisted && (
             <p>
               {t("This account holds nothing yet.")} <Link href="/mint">{t("Get USDM")}</Link>
             </p>
@@ -108,13 +101,7 @@ function Yours({ address }: { address: string }) {
                 <section key={name} className="slip">
                   <h2>{name}</h2>
                   <Answer of={holdings} height="4rem">
-                    {(rows) => (
-                      <ul className="rows">
-                        {rows.map((row) => (
-                          <Line key={row.name + row.amounts[0]?.amount} of={row} prices={prices} />
-                        ))}
-                      </ul>
-                    )}
+                    {(rows) => <HoldingList of={rows} prices={prices} />}
                   </Answer>
                 </section>
               ),
@@ -122,13 +109,13 @@ function Yours({ address }: { address: string }) {
           <UncheckedPools />
           <p className="dim small">
             {t(
-              "Values use the last reported prices, and $1 for USDM. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on other chains are not included.",
+              "Values use the last reported prices, and $1 for USDM. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on chains that are not listed here are not included.",
             )}
           </p>
           <section className="slip">
             <h2>{t("Your history")}</h2>
             <Suspense fallback={null}>
-              <History queries={accountSearches(network, address)} pageSize={5} />
+              <History queries={accountSearches(network, address)} pageSize={5} account={address} />
             </Suspense>
           </section>
         </div>
@@ -153,7 +140,7 @@ function UncheckedPools() {
 }
 
 /** The sum of these sections. It is undefined where it would count a debt without the collateral behind it. */
-function worth(sections: Section[], prices: Prices): string | undefined {
+function worth(sections: Section[], prices: Prices, isAll = true): string | undefined {
   const parts = sections.map(({ holdings: { value = [] } }) => value.flatMap(({ amounts }) => amounts));
   const lopsided = parts.some(
     (part) => part.some(({ amount }) => amount < 0n) && dollarValue(part, prices) === undefined,
@@ -161,7 +148,7 @@ function worth(sections: Section[], prices: Prices): string | undefined {
   const { value, unpriced } = totalValue(prices, parts.flat());
   if (value === undefined || lopsided) return undefined;
   const amount = formatDollars(value);
-  return unpriced.length > 0 ? t("at least {amount}", { amount }) : amount;
+  return unpriced.length > 0 || !isAll ? t("at least {amount}", { amount }) : amount;
 }
 
 /** The parts of the total. */
@@ -185,20 +172,3 @@ function Attention({ holdings }: { holdings: Holding[] }) {
     </p>
   ));
 }
-
-const Line = ({ of: { name, href, amounts }, prices }: { of: Holding; prices: Prices | undefined }) => (
-  <li>
-    <Link href={href} className="row-link">
-      <span className="marks">
-        {amounts.map(({ asset }) => (
-          <AssetMark key={asset.key} symbol={asset.symbol} />
-        ))}
-      </span>
-      <span className="row-text">
-        <b>{name}</b>
-        <span className="dim">{amounts.map(formatRounded).join(" + ")}</span>
-      </span>
-      <b>{formatDollars(prices && dollarValue(amounts, prices))}</b>
-    </Link>
-  </li>
-);

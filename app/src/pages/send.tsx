@@ -1,109 +1,75 @@
-import { balance, mapQuery, send } from "mars-sdk";
-import { useState } from "react";
+import "../ui/look/wallet.css";
+
+import { lazy, Suspense, useState } from "react";
 import { useLocation, useSearchParams } from "wouter";
 import { isAddressOf } from "../actions/addresses";
-import { readPaymentCode } from "../actions/codes";
-import type { Exchange } from "../actions/exchange";
-import { lossWarning } from "../actions/loss";
-import { chainName } from "../chain/name";
-import { ExchangeForm } from "../features/forms/exchange";
+import { type Reading, readPaymentCode } from "../actions/codes";
+import { readAddress } from "../features/forms/form-address";
 import UnseenTokens from "../features/forms/unseen-tokens";
 import { OtherNetwork } from "../features/payments/other-network";
 import { Scanner } from "../features/scan/scanner";
+import { SendForm } from "../features/send/send-form";
 import { t } from "../i18n";
+import { isForeign, labelOf } from "../money/located";
 import { useAccount, useApp, useTitle } from "../state/hooks";
+import { useForeignAssets } from "../state/use-reach";
+import { Missing } from "../ui/missing";
 
-/** Sends an asset to an address on this chain. A link or a scanned code can fill in the form. */
+const SendAbroad = lazy(() => import("../features/send/send-abroad"));
+
+/** Sends an asset to an address on the asset's chain. A link or a scanned code can fill in the form. */
 export default function Send() {
   useTitle(t("Send"));
   const { network } = useApp();
+  const you = useAccount()?.address;
   const [, navigate] = useLocation();
   const [search] = useSearchParams();
   const [scans, setScans] = useState(0);
+  const foreign = useForeignAssets();
   if ((search.get("chain") ?? network.file.chain_id) !== network.file.chain_id) return <OtherNetwork />;
+  const assets = network.assets
+    .toSorted((a, b) => Number(b.symbol === "USDM") - Number(a.symbol === "USDM"))
+    .toSpliced(1, 0, ...(foreign ?? []));
+  const { pay } = readAddress(String(search), assets, []);
+  const loading = <div className="wait page-wait" role="status" aria-label={t("Loading")} />;
+  // The form would offer another asset in its place.
+  if (search.get("pay")?.includes("@") && !isForeign(pay)) {
+    if (foreign === undefined) return loading;
+    return (
+      <Missing title={t("This asset's chain is not available")} href="/send">
+        {t("Send another asset")}
+      </Missing>
+    );
+  }
+  const read = (code: string): Reading =>
+    isForeign(pay) && isAddressOf(code.trim(), pay.chain.file.bech32_prefix)
+      ? { value: `/send?${new URLSearchParams({ ...Object.fromEntries(search), to: code })}` }
+      : readPaymentCode(network, code);
   const open = (path: string): void => {
     navigate(path, { replace: true });
     setScans(scans + 1);
   };
-  return <Form key={scans} linked={search.get("to") ?? ""} open={open} />;
-}
-
-function Form({ linked, open }: { linked: string; open: (path: string) => void }) {
-  const { network } = useApp();
-  const you = useAccount()?.address;
-  const [, setSearch] = useSearchParams();
-  const [typed, setTyped] = useState(linked.trim());
-  const type = (to: string): void => {
-    setTyped(to);
-    // A reload must not bring back the recipient of an earlier link.
-    setSearch((search) => ({ ...Object.fromEntries(search), to }), { replace: true });
-  };
-  const to = chainName(network);
-  const prefix = network.file.bech32_prefix;
-  const recipient = typed.toLowerCase();
-  const problem =
-    !isAddressOf(typed, prefix) || !network.isAddress(recipient)
-      ? t("This is not an address on {to}.", { to })
-      : recipient === you
-        ? t("This is your own address.")
-        : lossWarning(network, recipient);
-  const exchange: Exchange = {
-    verb: t("Send"),
-    payLabel: t("You send"),
-    pays: network.assets.toSorted((a, b) => Number(b.symbol === "USDM") - Number(a.symbol === "USDM")),
-    gets: [],
-    ...(problem !== undefined && { missing: t("Enter an address on {to}", { to }) }),
-    previews: ({ pay: asset, amount }) =>
-      you === undefined || problem !== undefined
-        ? []
-        : [
-            mapQuery(balance(you, asset), () => ({
-              outcome: {
-                pays: [{ asset, amount }],
-                gets: [],
-                facts: [{ name: t("Goes to"), value: recipient }],
-                calls: () => [send(recipient, { asset, amount })],
-              },
-            })),
-          ],
-  };
+  const scanner = <Scanner read={read} found={open} />;
   return (
     <>
       <div className="lead">
         <h1>{t("Send to an address")}</h1>
       </div>
-      <div className="desk">
-        <ExchangeForm
-          exchange={exchange}
-          place="send"
-          above={<Scanner read={(code) => readPaymentCode(network, code)} found={open} />}
-        >
-          <div className="field">
-            <label className="label" htmlFor="recipient">
-              {t("To an address on {to}", { to })}
-            </label>
-            <input
-              id="recipient"
-              className="receiver"
-              autoComplete="off"
-              autoCapitalize="none"
-              spellcheck={false}
-              placeholder={`${prefix}1…`}
-              value={typed}
-              aria-invalid={typed !== "" && problem !== undefined}
-              onChange={(event) => type(event.currentTarget.value.trim())}
-            />
-            <div className="under">{typed !== "" && problem}</div>
-          </div>
-        </ExchangeForm>
+      <div className="desk send">
+        {isForeign(pay) ? (
+          <Suspense key={`${scans} ${pay.chain.file.chain_id}`} fallback={loading}>
+            <SendAbroad asset={pay} assets={assets} scanner={scanner} />
+          </Suspense>
+        ) : (
+          <SendForm key={scans} assets={assets} scanner={scanner} />
+        )}
         <section className="limits">
           <p className="dim">
-            {t(
-              "A transfer cannot be undone. You cannot enter a memo here, so use Keplr for an exchange that asks for one.",
-            )}
+            {t("A transfer cannot be undone.")}{" "}
+            {isForeign(pay) && t("Check that the recipient accepts {asset}.", { asset: labelOf(pay) })}
           </p>
           <UnseenTokens />
-          {you !== undefined && (
+          {you !== undefined && !isForeign(pay) && (
             <section>
               <h2>{t("Your receiving address")}</h2>
               <p className="address">{you}</p>

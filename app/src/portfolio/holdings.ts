@@ -7,6 +7,7 @@ import type { AccountResponse as Vesting } from "mars-sdk/schema/vesting";
 import { share } from "../actions/raise";
 import { t } from "../i18n";
 import { max } from "../money/amount";
+import { labelOf, localOf, sendLink } from "../money/located";
 import { formatDate, formatTime } from "../money/time";
 
 export type Holding = {
@@ -21,6 +22,13 @@ export type Holding = {
 
 export const some = (asset: Asset, amount: bigint | string): AssetAmount[] =>
   BigInt(amount) === 0n ? [] : [{ asset, amount: BigInt(amount) }];
+
+/** A balance on this chain or another. It is valued as the asset here. */
+export const spendable = ({ asset, amount }: AssetAmount): Holding => ({
+  name: labelOf(asset),
+  href: sendLink(asset),
+  amounts: some(localOf(asset), amount),
+});
 
 export function staked(xms: Asset, { stake, owed, unbonding }: StakerResponse, now: number): Holding[] {
   const href = "/stake";

@@ -1,4 +1,4 @@
-import { balance, claimsOf, knownPools, mapQuery } from "mars-sdk";
+import { type AssetAmount, claimsOf, knownPools, mapQuery } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
 import { mapAnswer, together } from "../features/figures/answer";
 import { useLoans, useNotes } from "../features/loans/use-notes";
@@ -6,7 +6,8 @@ import { useLiquidity } from "../features/pools/use-liquidity";
 import { t } from "../i18n";
 import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../state/hooks";
 import { useOwnIds } from "../state/use-own-ids";
-import { borrowed, type Holding, lent, some, staked, vesting } from "./holdings";
+import { borrowed, type Holding, lent, some, spendable, staked, vesting } from "./holdings";
+import { useBalances } from "./use-balances";
 import { useDelegated } from "./use-delegated";
 
 export type Section = { name: string; holdings: Answered<Holding[]> };
@@ -15,21 +16,11 @@ const joined = (answers: Answered<Holding[]>[]) =>
   mapAnswer(together(...answers), (all) => all.flat().filter(({ amounts }) => amounts.length > 0));
 
 /** Everything that belongs to the connected account, in sections that load and fail separately. */
-export function usePortfolio(address: string): Section[] {
+export function usePortfolio(address: string, abroad: AssetAmount[]): Section[] {
   const { network } = useApp();
   const now = useNow();
   const [usdm, xms] = [network.asset("USDM"), network.asset("XMS")];
-  const wallet = useAnswers(
-    network.assets.map((asset) =>
-      mapQuery(balance(address, asset), (amount) => [
-        {
-          name: asset.symbol,
-          href: `/send?pay=${encodeURIComponent(asset.symbol)}`,
-          amounts: some(asset, amount),
-        },
-      ]),
-    ),
-  );
+  const wallet = mapAnswer(useBalances(address), (all) => all.map(spendable));
   const queued = useAnswer(
     mapQuery(claimsOf(network, address), ({ claims }) =>
       claims.map((claim) => ({
@@ -50,7 +41,8 @@ export function usePortfolio(address: string): Section[] {
       : [],
   );
   return [
-    { name: t("In your wallet"), holdings: joined(wallet) },
+    { name: t("In your wallet"), holdings: wallet },
+    { name: t("On other chains"), holdings: { value: abroad.map(spendable) } },
     { name: t("Staking"), holdings: joined([...stakes, useDelegated(address)]) },
     { name: t("Liquidity"), holdings: joined([usePools(address)]) },
     { name: t("Lending and loans"), holdings: joined([useLending(address)]) },

@@ -1,21 +1,25 @@
 import { type ReactNode, useState } from "react";
 
+import { Icon, type IconName } from "./marks";
 import { Sheet } from "./sheet";
 
 /** A button that opens a form in a dialog. */
 export function SheetButton({
   name,
   title = name,
+  icon,
   children,
 }: {
   name: string;
   title?: string;
+  icon?: IconName | undefined;
   children: ReactNode;
 }) {
   const [open, set] = useState(false);
   return (
     <>
       <button type="button" className="button quiet" onClick={() => set(true)}>
+        {icon && <Icon name={icon} />}
         {name}
       </button>
       {open && (

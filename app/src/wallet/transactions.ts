@@ -101,14 +101,20 @@ export class Transactions {
    * Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. It offers
    * no higher gas price than was `shown`, until the user raises the fee.
    */
-  async send(place: string, address: string, calls: Calls, shown?: GasPrice[]): Promise<void> {
+  async send(place: string, address: string, calls: Calls, shown?: GasPrice[], memo = ""): Promise<void> {
     if (busy(this.progress(place))) return;
     this.set(place, { stage: [...this.places.values()].some(busy) ? "queued" : "checking" });
     this.turn = this.turn
       .then(() => import("./sign"))
       .then(
         (library) =>
-          this.settle(library, place, this.sign(library, place, address, calls, shown), undefined, calls),
+          this.settle(
+            library,
+            place,
+            this.sign(library, place, address, calls, memo, shown),
+            undefined,
+            calls,
+          ),
         () => this.set(place, { stage: "failed", why: { kind: "unreachable" } }),
       );
     await this.turn;
@@ -119,6 +125,7 @@ export class Transactions {
     place: string,
     address: string,
     calls: Calls,
+    memo: string,
     maxGasPrices?: GasPrice[],
   ): Promise<Included> {
     this.set(place, { stage: "checking" });
@@ -132,6 +139,7 @@ export class Transactions {
       onPlanned: ({ fee }) => this.set(place, { stage: "signing", fee }),
       onUnclear: (pending) => this.set(place, { ...waiting(pending), unclear: true }),
       maxGasPrices,
+      memo,
       ...this.bidding(place),
     });
   }

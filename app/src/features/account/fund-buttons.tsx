@@ -16,8 +16,8 @@ export const AddFundsButton = () => (
   </SheetButton>
 );
 
-export const ReceiveButton = ({ address }: { address: string }) => (
-  <SheetButton name={t("Receive")}>
+export const ReceiveButton = ({ address, icon }: { address: string; icon?: "receive" }) => (
+  <SheetButton name={t("Receive")} icon={icon}>
     <PasskeyCheck>
       <Receive address={address} />
     </PasskeyCheck>

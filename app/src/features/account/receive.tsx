@@ -1,59 +1,105 @@
+import "../../ui/look/wallet.css";
+
 import { useId, useState } from "react";
 import { requestLink } from "../../actions/codes";
 import { invoiceAmount } from "../../actions/pay-invoice";
+import { formatAmount } from "../../actions/preview";
+import { netOf } from "../../chain/moves";
 import { chainName } from "../../chain/name";
-import { t } from "../../i18n";
+import { listOf, t } from "../../i18n";
 import { parseTyped } from "../../money/typed";
 import { useApp } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
+import { useArrivals } from "./use-arrivals";
+
+const inUsdm = (units: bigint): string => invoiceAmount({ usdm: String(units) });
 
 /** The account's code: its bare address, which any wallet can scan, or else a link that asks for an amount. */
 export default function Receive({ address }: { address: string }) {
-  const { network } = useApp();
+  const { home } = useApp();
   const id = useId();
   const [typed, type] = useState("");
-  const chain = chainName(network);
   const amount = typed.trim() === "" ? 0n : parseTyped(typed, 6);
   return (
     <div className="stack receive">
-      <div className="input">
-        <label htmlFor={id}>{t("Amount in USDM (optional)")}</label>
-        <input
-          id={id}
-          inputMode="decimal"
-          autoComplete="off"
-          maxLength={30}
-          value={typed}
-          onChange={(event) => type(event.currentTarget.value)}
-        />
-      </div>
+      {!home && (
+        <div className="input">
+          <label htmlFor={id}>{t("Amount in USDM (optional)")}</label>
+          <input
+            id={id}
+            inputMode="decimal"
+            autoComplete="off"
+            maxLength={30}
+            value={typed}
+            onChange={(event) => type(event.currentTarget.value)}
+          />
+        </div>
+      )}
       {typeof amount === "string" ? (
         <p className="note bad">{amount}</p>
-      ) : amount > 0n ? (
-        <Request key={amount} address={address} amount={amount} />
       ) : (
-        <>
-          <Qr text={address} name={t("Your address on {chain}", { chain })} />
-          <CopyButton text={address}>{t("Copy address")}</CopyButton>
-        </>
+        <Request key={`${address} ${amount}`} address={address} amount={amount} again={() => type("")} />
       )}
-      <p className="address">{address}</p>
-      <p className="dim small">
-        {t("This address receives assets on {chain}. For funds on another chain, use Add funds.", { chain })}
-      </p>
     </div>
   );
 }
 
-function Request({ address, amount }: { address: string; amount: bigint }) {
-  const link = requestLink(location.origin, useApp().network, address, amount);
-  const name = t("Request for {amount}", { amount: invoiceAmount({ usdm: String(amount) }) });
+/** An `amount` of 0 asks for nothing in particular. */
+function Request({ address, amount, again }: { address: string; amount: bigint; again: () => void }) {
+  const { network } = useApp();
+  const chain = chainName(network);
+  const { value: moves = [], error } = useArrivals(address);
+  const arrived = netOf(moves, address).filter((each) => each.amount > 0n);
+  const wanted = arrived.find(({ asset }) => amount > 0n && asset.key === network.asset("USDM").key);
+  const others = listOf(arrived.filter((each) => each !== wanted).map(formatAmount));
+  const missing = amount - (wanted?.amount ?? 0n);
+  if (wanted && missing <= 0n) {
+    return (
+      <>
+        <p className="arrived" role="status">
+          <strong>{t("Paid")}</strong> {t("You received {amount}.", { amount: inUsdm(wanted.amount) })}
+        </p>
+        <button type="button" className="button quiet" onClick={again}>
+          {t("New request")}
+        </button>
+      </>
+    );
+  }
+  const code = amount > 0n ? requestLink(location.origin, network, address, missing) : address;
+  const name =
+    amount > 0n
+      ? t("Request for {amount}", { amount: inUsdm(missing) })
+      : t("Your address on {chain}", { chain });
   return (
     <>
-      <Qr text={link} name={name} />
-      <b>{name}</b>
-      <CopyButton text={link}>{t("Copy the link")}</CopyButton>
+      {wanted && (
+        <p className="note warn" role="status">
+          {t("Only {got} of {amount} so far. The code now asks for the rest.", {
+            got: inUsdm(wanted.amount),
+            amount: inUsdm(amount),
+          })}
+        </p>
+      )}
+      {others && (
+        <p className={amount > 0n ? "note warn" : "note good"} role="status">
+          {amount > 0n ? (
+            t("You got {amount}, but this request is for USDM.", { amount: others })
+          ) : (
+            <b>{t("You received {amount}.", { amount: others })}</b>
+          )}
+        </p>
+      )}
+      {error !== undefined && (
+        <p className="note warn">{t("The app cannot watch for payments now. Check your balance.")}</p>
+      )}
+      <Qr text={code} name={name} />
+      {amount > 0n && <b>{name}</b>}
+      <CopyButton text={code}>{amount > 0n ? t("Copy the link") : t("Copy address")}</CopyButton>
+      <p className="address">{address}</p>
+      <p className="dim small">
+        {t("This address receives assets on {chain}. For funds on another chain, use Add funds.", { chain })}
+      </p>
     </>
   );
 }

@@ -1,33 +1,45 @@
-import { attributesOf, type Event, type Transaction, usedItsSequence } from "mars-sdk";
-import { useState } from "react";
-import { Link } from "wouter";
-import { describe } from "../../chain/describe";
+import { attributesOf, type Transaction } from "mars-sdk";
+import { type ReactNode, useState } from "react";
 import { Feed } from "../../chain/feed";
 import { keptBlocks } from "../../chain/past";
 import { t } from "../../i18n";
 import { formatTime } from "../../money/time";
-import { useAccount, useApp, useLoad, useNow } from "../../state/hooks";
+import { useApp, useLoad, useNow } from "../../state/hooks";
 import { Answer } from "../figures/answer";
-import { BlockTime } from "../figures/block-time";
+import { Entry } from "./entry";
+import { useAccountLoad } from "./use-account-load";
 
 /** How often to look for new transactions, milliseconds. */
 const EVERY = 15_000;
-/** Borrowing, for example, takes two sentences. */
-const SENTENCES = 2;
+const ACCOUNT_EVERY = 60_000;
 
 /** The node's index cannot combine several events, so the contract is looked for here. */
 const involves = (contract: string | undefined, { tx_result }: Transaction) =>
   contract === undefined ||
   tx_result.events.some((event) => attributesOf(event)._contract_address === contract);
 
-type Props = { queries: string[]; pageSize: number; contract?: string | undefined };
+type Props = {
+  queries: string[];
+  pageSize: number;
+  contract?: string | undefined;
+  /** The list is that of this account, so it follows its balances, and otherwise rarely looks. */
+  account?: string;
+  entry?: (transaction: Transaction) => ReactNode;
+};
+
+const inSentences = (each: Transaction) => <Entry key={each.hash} of={each} />;
 
 /** The transactions that match any of the queries, newest first. Give it a new `key` when they change. */
-export function History({ queries, pageSize, contract }: Props) {
+export function History({ queries, pageSize, contract, account, entry = inSentences }: Props) {
   const { live } = useApp();
   const [feed] = useState(() => new Feed(live, queries));
   const [{ count, before }, set] = useState<{ count: number; before?: Transaction[] }>({ count: pageSize });
-  const answer = useLoad(["feed", queries, count], () => feed.read(count), { every: EVERY });
+  const answer = useAccountLoad(
+    account,
+    ["feed", queries, count],
+    () => feed.read(count),
+    account ? ACCOUNT_EVERY : EVERY,
+  );
   return (
     <>
       <Answer
@@ -38,13 +50,7 @@ export function History({ queries, pageSize, contract }: Props) {
       >
         {({ transactions, more }) => (
           <>
-            <ul className="feed">
-              {transactions
-                .filter((each) => involves(contract, each))
-                .map((each) => (
-                  <Entry key={each.hash} of={each} />
-                ))}
-            </ul>
+            <ul className="feed">{transactions.filter((each) => involves(contract, each)).map(entry)}</ul>
             {more && (
               <button
                 type="button"
@@ -73,27 +79,5 @@ function Pruned() {
         time: formatTime(earliest.time, now),
       })}
     </p>
-  );
-}
-
-function Entry({ of: { hash, height, tx_result } }: { of: Transaction }) {
-  const you = useAccount()?.address;
-  // One transaction of a keeper can concern many accounts, so the reader's part comes first.
-  const isYours = ({ attributes }: Event) => Number(attributes.some(({ value }) => value === you));
-  const events = tx_result.events.toSorted((a, b) => isYours(b) - isYours(a));
-  const told = describe(useApp().network, events, you);
-  const others = told.length - SENTENCES;
-  return (
-    <li>
-      <Link href={`/tx/${hash}`}>
-        {tx_result.code && usedItsSequence(tx_result)
-          ? t("Failed transaction")
-          : told.slice(0, SENTENCES).join(" · ") || t("Transaction")}
-      </Link>
-      {others > 0 && <span className="dim">{t("and {count} more", { count: others })}</span>}
-      <span className="dim">
-        <BlockTime height={Number(height)} />
-      </span>
-    </li>
   );
 }

@@ -32,6 +32,9 @@ export function AssetPicker({ label, assets, asset, choose, routes }: Props) {
       </span>
     </>
   );
+  const chain = chainOf(asset)?.name;
+  // For voice control, in the words on screen.
+  const spoken = chain ? `${asset.symbol} ${t("on {chain}", { chain })}` : asset.symbol;
   if (assets.length === 1) return <span className="pick">{name}</span>;
   return (
     <>
@@ -39,7 +42,7 @@ export function AssetPicker({ label, assets, asset, choose, routes }: Props) {
         type="button"
         className="pick"
         aria-haspopup="dialog"
-        aria-label={`${t("{label}: asset", { label })}, ${labelOf(asset)}`}
+        aria-label={`${t("{label}: asset", { label })}, ${spoken}`}
         onClick={() => set(true)}
       >
         {name}

@@ -99,7 +99,7 @@ export function ExchangeForm({
   };
   const checked = exchange.atPar ? valued && outcome : outcome;
   const possible = problem === undefined && exchange.missing === undefined ? checked : undefined;
-  const rehearsal = useRehearsal(gate || busy(step) ? undefined : possible?.calls);
+  const rehearsal = useRehearsal(gate || busy(step) ? undefined : possible?.calls, { memo: possible?.memo });
   const slips = !exchange.fixedTolerance && !outcome?.exact;
   const closed =
     Boolean(gate) ||
@@ -112,11 +112,11 @@ export function ExchangeForm({
     event.preventDefault();
     if (!closed) setReviewer(account?.address);
   };
-  const send = async (sender: string, calls: Calls, prices?: GasPrice[]) => {
-    await transactions.send(place, sender, calls, prices);
+  const send = async (sender: string, calls: Calls, prices?: GasPrice[], memo?: string) => {
+    await transactions.send(place, sender, calls, prices, memo);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const reserve = useFeeReserve(exchange.available ? undefined : pay);
+  const reserve = useFeeReserve(exchange.available ? undefined : pay, exchange.gas);
   const maximum =
     had !== undefined &&
     reserve !== undefined &&
@@ -283,7 +283,7 @@ export function ExchangeForm({
             }
           }
           consented={agreed}
-          confirm={(calls, prices) => void send(account.address, calls, prices)}
+          confirm={(...signed) => void send(account.address, ...signed)}
           close={() => setReviewer(undefined)}
         />
       )}

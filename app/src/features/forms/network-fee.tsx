@@ -1,5 +1,5 @@
 import type { AssetAmount, GasPrice } from "mars-sdk";
-import { type Asset, balance, bankBalances, type Calls, feeReserve, gasPrices } from "mars-sdk";
+import { type Asset, balance, bankBalances, type Calls, feeFor, feeReserve, gasPrices } from "mars-sdk";
 import { useEffect, useRef, useState } from "react";
 import type { Terms } from "../../actions/exchange";
 import { amountOf, formatAmount } from "../../actions/preview";
@@ -22,13 +22,16 @@ const FEES_LEFT = 3n;
 export type Rehearsal = { pending: boolean; fee?: AssetAmount; prices?: GasPrice[]; failure?: Failure };
 
 /** Simulates these messages for the connected account, and again after `every` milliseconds. */
-export function useRehearsal(calls: Calls | undefined, every = CURRENT): Rehearsal {
+export function useRehearsal(
+  calls: Calls | undefined,
+  { every = CURRENT, memo }: { every?: number; memo?: string | undefined } = {},
+): Rehearsal {
   // Everything that signs comes by here.
   useClosePace();
   const { network, live } = useApp();
   const address = useAccount()?.address;
   const unfunded = useUnfunded();
-  const key = JSON.stringify(typeof calls === "function" ? calls(0) : calls);
+  const key = JSON.stringify([typeof calls === "function" ? calls(0) : calls, memo]);
   const [settled, settle] = useState(key);
   useEffect(() => {
     const timer = setTimeout(() => settle(key), SETTLED);
@@ -37,7 +40,7 @@ export function useRehearsal(calls: Calls | undefined, every = CURRENT): Rehears
   const simulate = async (): Promise<Rehearsal> => {
     const { plan, calledContract, failure, willRecur } = await import("../../wallet/sign");
     try {
-      const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? []);
+      const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? [], { memo });
       return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
     } catch (error) {
       const why = failure(error, calledContract(network, calls ?? []));
@@ -85,7 +88,7 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
 }
 
 /** What the account must keep of an asset to pay the fee; undefined until that is known. */
-export function useFeeReserve(asset: Asset | undefined): bigint | undefined {
+export function useFeeReserve(asset: Asset | undefined, gas?: number): bigint | undefined {
   const { network, live } = useApp();
   const account = useAccount();
   const denom = network.feeCoins.find(
@@ -96,5 +99,7 @@ export function useFeeReserve(asset: Asset | undefined): bigint | undefined {
   const prices = useLoad(["gas prices"], asked ? () => gasPrices(live, network) : undefined, {
     every: CURRENT,
   }).value;
-  return denom === undefined ? 0n : coins && prices && feeReserve(prices, coins, denom);
+  const reserve = denom === undefined ? 0n : coins && prices && feeReserve(prices, coins, denom);
+  const price = prices?.find((each) => each.denom === denom);
+  return reserve && gas && price ? feeFor(gas, price) : reserve;
 }

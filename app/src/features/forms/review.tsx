@@ -22,7 +22,7 @@ type Props = {
   current: Signable | undefined;
   /** Whether the warning of `current` was accepted in the form. */
   consented: boolean;
-  confirm: (calls: Calls, prices?: GasPrice[]) => void;
+  confirm: (calls: Calls, prices?: GasPrice[], memo?: string) => void;
   close: () => void;
 };
 
@@ -31,7 +31,7 @@ export function Review({ action, current, consented, confirm, close }: Props) {
   const [shown, show] = useState(current);
   const [title] = useState(action);
   const [agreed, agree] = useConsent(shown?.warning, consented);
-  const rehearsal = useRehearsal(shown?.calls, FEE_REFRESH);
+  const rehearsal = useRehearsal(shown?.calls, { every: FEE_REFRESH, memo: shown?.memo });
   if (shown === undefined) return null;
   const messages = ({ calls }: Signable) => JSON.stringify(typeof calls === "function" ? calls(0) : calls);
   const changed =
@@ -90,7 +90,7 @@ export function Review({ action, current, consented, confirm, close }: Props) {
             // The second half of a double click on the form's button can land here.
             if (clicks > 1) return;
             close();
-            confirm(shown.calls, rehearsal.prices);
+            confirm(shown.calls, rehearsal.prices, shown.memo);
           }}
         >
           {t("Confirm")}

@@ -18,6 +18,7 @@ import { Checkout } from "./checkout";
 import { ForeignStatus } from "./foreign-status";
 import { DetailList, useDetails } from "./invoice-details";
 import { PriceTag } from "./price-tag";
+import { useStorePurchase } from "./purchases";
 import { ShopName, ShopWarnings } from "./shop";
 import { usePaymentProgress } from "./use-payment";
 import { useSettlement } from "./use-settlement";
@@ -44,6 +45,11 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
     return () => setTransfers((count) => count - 1);
   }, []);
   const inFlight = busy(step) || step?.stage === "done" || transfers > 0;
+  const you = useAccount()?.address;
+  const settled = invoice.value?.paid && invoice.value.payment;
+  // Already in flight, because the buyer may leave before the block.
+  const isYours = inFlight || (settled && buyerOf(network, settled) === you);
+  useStorePurchase(isYours && verified.value ? you : undefined, signed.invoice, verified.value?.price);
   const name = invoiceName(id);
   return (
     <Answer

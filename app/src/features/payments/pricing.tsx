@@ -3,13 +3,13 @@
 import { currencyCodes, isCurrentRate, parseRate, type Rate, sourceHost } from "mars-sdk";
 import { attempt, formatRate } from "../../actions/invoice-details";
 import { t } from "../../i18n";
-import { language } from "../../i18n/language";
 import { formatPrice, parseDecimal } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { useApp, useLoad } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
-import { CREDITS, hourlyRate } from "./rate-source";
+import { CurrencyOptions, RateCredit } from "./currencies";
+import { hourlyRate, RETRY_MS } from "./rate-source";
 
 /** `time` is when the rate was typed or confirmed, by the device's clock. `source` is a URL, or empty. */
 type Settings = { currency: string; typed: string; time: number; source: string };
@@ -23,7 +23,6 @@ type Pricing = {
   problem?: string | undefined;
 };
 
-const RETRY_MS = 600_000;
 const clock = () => Math.floor(Date.now() / 1000);
 
 /** Euros and pounds are usually quoted this way around, so it exposes a rate that was typed upside down. */
@@ -54,7 +53,6 @@ export function usePricing(merchant: number): Pricing {
 
 export function PricingFields(pricing: Pricing) {
   const { settings, store } = pricing;
-  const names = new Intl.DisplayNames(language, { type: "currency" });
   return (
     <div className="input">
       <label htmlFor="currency">{t("Currency")}</label>
@@ -66,11 +64,7 @@ export function PricingFields(pricing: Pricing) {
         }
       >
         <option value="">USDM</option>
-        {currencyCodes().map((code) => (
-          <option key={code} value={code}>
-            {code} · {names.of(code)}
-          </option>
-        ))}
+        <CurrencyOptions />
       </select>
       {settings && <RateFields {...pricing} settings={settings} />}
     </div>
@@ -81,7 +75,6 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
   const { currency, typed, source } = settings;
   const listed = useApp().network.file.mars.rate_sources ?? [];
   const sources = [...new Set([...listed, source])].filter(Boolean);
-  const credit = CREDITS.get(rate?.source ?? "");
   return (
     <>
       {sources.length > 0 && (
@@ -124,11 +117,7 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
               time: formatTime(rate.time ?? 0, clock()),
             })
           : t("There is no rate for {currency} yet.", { currency })}{" "}
-        {credit && (
-          <a href={credit.href} target="_blank" rel="noreferrer" lang="en">
-            {credit.text}
-          </a>
-        )}
+        <RateCredit of={rate} />
       </p>
       {rate && !isCurrentRate(rate) && (
         <p className="note bad" role="alert">

@@ -3,6 +3,8 @@
 import { fetchRates, isCurrentRate, type Rate } from "mars-sdk";
 
 const REFRESH_MS = 3_600_000;
+/** How often a page asks for its rate, which also retries a source that failed. */
+export const RETRY_MS = 600_000;
 
 /** The link that a service requires beside its rates, by its host. */
 export const CREDITS = new Map([

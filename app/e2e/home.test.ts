@@ -1,0 +1,153 @@
+// A phone's first page, Receive and the recipients of Send. If SCREENSHOTS names a folder, the screens are saved there.
+
+import type { Page } from "playwright-core";
+import { beforeEach, expect, test } from "vitest";
+import { press, sees, sign, type } from "./act";
+import { scan } from "./camera";
+import { speaker } from "./languages";
+import { inspectScreen, LOCALES } from "./screen";
+import { staged } from "./stage";
+
+const stage = staged();
+const marsd = async (line: string) => (await stage().chain.marsd(...line.split(" "))).trim();
+const give = (address: string, amount: string) =>
+  marsd(`tx bank send ${address} ${amount} --from minter --yes`);
+const source = () => `${stage().url}/rates.json`;
+
+beforeEach(async () => {
+  const file = await stage().chain.network();
+  await stage().chain.writeNetwork({
+    ...file,
+    mars: { ...file.mars, convert: true, rate_sources: [source()] },
+  });
+  await marsd("tx treasury mint 500USDC --from minter --yes");
+});
+
+/** Opens an empty wallet with its dialog Receive. */
+async function openReceive(locale = "en-US"): Promise<{ page: Page; address: string }> {
+  const page = await stage().open("/", { wallet: { account: "newcomer" }, width: 360, locale });
+  await page.getByRole("heading", { name: "0.00" }).waitFor();
+  await watching(page, () => press(page, speaker(locale)("Receive")));
+  return { page, address: await page.getByRole("dialog").locator(".address").innerText() };
+}
+
+/** Shows a request, and waits until it looks for payments. */
+const watching = (page: Page, show: () => Promise<void>) =>
+  Promise.all([
+    page.waitForRequest((sent) => /wasm\.to='\w+' AND tx\.height/.test(sent.postData() ?? "")),
+    show(),
+  ]);
+
+const publishRate = (page: Page, daysOld: number) =>
+  page.route(source(), (route) =>
+    route.fulfill({
+      json: { base: "USD", timestamp: Math.floor(Date.now() / 1000) - daysOld * 86_400, rates: { MXN: 18 } },
+    }),
+  );
+
+test.each(LOCALES)("a wallet receives, pays a shop, and sends to a friend again: %s", async (locale) => {
+  const say = speaker(locale);
+  const { page, address } = await openReceive(locale);
+  const inspect = (name: string) => inspectScreen(page, `${locale}-${name}`);
+  await watching(page, () => type(page, say("Amount in USDM (optional)"), "95"));
+  await give(address, "90USDM");
+  await sees(page, say("Request for {amount}", { amount: "5.00 USDM" }));
+  await inspect("part");
+  await give(address, "5USDM");
+  await sees(page, say("You received {amount}.", { amount: "95.00 USDM" }));
+  expect(await page.locator(".qr").count()).toBe(0);
+  await inspect("received");
+  await press(page, say("Close"));
+  await sees(page, "+5.00 USDM");
+  expect((await page.locator("main").innerText()).match(/95/g)).toHaveLength(1);
+
+  const till = `till-${locale.slice(0, 2)}`;
+  await marsd(`keys add ${till}`);
+  await marsd(`tx payments open Café --till ${till} --from staker --yes`);
+  const invoice = await marsd(`invoice 81MXN --rate 18 --merchant 1 --id coffee --till ${till} --quiet`);
+  await page
+    .getByRole("navigation")
+    .getByRole("link", { name: say("Pay") })
+    .click();
+  await type(page, say("Payment link"), invoice);
+  await inspect("pay");
+  await press(page, say("Open"));
+  await press(page, say("Pay {amount}", { amount: "4.50 USDM" }));
+  await press(page, say("Confirm"));
+  await page.getByRole("link", { name: say("Close") }).click();
+
+  const friend = await stage().chain.addressOf("guardian");
+  await page.getByRole("link", { name: say("Send"), exact: true }).click();
+  await type(page, say("You send"), "10");
+  await page.locator("#recipient").fill(friend);
+  await page.getByRole("button", { name: "10 USDM" }).click();
+  await press(page, say("Confirm"));
+  await type(page, say("Name (only on this device)"), "Ana");
+  await inspect("sent");
+  await page.goto(`${stage().url}/send`);
+  await sees(page, "Ana");
+  // Neither the payer nor the shop.
+  expect(await page.locator(".recipients li").count()).toBe(1);
+  await inspect("send");
+  await press(page, /^Ana/);
+  expect(await page.locator("#recipient").inputValue()).toBe(friend);
+
+  await publishRate(page, 0);
+  await page.goto(stage().url);
+  await press(page, say("Show in my currency"));
+  await page.getByLabel(say("Currency"), { exact: true }).selectOption("MXN");
+  await press(page, say("Close"));
+  await sees(page, /^≈ 1,448\.\d\d MXN$/);
+  await sees(page, /Ana.*−10\.00 USDM/);
+  await sees(page, /Café.* ?1.*−4\.50 USDM81\.00 MXN/);
+  await inspect("home");
+});
+
+test("an earlier payment, dust, another asset and the account's own mint pay no request", async () => {
+  const { page, address } = await openReceive();
+  await give(address, "20USDM");
+  await sees(page, "You received 20 USDM.");
+  await watching(page, () => type(page, "Amount in USDM (optional)", "20"));
+  await give(address, "20USDC");
+  await sees(page, "You got 20 USDC, but this request is for USDM.");
+  const mint = await stage().open("/mint?pay=20USDC", { wallet: { account: "newcomer" } });
+  await sign(mint, "Mint 20 USDM");
+  await sees(mint, "You minted");
+  await give(address, "0.000001USDM");
+  await sees(page, "Only 0.000001 USDM of 20.00 USDM so far.");
+  expect(await scan(page.locator(".qr"))).toContain("pay=19.999999USDM");
+});
+
+test("recipients come from the chain, and their names belong to one account", async () => {
+  const friend = await stage().chain.addressOf("guardian");
+  await give(friend, "1USDM");
+  await marsd(`tx bank send ${friend} 1USDC --from trader --yes`);
+  const page = await stage().open(`/send?to=${friend}`);
+  await type(page, "Name (only on this device)", "<b>Ana");
+  await press(page, "Clear");
+  await sees(page, "<b>Ana");
+  await page.evaluate(
+    'window.script = { account: "trader" }; dispatchEvent(new Event("keplr_keystorechange"))',
+  );
+  await page.getByRole("button", { name: /^trader/ }).waitFor();
+  await sees(page, friend.slice(-8));
+  expect(await page.locator(".recipients").innerText()).not.toContain("Ana");
+});
+
+test("no source is asked before a currency is chosen, and a missing or old rate gives no figure", async () => {
+  const asked: string[] = [];
+  const prepare = async (page: Page) => void page.on("request", (request) => asked.push(request.url()));
+  const page = await stage().open("/", { width: 360, prepare });
+  await publishRate(page, 0);
+  await press(page, "Show in my currency");
+  expect(asked).not.toContain(source());
+  const currency = page.getByLabel("Currency", { exact: true });
+  await currency.selectOption("JPY");
+  await sees(page, "No current rate for JPY");
+  await currency.selectOption("MXN");
+  await sees(page, "≈");
+  await publishRate(page, 8);
+  await page.reload();
+  await sees(page, "No current rate for MXN");
+  expect(await page.locator("main").innerText()).not.toContain("≈");
+});

@@ -1,0 +1,44 @@
+// The listed assets that a transaction moved. Any contract can emit events, so only the bank's and a token's own count.
+
+import { type AssetAmount, attributesOf, type Event, type Network } from "mars-sdk";
+
+/** A mint has no `from`, and a burn no `to`. */
+export type Move = AssetAmount & { from: string | undefined; to: string | undefined };
+
+export const isSignedBy = (events: Event[], address: string | undefined): boolean =>
+  events.some((event) => event.type === "tx" && attributesOf(event).acc_seq?.startsWith(`${address}/`));
+
+function movesOf(network: Network, event: Event): Move[] {
+  const said = attributesOf(event);
+  const { sender = "", recipient = "", amount = "" } = said;
+  // The payment of the fee belongs to no message.
+  if (event.type === "transfer" && said.msg_index !== undefined) {
+    return [...amount.matchAll(/(\d+)([^,]+)/g)].flatMap(([, units = "", denom = ""]) => {
+      const asset = network.knownAsset(network.assetOfCoin(denom).id);
+      // Coins that go to or come from their own token only change their form.
+      if (!asset || ("cw20" in asset.id && [sender, recipient].includes(asset.id.cw20))) return [];
+      return { asset, amount: BigInt(units), from: sender, to: recipient };
+    });
+  }
+  const asset = network.knownAsset({ cw20: said._contract_address ?? "" });
+  if (!asset || !/^\d+$/.test(amount)) return [];
+  const sum = { asset, amount: BigInt(amount) };
+  if (event.type === "wasm-mars_to_coins") return [{ ...sum, from: said.owner, to: recipient }];
+  return event.type === "wasm" ? [{ ...sum, from: said.from, to: said.to }] : [];
+}
+
+/** What went between an account and others, without the network fee. */
+export const movesFor = (network: Network, events: Event[], address: string): Move[] =>
+  events
+    .flatMap((event) => movesOf(network, event))
+    .filter(({ from, to, amount }) => amount > 0n && (from === address) !== (to === address));
+
+/** How an account's moves changed each of its balances. */
+export function netOf(moves: Move[], address: string): AssetAmount[] {
+  const sums = new Map<string, AssetAmount>();
+  for (const { asset, amount, to } of moves) {
+    const before = sums.get(asset.key)?.amount ?? 0n;
+    sums.set(asset.key, { asset, amount: before + (to === address ? amount : -amount) });
+  }
+  return [...sums.values()].filter(({ amount }) => amount !== 0n);
+}

@@ -1,0 +1,31 @@
+import { useEffect, useRef } from "react";
+import { useBalances } from "../../portfolio/use-balances";
+import { type Answered, useApp, useLoad } from "../../state/hooks";
+
+/** How long a node's index may lag behind its balances, in milliseconds. */
+const INDEX_LAG = 4_000;
+
+/** Like `useLoad`, and also loads again whenever a balance of the account changes. */
+export function useAccountLoad<T>(
+  address: string | undefined,
+  key: unknown[],
+  load: () => Promise<T>,
+  every: number,
+): Answered<T> {
+  const { cache } = useApp().live;
+  const balances = useBalances(address)
+    .value?.map(({ asset, amount }) => amount + asset.key)
+    .join();
+  const last = useRef(balances);
+  const [name] = key;
+  useEffect(() => {
+    const before = last.current;
+    last.current = balances;
+    if (before === undefined || before === balances) return;
+    const reload = () => void cache.invalidateQueries({ queryKey: ["loaded", name] });
+    reload();
+    const timer = setTimeout(reload, INDEX_LAG);
+    return () => clearTimeout(timer);
+  }, [balances, cache, name]);
+  return useLoad(key, load, { every });
+}

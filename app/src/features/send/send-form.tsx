@@ -1,0 +1,138 @@
+import { type Asset, balance, mapQuery, type Network, send } from "mars-sdk";
+import { type ReactNode, useState } from "react";
+import { useSearchParams } from "wouter";
+import { isAddressOf } from "../../actions/addresses";
+import type { Exchange } from "../../actions/exchange";
+import { lossWarning } from "../../actions/loss";
+import { memoLimit, memoProblem, readMemo } from "../../actions/memo";
+import { chainName } from "../../chain/name";
+import { t } from "../../i18n";
+import { chainOf } from "../../money/located";
+import { useAccount, useApp, useLoad } from "../../state/hooks";
+import { ExchangeForm } from "../forms/exchange";
+import { Recipients } from "./recipients";
+
+const PLACE = "send";
+/** Ample for a bank send with a memo. */
+const SEND_GAS = 500_000;
+
+function recipientProblem(network: Network, typed: string, assets: Asset[]): string | undefined {
+  const recipient = typed.toLowerCase();
+  if (isAddressOf(typed, network.file.bech32_prefix) && network.isAddress(recipient))
+    return lossWarning(network, recipient);
+  const chain = assets.map(chainOf).find((each) => each?.file && isAddressOf(typed, each.file.bech32_prefix));
+  const problem = t("This is not an address on {to}.", { to: chainName(network) });
+  return chain
+    ? `${problem} ${t("To send to it, choose an asset on {chain}.", { chain: chain.name })}`
+    : problem;
+}
+
+type Props = {
+  /** Those of other chains name their chain. The page replaces the form when one of them is chosen. */
+  assets: Asset[];
+  scanner: ReactNode;
+  gate?: ReactNode;
+};
+
+/** Sends an asset to an address on the current chain. */
+export function SendForm({ assets, scanner, gate }: Props) {
+  const { home, live, network } = useApp();
+  const you = useAccount()?.address;
+  const [search, setSearch] = useSearchParams();
+  const [typed, setTyped] = useState({ to: search.get("to")?.trim() ?? "", memo: search.get("memo") ?? "" });
+  const type = (change: Partial<typeof typed>): void => {
+    setTyped({ ...typed, ...change });
+    // A reload must neither bring back the recipient of an earlier link, nor lose the memo.
+    setSearch({ ...Object.fromEntries(new URLSearchParams(location.search)), ...change }, { replace: true });
+  };
+  const to = chainName(network);
+  const recipient = typed.to.toLowerCase();
+  const problem =
+    recipient === you ? t("This is your own address.") : recipientProblem(network, typed.to, assets);
+  const memo = readMemo(typed.memo);
+  const limit = useLoad(["memo limit"], memo ? () => live.query(memoLimit) : undefined).value;
+  const flaw = memoProblem(memo, limit);
+  const missing = problem ? t("Enter an address on {to}", { to }) : flaw && t("Correct the memo");
+  const isHere = (asset: Asset) => (chainOf(asset)?.file ?? network.file).chain_id === network.file.chain_id;
+  const exchange: Exchange = {
+    verb: t("Send"),
+    payLabel: t("You send"),
+    pays: assets,
+    gets: [],
+    ...(home && { gas: SEND_GAS }),
+    ...(missing && { missing }),
+    previews: ({ pay: asset, amount }) =>
+      you === undefined || missing || !isHere(asset)
+        ? []
+        : [
+            mapQuery(balance(you, asset), () => ({
+              outcome: {
+                pays: [{ asset, amount }],
+                gets: [],
+                facts: [
+                  { name: t("Goes to"), value: recipient },
+                  ...(memo || home ? [{ name: t("Memo"), value: memo || t("No memo") }] : []),
+                ],
+                memo,
+                calls: () => [send(recipient, { asset, amount })],
+              },
+            })),
+          ],
+  };
+  return (
+    <ExchangeForm exchange={exchange} place={PLACE} above={scanner} gate={gate}>
+      <div className="field">
+        <div className="label">
+          <label htmlFor="recipient">{t("To an address on {to}", { to })}</label>
+          {typed.to !== "" && (
+            <button type="button" className="plain" onClick={() => type({ to: "", memo: "" })}>
+              {t("Clear")}
+            </button>
+          )}
+        </div>
+        <input
+          id="recipient"
+          className="receiver"
+          autoComplete="off"
+          autoCapitalize="none"
+          spellcheck={false}
+          placeholder={`${network.file.bech32_prefix}1…`}
+          value={typed.to}
+          aria-invalid={typed.to !== "" && problem !== undefined}
+          onChange={(event) => type({ to: event.currentTarget.value.trim() })}
+        />
+        {typed.to !== "" && problem && <div className="under">{problem}</div>}
+      </div>
+      {you !== undefined && (
+        <Recipients
+          key={you}
+          account={you}
+          place={PLACE}
+          entered={{ address: recipient, memo }}
+          choose={(payee) => type({ to: payee.address, memo: payee.memo || typed.memo })}
+        />
+      )}
+      <div className="field">
+        <label className="label" htmlFor="memo">
+          {t("Memo (optional, public)")}
+        </label>
+        <input
+          id="memo"
+          className="receiver"
+          autoComplete="off"
+          autoCapitalize="none"
+          autoCorrect="off"
+          spellcheck={false}
+          value={typed.memo}
+          aria-invalid={flaw !== undefined}
+          onChange={(event) => type({ memo: event.currentTarget.value })}
+        />
+        {(flaw || home) && (
+          <div className="under">
+            {flaw ?? t("If an exchange gave you a memo, enter it, or your deposit may be lost.")}
+          </div>
+        )}
+      </div>
+    </ExchangeForm>
+  );
+}
