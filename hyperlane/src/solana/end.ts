@@ -102,6 +102,7 @@ export class SolanaEnd implements End {
         5: "The message has already been delivered.",
       },
       [programs.module]: {
+        5: "The proof is malformed, or has too few signatures.",
         7: "Too few of the token's signers have signed the message.",
         11: `Deliveries to ${this.name} are paused.`,
         14: `${token.show(message.amount)} exceeds what is left of the mint limit, ${token.show(capacity)} a day.`,

@@ -29,7 +29,7 @@ import { PORT_OFFSET, transferIn, USDM, World } from "./world.ts";
 
 const ON_SOLANA: Reasons = {
   signers: /Too few of the token's signers/,
-  tooFew: /Too few of the token's signers/,
+  tooFew: /has too few signatures/,
   destination: /is for domain 7, not for solana/,
   sender: /failed: invalid instruction data$/,
   replay: /already been delivered/,
