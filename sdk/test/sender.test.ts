@@ -329,6 +329,13 @@ test("the first signature keeps to the gas price that was shown", async () => {
   expect([Number(shown.fee.amount), ...sent.map(feeOf)]).toEqual([4_900, 4_900, 3_920]);
 });
 
+test("a plan reads balances from the account's block, even if another has come", async () => {
+  const { mars, sender } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.endsWith("/AllBalances") && params.height !== "1" ? abci(message(), 2) : undefined,
+  );
+  expect(await plan(mars, sender.address, payment)).toMatchObject({ height: 1, fee: { denom: "umars" } });
+});
+
 test("a listed gas price in the wrong unit is refused", async () => {
   const mars = new Mars({ ...file, fees: { fee_tokens: [{ denom: "umars", average_gas_price: 30_000 }] } });
   await expect(plan(mars, "mars1me", payment)).rejects.toThrow("umars is 30000, and the limit is 5000");

@@ -56,17 +56,11 @@ export async function plan(
   { memo = "", since = 0, maxGasPrices = [] }: PlanOptions = {},
 ): Promise<Plan> {
   checkListedPrices(network);
-  const [newest, now] = await Promise.all([
-    runQuery(rpc, accountOf(sender)).catch((error) => {
-      if (!(error instanceof NodeError && /account .*not found/.test(error.message))) throw error;
-      throw new NotSent("no fee", `${sender} has never received a coin, so it cannot pay a fee.`);
-    }),
+  const found = accountSince(rpc, sender, since);
+  const state = inBlockOf(rpc, found);
+  const [{ value: account, height }, now, coins, tokens, current] = await Promise.all([
+    found,
     nextTime(rpc, network),
-  ]);
-  const { value: account, height } =
-    newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
-  const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
-  const [coins, tokens, current] = await Promise.all([
     state.query(bankBalances(sender, network)),
     holdingsOf(state, network, sender),
     gasPrices(state, network),
@@ -127,6 +121,24 @@ export async function plan(
   }
   return { messages, account, gas, fee, gasPrices: offered, deadline, height };
 }
+
+async function accountSince(rpc: Rpc, sender: string, since: number) {
+  const newest = await runQuery(rpc, accountOf(sender)).catch((error) => {
+    if (!(error instanceof NodeError && /account .*not found/.test(error.message))) throw error;
+    throw new NotSent("no fee", `${sender} has never received a coin, so it cannot pay a fee.`);
+  });
+  return newest.height < since ? runQuery(rpc, accountOf(sender), since) : newest;
+}
+
+/** Reads from the same block as `first`. That is usually the newest, so asking at once saves a round trip. */
+const inBlockOf = (rpc: Rpc, first: Promise<{ height: number }>): Querier => ({
+  async query(query) {
+    // If both fail, `first` has the better explanation.
+    const newest = await runQuery(rpc, query).finally(() => first);
+    const { height } = await first;
+    return (newest.height === height ? newest : await runQuery(rpc, query, height)).value;
+  },
+});
 
 function checkListedPrices(network: Network): void {
   for (const { denom, average, minimum } of network.feeCoins) {
