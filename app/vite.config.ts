@@ -30,8 +30,10 @@ const packed = (): Plugin => ({
 const SOURCES = /app\/src\//;
 /** Left to themselves, these modules of the package land among the forms, which the overview would then load. */
 const SHARED = /sdk\/dist\/(balance|lists|pools|calls|trade\/loss|value\/(prices|backing))\./;
-/** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
-const FIRST_PAGES = /app\/src\/(main|shell\/alerts|pages\/overview)\.tsx$/;
+/** It runs while the rest waits for the catalog, so it needs a file of its own. */
+const HEAD_START = /app\/src\/head-start\.ts$/;
+/** The shell and the overview. Their common code is one file, and other pages add nothing to it. */
+const FIRST_PAGES = /app\/src\/main\.tsx$/;
 /** Likewise for the trade page, whose form most other pages use too. */
 const TRADE_PAGE = /app\/src\/pages\/trade\.tsx$/;
 /** What it shares with the trade page is in the first file too, so that it loads without the forms. */
@@ -78,6 +80,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
+            { name: "head-start", test: HEAD_START },
             {
               name: (id, graph) =>
                 isUsedBy(FIRST_PAGES, id, graph) ||

@@ -1,26 +1,130 @@
-// How fast the first pages are that people see. Other programs on the machine distort all times, so this has a job
-// of its own, `app-speed`, and the median of several tries counts.
+// What the pages that people see first cost on a phone: the job `app-speed`. Other programs on the machine distort
+// times, so those are only printed.
 
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { violations } from "./accessibility";
+import { press, sees } from "./act";
 import { BROWSER_ARGUMENTS, browserPath } from "./browser";
+import { speaker } from "./languages";
+import { coldVisit, layoutShift, trafficIn } from "./meter";
+import { openPhone } from "./phone";
 import { call } from "./processes";
 import { Stage } from "./stage";
 
-const MINIMUM = { performance: 90, accessibility: 100, "best-practices": 100 };
-type Category = keyof typeof MINIMUM;
-type Report = {
-  categories: Record<Category, { score: number; auditRefs: { id: string; weight: number }[] }>;
-  audits: Record<string, { score: number | null; title: string; displayValue?: string }>;
-};
+/** What Core Web Vitals count as good. */
+const MAX_SHIFT = 0.1;
 
 let stage: Stage;
+const marsd = async (line: string) => (await stage.chain.marsd(...line.split(" "))).trim();
+
 beforeAll(async () => {
   stage = await Stage.begin();
+  const file = await stage.chain.network();
+  // As on the Mars chain.
+  await stage.chain.writeNetwork({ ...file, mars: { ...file.mars, convert: true } });
+  // A new block would repeat queries, and the more often the slower the machine is.
+  await stage.chain.dev("setAutomine", { on: true });
   await stage.chain.feed();
+  await marsd("tx treasury mint 200USDC --from minter --yes");
+  await marsd("keys add till");
+  await marsd("tx payments open Cafe --till till --from staker --yes");
 });
+afterEach(() => stage.closePages());
 afterAll(() => stage.end());
 
-async function measure(path: string): Promise<Report> {
+/** The first page of a passkey wallet with 20 USDM. */
+async function openWallet(locale: string): Promise<{ page: Page; address: string }> {
+  const say = speaker(locale);
+  const { page } = await openPhone(stage, "/", { locale });
+  await press(page, say("Connect wallet"));
+  await press(page, say("Create a wallet"));
+  await press(page, say("Receive"));
+  const address = await page.getByRole("dialog").locator(".address").innerText();
+  await marsd(`tx bank send ${address} 20USDM --from minter --yes`);
+  await page.reload();
+  await sees(page, /20\.00/);
+  return { page, address };
+}
+
+type Budget = { kB: number; trips: number };
+
+async function expectLight(page: Page, url: string, budget: Budget, ready: () => Promise<boolean>) {
+  const { bytes, trips } = await coldVisit(page, url, ready);
+  await page.waitForLoadState("networkidle");
+  const shift = await layoutShift(page);
+  console.log(`${bytes} bytes in ${trips.length} round trips, layout shift ${shift.toFixed(3)}`);
+  expect.soft(bytes / 1000).toBeLessThanOrEqual(budget.kB);
+  expect.soft(trips.length, trips.join("\n")).toBeLessThanOrEqual(budget.trips);
+  expect.soft(shift).toBeLessThan(MAX_SHIFT);
+  expect(await violations(page)).toEqual([]);
+}
+
+describe.each([
+  { locale: "en-US", catalog: 0 },
+  { locale: "es-MX", catalog: 60 },
+])("with an empty cache, in $locale", ({ locale, catalog }) => {
+  const say = speaker(locale);
+
+  test("the first figure", async () => {
+    const { page } = await openPhone(stage, "/", { locale });
+    await expectLight(page, stage.namedUrl, { kB: 100 + catalog, trips: 4 }, () =>
+      page
+        .getByText(/1 USDM pa(ys|ga)/)
+        .first()
+        .isVisible(),
+    );
+  });
+
+  test("an invoice that can be paid", async () => {
+    const { page } = await openWallet(locale);
+    const link = await marsd(
+      `invoice 81MXN --rate 18 --merchant 1 --id ${locale} --till till --page ${stage.namedUrl}/ --quiet`,
+    );
+    const pay = page.getByRole("button", {
+      name: say("Pay {amount}", { amount: "4.50 USDM" }),
+      disabled: false,
+    });
+    const fee = page.getByText(/\b0\.0\d+\sUSDM/).first();
+    const ready = async () => (await fee.isVisible()) && pay.isVisible();
+    await expectLight(page, link, { kB: 320 + catalog, trips: 7 }, ready);
+  });
+});
+
+test("an idle wallet loads 2 MB an hour, and a hidden one nothing", async ({ onTestFinished }) => {
+  const { page, address } = await openWallet("en-US");
+  await stage.chain.dev("setInterval", { milliseconds: 1000 });
+  onTestFinished(() => stage.chain.dev("setAutomine", { on: true }));
+  await page.waitForLoadState("networkidle");
+  // Every timer comes round in two minutes.
+  const { bytes, calls } = await trafficIn(page, 120);
+  console.log(`${(30 * bytes) / 1e6} MB an hour, ${calls / 2} calls a minute`);
+  expect.soft(30 * bytes).toBeLessThanOrEqual(2e6);
+
+  const turn = (state: DocumentVisibilityState) =>
+    page.evaluate((value) => {
+      Object.defineProperties(document, {
+        visibilityState: { value, configurable: true },
+        hidden: { value: value === "hidden", configurable: true },
+      });
+      document.dispatchEvent(new Event("visibilitychange", { bubbles: true }));
+    }, state);
+  await turn("hidden");
+  // A query in several steps may still be on its way.
+  await expect.poll(async () => (await trafficIn(page, 2)).calls).toBe(0);
+  await marsd(`tx bank send ${address} 7USDM --from minter --yes`);
+  expect(await trafficIn(page, 45)).toEqual({ bytes: 0, calls: 0 });
+  await turn("visible");
+  await sees(page, /27\.00/);
+});
+
+type Report = {
+  categories: Record<"performance" | "accessibility" | "best-practices", { score: number }>;
+  audits: Record<string, { title: string; displayValue?: string }>;
+};
+const TIMES = ["first-contentful-paint", "largest-contentful-paint", "total-blocking-time"];
+
+async function lighthouse(path: string): Promise<Report> {
   const flags = [
     "--headless=new",
     "--no-sandbox",
@@ -34,7 +138,7 @@ async function measure(path: string): Promise<Report> {
       "--yes",
       `lighthouse@${process.env.npm_package_config_lighthouse}`,
       stage.url + path,
-      `--only-categories=${Object.keys(MINIMUM).join()}`,
+      "--only-categories=performance,accessibility,best-practices",
       `--chrome-flags=${flags.join(" ")}`,
       ...options,
     ],
@@ -43,54 +147,12 @@ async function measure(path: string): Promise<Report> {
   return JSON.parse(output) as Report;
 }
 
-/** Categories whose median is below their minimum, with the audits that cost points in that try. */
-function shortcomings(reports: Report[]): string[] {
-  return (Object.keys(MINIMUM) as Category[]).flatMap((name) => {
-    const points = ({ categories }: Report) => Math.round(categories[name].score * 100);
-    const middle = median(reports, points);
-    console.log(`${name}: ${points(middle)}, the median of ${reports.map(points).join(", ")}`);
-    if (points(middle) >= MINIMUM[name]) return [];
-    const { categories, audits } = middle;
-    const costly = categories[name].auditRefs.filter(
-      ({ id, weight }) => weight > 0 && (audits[id]?.score ?? 1) < 0.9,
-    );
-    const details = costly.map(({ id }) => `${audits[id]?.title} ${audits[id]?.displayValue ?? ""}`.trim());
-    return [`${name} ${points(middle)}: ${details.join(", ")}`];
-  });
-}
-
-/** In milliseconds. */
-async function loadTime(path: string): Promise<number> {
-  const page = await stage.open(path, { wallet: null });
-  await page
-    .getByText(/1 USDM pays|You pay/)
-    .first()
-    .waitFor();
-  const time = await page.evaluate(() => performance.now());
-  await stage.closePages();
-  return time;
-}
-
-/** One after another, so that they do not slow each other. */
-async function tries<T>(count: number, run: () => Promise<T>): Promise<T[]> {
-  const results: T[] = [];
-  while (results.length < count) results.push(await run());
-  return results;
-}
-
-/** Of an odd number of results. */
-const median = <T>(results: T[], value: (result: T) => number): T =>
-  results.toSorted((a, b) => value(a) - value(b))[(results.length - 1) / 2] ?? expect.unreachable();
-
-const PAGES = ["/", "/mint"];
-
-test.each(PAGES)("%s in Lighthouse, as on a slow phone", async (path) => {
-  expect(shortcomings(await tries(3, () => measure(path)))).toEqual([]);
-});
-
-test.each(PAGES)("%s shows its figures or its form within a second", async (path) => {
-  const times = await tries(5, () => loadTime(path));
-  const middle = median(times, (time) => time);
-  console.log(`${Math.round(middle)} ms, the median of ${times.map(Math.round).join(", ")}`);
-  expect(middle).toBeLessThan(1_000);
+test.each(["/", "/mint"])("%s in Lighthouse, as on a slow phone", async (path) => {
+  await stage.chain.feed();
+  for (let run = 0; run < 3; run++) {
+    const { categories, audits } = await lighthouse(path);
+    const times = TIMES.map((id) => `${audits[id]?.title} ${audits[id]?.displayValue}`);
+    console.log(`performance ${Math.round(100 * categories.performance.score)}: ${times.join(", ")}`);
+    expect(categories).toMatchObject({ accessibility: { score: 1 }, "best-practices": { score: 1 } });
+  }
 });

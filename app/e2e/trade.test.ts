@@ -127,6 +127,7 @@ test("the app works without storage, and under a page translator", async () => {
     }, 50);
   });
   await page.reload();
+  await page.locator("nav font").getByText("Overview").waitFor();
   await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
   await press(page, "minter");
   await page.locator("h1 font").waitFor();
@@ -135,4 +136,6 @@ test("the app works without storage, and under a page translator", async () => {
   await sees(page, "6.965 USDM");
   await sign(page, "Mint 7 USDM");
   await sees(page, "You minted 7 USDM");
+  // This text was translated before it changed.
+  await page.getByRole("navigation", { name: "Main" }).getByText("Portfolio", { exact: true }).waitFor();
 });

@@ -47,6 +47,11 @@ test("RPC, batches, REST and gRPC reach the node, 25 at once", async () => {
   assert.match((await newClient().send("GET", "/feemarket/v1/gas_prices")).body, /uusdc/);
 });
 
+test("responses are compressed for a client that asks for it", async () => {
+  const { headers } = await newClient().send("POST", "/", call("status"), { "accept-encoding": "gzip" });
+  assert.equal(headers["content-encoding"], "gzip");
+});
+
 const hexPath = Buffer.from(SIMULATE).toString("hex");
 const simulations: Record<string, (client: Client) => Promise<Answer>> = {
   "JSON-RPC": (client) => client.send("POST", "/", simulation),
