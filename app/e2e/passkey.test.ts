@@ -58,6 +58,8 @@ async function connect(page: Page, way: string): Promise<void> {
 
 async function enterWords(page: Page, words: string): Promise<void> {
   await type(page, "Your 24 words, in order", words);
+  // A tap beside the dialog keeps them.
+  await page.mouse.click(2, 2);
   await press(page, "Continue");
 }
 

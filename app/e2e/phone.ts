@@ -169,7 +169,9 @@ export async function phoneStory(
 
   await phone.losePasskeys();
   await phone.clearStorage();
-  await press(page, say("Connect wallet"));
+  await type(till, say("Price in {currency}", { currency: "MXN" }), "36");
+  await press(till, say("Charge"));
+  await page.goto(await scan(till.locator(".qr")));
   await press(page, say("I already have a passkey"));
   await sees(page, say("If it is lost, your 24 words restore the wallet."));
   await inspect(page, "no-passkey");
@@ -188,13 +190,11 @@ export async function phoneStory(
   await inspect(page, "restore-review");
   expect(await phone.uses()).toEqual([]);
   await press(page, say("Restore this wallet"));
-  await page.getByRole("heading", { name: /115\.4\d/ }).waitFor();
+  const payAgain = say("Pay {amount}", { amount: "2.00 USDM" });
+  await ready(page, payAgain);
   await inspect(page, "restored");
-
-  await type(till, say("Price in {currency}", { currency: "MXN" }), "36");
-  await press(till, say("Charge"));
-  await page.goto(await scan(till.locator(".qr")));
-  await press(page, say("Pay {amount}", { amount: "2.00 USDM" }));
+  await page.reload();
+  await press(page, payAgain);
   await press(page, say("Confirm"));
   for (const each of [page, till])
     await each.getByRole("heading", { name: `${say("Paid")} 36.00 MXN 2.00 USDM` }).waitFor();

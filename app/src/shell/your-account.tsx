@@ -50,6 +50,7 @@ export default function YourAccount({ close }: { close: () => void }) {
 
       <UnseenTokens />
 
+      <b>{account?.name}</b>
       <p className="address">{address}</p>
       <div className="row">
         <Link href="/send" className="button quiet" onClick={close}>

@@ -13,7 +13,8 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
     // On a phone, the keyboard would cover the list.
     if (matchMedia("(pointer: fine)").matches) element?.querySelector<HTMLElement>("[type=search]")?.focus();
     const beside = (event: MouseEvent) => {
-      if (event.target === element) element?.close();
+      // A tap that was meant to put the keyboard away must not discard a long text.
+      if (event.target === element && !element?.querySelector("textarea")?.value) element?.close();
     };
     element?.addEventListener("click", beside);
     return () => {

@@ -9,7 +9,7 @@ import { PasskeyError } from "../../wallet/passkey/error";
 import type { Doubt, Locked } from "../../wallet/passkey/open";
 import { CURRENT, readPasskey } from "../../wallet/passkey/store";
 import { notLoaded } from "../../wallet/passkey/wallet";
-import { askPasskey, beginWallet, obstacle, type Use } from "../../wallet/passkey/webauthn";
+import { askPasskey, beginWallet, obstacle } from "../../wallet/passkey/webauthn";
 import { Unfinished } from "./unfinished";
 
 const Restore = lazy(() => import("./restore"));
@@ -21,6 +21,7 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
   const home = app.home ?? app;
   const { link, live, network } = home;
   const [asking, setAsking] = useState(false);
+  const [creating, setCreating] = useState(false);
   const [error, setError] = useState<Error>();
   const [step, setStep] = useState<Doubt | Locked | "lost">();
   const blocked = obstacle();
@@ -50,12 +51,13 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
   }
 
   // The first prompt does not wait for the script, because browsers want it to follow the tap.
-  const open = async (first: Promise<Use>): Promise<void> => {
+  const open = async (way: "create" | "choose"): Promise<void> => {
+    setCreating(way === "create");
     setAsking(true);
     setError(undefined);
     try {
       const [use, { openPasskey, usageOf }] = await Promise.all([
-        first,
+        way === "create" ? beginWallet() : askPasskey(),
         import("../../wallet/passkey/open").catch(notLoaded),
       ]);
       const opening = await openPasskey(network.file, use, (address) => usageOf(live, network, address));
@@ -68,16 +70,16 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
   };
   const startOver = (): void => {
     dropDraft("derived");
-    void open(beginWallet());
+    void open("create");
   };
   const draft = draftOf("derived");
   const hadWallet = readPasskey(CURRENT) !== undefined;
-  const creates = draft !== undefined || !hadWallet;
+  const isNew = draft !== undefined || !hadWallet;
   const look = (likely: boolean): string => (likely && !quiet ? "button main" : "button quiet");
   const reason = error instanceof PasskeyError ? error.reason : undefined;
   return (
     <>
-      <button type="button" className={look(creates)} disabled={asking} onClick={() => open(beginWallet())}>
+      <button type="button" className={look(isNew)} disabled={asking} onClick={() => open("create")}>
         {t("Create a wallet")}
       </button>
       {draft && !asking ? (
@@ -90,14 +92,14 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
           )}
         </p>
       )}
-      <button type="button" className={look(!creates)} disabled={asking} onClick={() => open(askPasskey())}>
+      <button type="button" className={look(!isNew)} disabled={asking} onClick={() => open("choose")}>
         {t("I already have a passkey")}
       </button>
-      {error && (
+      {error && !(creating && draft && reason === "unused") && (
         <p className="note bad" role="alert">
           <b>{t("No wallet was opened.")}</b> {error.message}{" "}
           {(reason === "unsupported" || reason === "unsteady") && t("You can use Keplr instead.")}
-          {reason === "unused" && !draft && t("If it is lost, your 24 words restore the wallet.")}
+          {reason === "unused" && !creating && t("If it is lost, your 24 words restore the wallet.")}
         </p>
       )}
       <button type="button" className="button quiet" disabled={asking} onClick={restore}>

@@ -140,7 +140,7 @@ function Review({ entropy, address, locked, opened, back }: Props & Found) {
         {t("Restore this wallet")}
       </button>
       {draft && <Unfinished draft={draft} startOver={startOver} />}
-      {error && (
+      {error && !(draft && error instanceof PasskeyError && error.reason === "unused") && (
         <p className="note bad" role="alert">
           <b>{t("No wallet was opened.")}</b> {error.message}
         </p>
