@@ -4,6 +4,8 @@ export type FailureCode =
   | "input"
   | "no_answer"
   | "wrong_chain"
+  | "mismatch"
+  | "unreadable"
   | "not_found"
   | "bad_location"
   | "bad_checkpoint"

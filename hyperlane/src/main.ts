@@ -8,6 +8,7 @@ import { balanceCommand } from "./commands/balance.ts";
 import { deliverCommand } from "./commands/deliver.ts";
 import { devCommand } from "./commands/dev.ts";
 import { returnCommand } from "./commands/return.ts";
+import { verifyCommand } from "./commands/verify.ts";
 import { CHAINS } from "./dev/local-evm.ts";
 import { SOLANA } from "./dev/local-solana.ts";
 import { reasonOf } from "./errors.ts";
@@ -99,6 +100,20 @@ signingCommand("deliver")
   )
   .option("--allow-files", "read file:// locations, which the validators of `dev` announce")
   .action(deliverCommand);
+
+routeCommand("verify")
+  .description("check an EVM route's token and validators before you vote")
+  .argument("[proposal]", "a proposal's ID, or a route's name (default: the route to the node's chain)")
+  .addOption(
+    new Option("--registry <dir>", "your own copy of Hyperlane's registry, in place of the pinned one").env(
+      "MARS_EVM_REGISTRY",
+    ),
+  )
+  .addHelpText(
+    "after",
+    "\nExits with 0 if every check passed, 1 if one failed, and 3 if one could not be made.",
+  )
+  .action(verifyCommand);
 
 program
   .command("dev")

@@ -101,11 +101,12 @@ async function writeSettings(home: string, mars: LocalMars, summaries: Summary[]
   await writeFile(join(home, "evm.key"), `${ANVIL_MNEMONIC}\n`);
   await writeFile(join(home, "mars.key"), `${testAccount("minter").mnemonic}\n`);
   await writeFile(join(home, "solana.key"), await solanaKeypairFile("holder"));
-  for (const { name: chain, kind, rpc, core } of summaries) {
+  for (const { name: chain, kind, rpc, core, registry } of summaries) {
     const variables = {
       ...mars.env,
       [`MARS_${kind}_RPC`]: rpc,
       [`MARS_${kind}_ANNOUNCE`]: core.validatorAnnounce,
+      ...(kind === "EVM" && { MARS_EVM_REGISTRY: registry.folder }),
     };
     const lines = [
       "unset MARSD_NODE MARSD_CHAIN_ID MARS_EVM_RPC MARS_EVM_ANNOUNCE MARS_SOLANA_RPC MARS_SOLANA_ANNOUNCE",

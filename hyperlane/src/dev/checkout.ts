@@ -6,6 +6,10 @@ import { Failure } from "../errors.ts";
 
 export const inCheckout = (path: string): string => join(import.meta.dirname, "../../..", path);
 
+/** A file of a development dependency. The type check runs without those, so it cannot be imported. */
+export const installedJson = (path: string) =>
+  JSON.parse(readFileSync(inCheckout(`hyperlane/node_modules/${path}`), "utf8"));
+
 /** A file of deploy/hyperlane with its variables replaced, as `envsubst` does for operators. */
 export function fillTemplate(name: string, values: Record<string, string | number | bigint>): string {
   return readFileSync(inCheckout(`deploy/hyperlane/${name}`), "utf8").replace(/\$\{(\w+)\}/g, (_, key) => {

@@ -1,10 +1,21 @@
 // An anvil chain with Hyperlane's core contracts.
 
 import { join } from "node:path";
-import { type Address, encodeFunctionData, type PublicClient, pad, parseEther, testActions } from "viem";
+import {
+  type Address,
+  encodeFunctionData,
+  getAddress,
+  type PublicClient,
+  pad,
+  parseEther,
+  testActions,
+  zeroAddress,
+} from "viem";
+import { deployContract } from "viem/actions";
 import { announceAbi } from "../abi.ts";
 import { connectEvm, transact } from "../evm.ts";
-import { inCheckout } from "./checkout.ts";
+import { TIMELOCK_DELAY } from "../verify/settings.ts";
+import { inCheckout, installedJson } from "./checkout.ts";
 import { LOOPBACK, requireFreePort } from "./loopback.ts";
 import type { Processes } from "./processes.ts";
 import { Registry } from "./registry.ts";
@@ -24,10 +35,13 @@ export const ROLES = {
   relayer: testSigner("relayer"),
 };
 
+export const TIMELOCK_BUILD = "@openzeppelin/contracts/build/contracts/TimelockController.json";
+
 type CoreContract =
   | "mailbox"
   | "merkleTreeHook"
   | "validatorAnnounce"
+  | "staticAggregationHookFactory"
   | "staticAggregationIsmFactory"
   | "staticMessageIdMultisigIsmFactory";
 
@@ -38,6 +52,8 @@ export type LocalEvm = {
   client: PublicClient;
   registry: Registry;
   core: Record<CoreContract, Address>;
+  /** It owns the token, and obeys `ROLES.owner`. */
+  timelock: Address;
   validators: TestValidators;
 };
 
@@ -53,9 +69,12 @@ export async function startEvm(
   await processes.retry(name, () => client.getChainId());
   // With a deployer of its own, each chain's contracts get other addresses.
   const deployer = `deployer on ${name}`;
-  for (const { address } of [testSigner(deployer), ...Object.values(ROLES)]) {
-    await testActions({ mode: "anvil" })(client).setBalance({ address, value: parseEther("1000") });
-  }
+  const fund = (address: Address) =>
+    testActions({ mode: "anvil" })(client).setBalance({ address, value: parseEther("1000") });
+  for (const { address } of [testSigner(deployer), ...Object.values(ROLES)]) await fund(address);
+  const timelock = await deployTimelock(client);
+  // For whoever impersonates it instead of waiting.
+  await fund(timelock);
 
   const registry = new Registry(processes, join(home, "registries", name), testKey(deployer));
   await registry.write(`chains/${name}/metadata.yaml`, {
@@ -85,12 +104,33 @@ export async function startEvm(
   });
   await registry.hyperlane("core", "deploy", "--chain", name, "--config", "core.yaml");
   const core = await registry.read<LocalEvm["core"]>(`chains/${name}/addresses.yaml`);
-  const evm = { name, domain, rpc, client, registry, core, validators: new TestValidators(name, home) };
+  const evm = {
+    name,
+    domain,
+    rpc,
+    client,
+    registry,
+    core,
+    timelock,
+    validators: new TestValidators(name, home),
+  };
   await announceOnEvm(evm);
   return evm;
 }
 
-export async function announceOnEvm({ client, core, domain, validators }: LocalEvm): Promise<void> {
+async function deployTimelock(client: PublicClient): Promise<Address> {
+  const { abi, bytecode } = installedJson(TIMELOCK_BUILD);
+  const owners = [ROLES.owner.address];
+  const args = [TIMELOCK_DELAY, owners, owners, zeroAddress];
+  const hash = await deployContract(client, { abi, bytecode, args, account: ROLES.owner, chain: null });
+  return getAddress((await client.waitForTransactionReceipt({ hash })).contractAddress ?? "");
+}
+
+/** Publishes the validators: on the chain for `deliver`, and in the registry for `verify`. */
+export async function announceOnEvm(evm: LocalEvm): Promise<void> {
+  const { name, client, core, domain, registry, validators } = evm;
+  const { threshold, addresses } = validators;
+  await registry.write(`chains/${name}/validators.yaml`, { threshold, validators: addresses });
   for (const { validator, location, signature } of await validators.announcements(
     domain,
     pad(core.mailbox),

@@ -10,7 +10,7 @@ const CLI = inCheckout("hyperlane/node_modules/.bin/hyperlane");
 /** Hyperlane's CLI, with a folder in place of the public registry of chains and deployments. */
 export class Registry {
   private readonly processes: Processes;
-  private readonly folder: string;
+  readonly folder: string;
   private readonly key: Record<string, Hex>;
 
   constructor(processes: Processes, folder: string, key: Hex, variable = "HYP_KEY") {

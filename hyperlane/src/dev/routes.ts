@@ -99,11 +99,11 @@ export const firstTerms = (
 /** What Hyperlane's CLI calls the token of a Mars network. */
 export const warpRouteId = ({ domain }: LocalMars) => `USDM/mars-${domain}`;
 
-function deployToken(mars: LocalMars, { name, registry, core }: LocalEvm): Promise<Address> {
+function deployToken(mars: LocalMars, { name, registry, core, timelock }: LocalEvm): Promise<Address> {
   return warp("deploy", mars, registry, "token.yaml", {
     CHAIN: name,
     TREE: core.merkleTreeHook,
-    TIMELOCK: ROLES.owner.address,
+    TIMELOCK: timelock,
     GUARDIAN: ROLES.guardian.address,
   });
 }

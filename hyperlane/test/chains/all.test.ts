@@ -8,9 +8,12 @@ import { startEvm } from "../../src/dev/local-evm.ts";
 import { startMars } from "../../src/dev/local-mars.ts";
 import { Processes } from "../../src/dev/processes.ts";
 import { commands } from "./commands.ts";
+import { hooks } from "./hooks.ts";
+import { icp } from "./icp.ts";
 import { realNode } from "./real-node.ts";
 import { roundTrips } from "./round-trips.ts";
 import { thefts } from "./thefts.ts";
+import { verification } from "./verify.ts";
 import { PORT_OFFSET, World } from "./world.ts";
 
 const home = await mkdtemp(join(tmpdir(), "mars-hyperlane-"));
@@ -35,5 +38,8 @@ after(cleanUp);
 
 describe("round trips", () => roundTrips(world));
 describe("the command line", () => commands(world));
+describe("verify", () => verification(world));
+describe("the mailbox's hooks", () => hooks(world));
+describe("the Internet Computer's conditions", () => icp(world));
 describe("the keeper and thefts", () => thefts(world));
 describe("the Mars chain's own node", () => realNode(join(home, "network"), world.route("ethereum").evm));

@@ -1,36 +1,17 @@
 // The steps of "Replace the signers of Mars" in docs/operate/hyperlane.md, with OpenZeppelin's timelock.
 
-import assert from "node:assert/strict";
-import TIMELOCK from "@openzeppelin/contracts/build/contracts/TimelockController.json" with { type: "json" };
 import type { TransferMessage } from "mars-sdk/hyperlane";
-import {
-  type Address,
-  encodeFunctionData,
-  getContract,
-  type Hex,
-  type LocalAccount,
-  parseAbi,
-  zeroAddress,
-  zeroHash,
-} from "viem";
-import { deployContract } from "viem/actions";
+import { type Address, getContract, type LocalAccount, zeroHash } from "viem";
 import { type LocalEvm, ROLES } from "../../src/dev/local-evm.ts";
 import type { LocalRoute } from "../../src/dev/routes.ts";
 import { transact } from "../../src/evm.ts";
+import { views } from "../../src/verify/abi.ts";
+import { encode } from "./anvil.ts";
 import { DAY } from "./world.ts";
 
 export const DELAY = 7 * DAY;
 
-const views = parseAbi([
-  "function owner() view returns (address)",
-  "function getAddress(address[] members, uint8 threshold) view returns (address)",
-]);
 const read = ({ client }: LocalEvm, address: Address) => getContract({ client, address, abi: views }).read;
-
-function encode(signature: string, ...args: unknown[]): Hex {
-  const signatures: string[] = [`function ${signature}`];
-  return encodeFunctionData({ abi: parseAbi(signatures), args });
-}
 
 const send = ({ client }: LocalEvm, key: LocalAccount, to: Address, signature: string, ...args: unknown[]) =>
   transact(client, key, { to, data: encode(signature, ...args) });
@@ -47,28 +28,10 @@ export async function setPaused(
   }
 }
 
-/** On the local chains, a plain account owns the token at first. */
-export async function handToTimelock({ evm, token }: LocalRoute): Promise<Address> {
-  const { owner } = ROLES;
-  const args = [DELAY, [owner.address], [owner.address], zeroAddress];
-  const hash = await deployContract(evm.client, {
-    abi: TIMELOCK.abi,
-    bytecode: TIMELOCK.bytecode as Hex,
-    args,
-    account: owner,
-    chain: null,
-  });
-  const { contractAddress } = await evm.client.waitForTransactionReceipt({ hash });
-  assert(contractAddress);
-  await send(evm, owner, token, "transferOwnership(address)", contractAddress);
-  return contractAddress;
-}
-
 /** Schedules an aggregation of new signers with the existing limit and pause. Returns a function that executes it. */
 export async function scheduleSigners(
   { evm, abroad, token }: LocalRoute,
   sample: TransferMessage,
-  timelock: Address,
   signers: Address[],
 ) {
   const deploy = async (factory: Address, members: Address[]) => {
@@ -91,11 +54,11 @@ export async function scheduleSigners(
   await send(
     evm,
     ROLES.owner,
-    timelock,
+    evm.timelock,
     "schedule(address,uint256,bytes,bytes32,bytes32,uint256)",
     ...operation,
     DELAY,
   );
   return () =>
-    send(evm, ROLES.owner, timelock, "execute(address,uint256,bytes,bytes32,bytes32)", ...operation);
+    send(evm, ROLES.owner, evm.timelock, "execute(address,uint256,bytes,bytes32,bytes32)", ...operation);
 }

@@ -15,7 +15,7 @@ import { bare } from "../../src/hex.ts";
 import { tool } from "./commands.ts";
 import { altered, ON_EVM, ON_MARS, STRANGER, submit } from "./forgery.ts";
 import { assertCalm, metric, startKeeper } from "./keeper.ts";
-import { DELAY, handToTimelock, scheduleSigners, setPaused } from "./new-signers.ts";
+import { DELAY, scheduleSigners, setPaused } from "./new-signers.ts";
 import { DAY, HOLDER, USDM, type World } from "./world.ts";
 
 export function thefts(world: World): void {
@@ -133,7 +133,6 @@ export function thefts(world: World): void {
   });
 
   it("lying signers of Mars forge one mint limit, and the timelock replaces them during the pause", async () => {
-    const timelock = await handToTimelock(avalanche);
     const honest = await world.send(avalanche, 10n * USDM);
     const liars = mars.validators.keys;
     const forge = (amount: bigint) =>
@@ -147,7 +146,7 @@ export function thefts(world: World): void {
     mars.validators = new TestValidators("new signers", world.path("."));
     await announceOnMars(mars);
     world.restartAgents();
-    const execute = await scheduleSigners(avalanche, honest.message, timelock, mars.validators.addresses);
+    const execute = await scheduleSigners(avalanche, honest.message, mars.validators.addresses);
     await assert.rejects(
       execute,
       new RegExp(toFunctionSelector("TimelockUnexpectedOperationState(bytes32,bytes32)")),

@@ -31,6 +31,9 @@ export type ReturnRequest = {
   amount: bigint;
 };
 
+/** What is known of a route even before it opens. */
+type Place = Pick<RemoteRoute, "name" | "domain" | "homeDomain" | "token" | "terms">;
+
 const addressOf = (word: string): Hex => `0x${unpadded(word)}`;
 const numberOf = (word: string): bigint => BigInt(`0x${word}`);
 const topicsOf = (event: string, ...indexed: Argument[]): Hex[] =>
@@ -49,9 +52,9 @@ function bytesOf({ data }: EvmLog): string {
 export class EvmToken {
   private readonly provider: EvmProvider;
   private readonly network: Network;
-  private readonly route: RemoteRoute;
+  private readonly route: Place;
 
-  constructor(provider: EvmProvider, network: Network, route: RemoteRoute) {
+  constructor(provider: EvmProvider, network: Network, route: Place) {
     if (route.terms.address_bytes !== 20)
       throw new HyperlaneError("wrong_chain", `${route.name} is not an EVM chain.`);
     this.provider = provider;

@@ -1,0 +1,172 @@
+// Examines an EVM route with nothing but the two chains and Hyperlane's registry. A check is left out only if one
+// that it depends on has not passed.
+
+import { type Mars, showAmount } from "mars-sdk";
+import { type EvmProvider, EvmToken, remoteRoutes } from "mars-sdk/hyperlane";
+import type { RouteResponse } from "mars-sdk/schema/hyperlane";
+import { type Address, zeroAddress } from "viem";
+import { addressOf } from "../hex.ts";
+import { Chain } from "./chain.ts";
+import type { Context } from "./context.ts";
+import { readHistory } from "./history.ts";
+import { checkCode, checkSupply, checkTimelock, checkTrial, opensRoute } from "./past.ts";
+import { type Part, readPublished } from "./registry.ts";
+import { demand, demandEqual, Report } from "./report.ts";
+import * as settings from "./settings.ts";
+import { readProposal, readRoute, routeInForce } from "./subject.ts";
+
+export type VerifyOptions = {
+  /** A proposal's ID, or the name of a route in force. The default is the route to the node's chain. */
+  subject?: number | string | undefined;
+  /** A folder in place of the pinned copy. */
+  registry?: string | undefined;
+  /** Called with the oldest block whose logs have been read. */
+  onProgress?: (block: bigint) => void;
+};
+
+export async function verify(mars: Mars, node: EvmProvider, options: VerifyOptions): Promise<Report> {
+  const report = new Report();
+  const source = typeof options.subject === "number" ? `proposal ${options.subject}` : "the route in force";
+  const opened = await report.check(
+    "terms",
+    `They are those of ${source} on ${mars.network.file.chain_id}.`,
+    () => open(mars, node, options, report),
+  );
+  if (opened === undefined) return report;
+  const { context, current } = opened;
+  const { chain, token, terms, usdm } = context;
+  const proxy = await report.check("proxy", `The token on ${terms.name} is ${token}.`, () =>
+    readProxy(context, current),
+  );
+  if (proxy === undefined) return report;
+  const parts = await checkSettings(context, proxy);
+
+  const history = await report.check(
+    "history",
+    `It reaches from each contract's creation to block ${chain.head}.`,
+    () => readHistory(chain, [...parts.values()], proxy.witness, options.onProgress),
+  );
+  const genuine =
+    history &&
+    (await report.check(
+      "code",
+      `Only the pinned code has ever run in: ${[...parts.keys()].join(", ")}.`,
+      () => checkCode(context, history, parts),
+    ));
+  if (!genuine) return report;
+  await report.check(
+    "supply",
+    "The token has minted no more than Mars has sent, and the escrow covers it.",
+    () => checkSupply(context, history, proxy.totals),
+  );
+  const timelock = parts.get("timelock");
+  if (timelock) {
+    await report.check("timelock", "It has no outside admin, and nothing is scheduled.", () =>
+      checkTimelock(context, history, timelock),
+    );
+  }
+  if (opensRoute(context, current))
+    await report.check("trial", "A return has arrived on Mars.", () => checkTrial(context, history));
+
+  const limits = (["cap", "home", "out", "fee"] as const).map((name) => `${name} ${usdm(terms[name])}`);
+  report.ask(`Do you accept ${limits.join(", ")}, and ${terms.fee_recipient} as the fee's recipient?`);
+  report.ask(
+    `Do you trust Hyperlane's validators and the owner of its mailbox, and is ${options.registry ?? "the pinned registry"} current?`,
+  );
+  return report;
+}
+
+async function open(mars: Mars, node: EvmProvider, options: VerifyOptions, report: Report) {
+  const { network } = mars;
+  const domain = Number(await node.request({ method: "eth_chainId" }));
+  const subject =
+    typeof options.subject === "number"
+      ? await readProposal(mars, options.subject, domain, report)
+      : await readRoute(mars, options.subject, domain);
+  const { terms } = subject;
+  const published = readPublished(terms.name, options.registry);
+  demandEqual(`The domain of ${terms.name}`, domain, published.domain);
+  const { domain: homeDomain } = await mars.query(network.query("hyperlane", { config: {} }));
+  const current = await routeInForce(mars, terms);
+  const chain = await Chain.atHead(node);
+  const token = addressOf(terms.router);
+  const client = new EvmToken(chain, network, { name: terms.name, domain, homeDomain, token, terms });
+  const usdm = (amount: bigint | string) =>
+    showAmount({ asset: network.asset("USDM"), amount: BigInt(amount) });
+  const context: Context = { ...subject, mars, homeDomain, chain, token, client, published, report, usdm };
+  return { context, current };
+}
+
+async function readProxy(
+  { chain, token, mars, terms, published }: Context,
+  before: RouteResponse | undefined,
+) {
+  const [admin, implementation] = [
+    await chain.proxySlot(token, "admin"),
+    await chain.proxySlot(token, "implementation"),
+  ];
+  demand(
+    admin !== zeroAddress && implementation !== zeroAddress,
+    `The router, ${token}, is not a token's proxy.`,
+  );
+  // With `returned` from before the head and `sent` from after it, honest traffic cannot look like a theft.
+  const sent = BigInt((await routeInForce(mars, terms))?.sent ?? 0);
+  const totals = {
+    sent,
+    escrow: sent - BigInt(before?.returned ?? 0),
+    supply: await chain.read(token, "totalSupply"),
+  };
+  const tree = published.merkleTreeHook;
+  return { admin, implementation, totals, witness: { tree, count: await chain.read(tree, "count") } };
+}
+
+/** Returns the contracts whose answers were believed. */
+async function checkSettings(
+  context: Context,
+  { admin, implementation }: Record<"admin" | "implementation", Address>,
+) {
+  const { report, mars, token, registered } = context;
+  const parts = new Map<Part, Address>()
+    .set("token", token)
+    .set("implementation", implementation)
+    .set("proxy admin", admin);
+  await report.check("contract", "It locks USDM, and is registered with the DAO.", async () => {
+    // This refuses a contract that locks another coin.
+    await remoteRoutes(mars, mars.network);
+    demand(
+      registered,
+      "The contract is not registered with the DAO, so its guardian can veto its own replacement.",
+    );
+  });
+  await report.check("validators", "They and their threshold are Hyperlane's.", () =>
+    settings.checkValidators(context),
+  );
+  await report.check("mailbox", "It and the tree are Hyperlane's.", () => settings.checkMailbox(context));
+  await report.check("token", "It is USDM with 6 decimals, no scale and no fee.", () =>
+    settings.checkToken(context),
+  );
+  await report.check("pairing", "The token trusts only our contract, and its burns enter the tree.", () =>
+    settings.checkPairing(context),
+  );
+  const modules = await report.check("modules", "Every mint must pass a multisig, a limit and a pause.", () =>
+    settings.findModules(context),
+  );
+  if (modules) {
+    parts.set("mint limit", modules.limit).set("pausable module", modules.pause);
+    await report.check("signers", "A mint takes a majority of distinct keys.", () =>
+      settings.checkSigners(context, modules),
+    );
+    await report.check("mint limit", "It fits the route's limits.", () =>
+      settings.checkLimit(context, modules),
+    );
+    await report.check("pause", "It has an owner other than the timelock.", () =>
+      settings.checkGuardian(context, modules),
+    );
+  }
+  const timelock = await report.check(
+    "owners",
+    "Every change must wait seven days or more in one timelock.",
+    () => settings.checkOwners(context, admin, modules),
+  );
+  return timelock ? parts.set("timelock", timelock) : parts;
+}
