@@ -88,6 +88,13 @@ test("the form follows the asset's chain, and names what is wrong with address a
   await sees(page, "This asset's chain is not available");
 });
 
+test("it stays in view and can be sent after the channel's client has expired", async () => {
+  const prepare = (page: Page) => pretendIssuer(page, stage.chain, [], [], "Expired");
+  const page = await stage.open("/", { wallet, prepare, width: 360 });
+  await page.getByRole("link", { name: "77 USDC" }).click();
+  await sees(page, "Balance 77");
+});
+
 test("a chain that cannot be reached is named, and the total is only a lower bound", async () => {
   const page = await stage.open("/", { wallet });
   await sees(page, "77 USDC");

@@ -33,7 +33,6 @@ export async function chainWithIssuer(): Promise<Chain> {
 const ANSWERS: Record<string, Uint8Array> = {
   Channels: message([1, channel("transfer/channel-0", "transfer/channel-1")]),
   ChannelClientState: clientOf("noble-1"),
-  ClientStatus: message([1, "Active"]),
   Denom: message([1, message([1, "uusdc"], [3, message([1, "transfer"], [2, "channel-0"])])]),
   Simulate: message([1, message([2, 100_000])]),
 };
@@ -46,7 +45,9 @@ export async function pretendIssuer(
   chain: Chain,
   signed: MsgTransfer[],
   events: Event[] = [],
+  clientStatus = "Active",
 ): Promise<void> {
+  const answers: typeof ANSWERS = { ...ANSWERS, ClientStatus: message([1, clientStatus]) };
   await page.route(`${chain.rpc}/**`, async (route) => {
     const calls: Call[] = [route.request().postDataJSON()].flat();
     const tx = calls.find(({ params }) => params?.tx)?.params?.tx;
@@ -64,7 +65,7 @@ export async function pretendIssuer(
         const { path, query } = calls.find(({ id }) => id === reply.id)?.params ?? {};
         if (chainId === "noble-1" && events.some(({ type }) => query?.startsWith(type)))
           reply.result.txs = [{ hash: "00", height: "1", tx_result: { code: 0, events } }];
-        const value = ANSWERS[path?.split("/")[2] ?? ""];
+        const value = answers[path?.split("/")[2] ?? ""];
         if (value) Object.assign(reply.result.response, { code: 0, value: toBase64(value) });
       }
       await route.fulfill({ response, json });

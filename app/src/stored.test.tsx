@@ -4,11 +4,14 @@ import { type RemoteRoute, remoteRoute } from "mars-sdk/hyperlane";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { marsChain, network as routed } from "../../sdk/test/hyperlane";
 import { ShowToken } from "./features/account/show-token";
+import { PaidPrice } from "./features/activity/shop-payment";
 import { ReturnList } from "./features/hyperlane/return-list";
 import { useReturns } from "./features/hyperlane/use-returns";
 import { storedSales } from "./features/payments/sales";
 import { storedTill, TillSetup } from "./features/payments/till-setup";
 import { Tills } from "./features/payments/tills";
+import { Recipients } from "./features/send/recipients";
+import LocalValue from "./features/wallet/local-value";
 import Compose from "./pages/compose";
 import Till from "./pages/till";
 import BackupNotice from "./shell/backup-notice";
@@ -19,6 +22,7 @@ import { markupOf, textOf } from "./test/render";
 import first from "./test/stored/0.16.0.json";
 import addedIn18 from "./test/stored/0.18.0.json";
 import addedIn19 from "./test/stored/0.19.0.json";
+import addedIn20 from "./test/stored/0.20.0.json";
 import { WalletLink } from "./wallet/link";
 import { passkeyWallet } from "./wallet/passkey/wallet";
 import { chosenAccount } from "./wallet/test-account";
@@ -190,4 +194,17 @@ test("0.19.0: the names of staff phones", () => {
   const merchant = { details: { name: "Mars Cafe", keys: [`02${"1".repeat(64)}`] } };
   const text = textOf(<Tills merchant={1} />, { ...scene, answers: { payments: { merchant } } });
   expect(text).toContain("1111-1111 Night shift");
+});
+
+test("0.20.0: recipients, local prices and the wallet's currency", () => {
+  restore(addedIn20);
+  const all = (
+    <>
+      <Recipients account={YOU} place="send" entered={{ address: "", memo: "" }} choose={() => {}} />
+      <PaidPrice of={{ buyer: YOU, merchant: 1, id: "a._d1", usdm: "4500000" }} />
+      <LocalValue dollars={2_000_000n} sources={[]} />
+    </>
+  );
+  const loads = { "local rate": { currency: "MXN", value: "18" } };
+  expect(textOf(all, { ...scene, loads })).toMatch(/Ana .* Memo: 7 81\.00 MXN ≈ 36\.00 MXN/);
 });

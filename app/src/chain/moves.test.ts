@@ -38,7 +38,11 @@ test.each<[string, Event[], string[]]>([
 test("an unknown token's transfer is told only of the signer, and only with a number", () => {
   const told = (signer: string, amount: string) => {
     const claim = { ...transfer, _contract_address: "mars1lp", from: ME, to: "mars1other", amount };
-    return describe(network, [event("tx", { acc_seq: `${signer}/3` }), event("wasm", claim)], ME);
+    return describe(
+      network,
+      [event("message", { action: "execute", sender: signer }), event("wasm", claim)],
+      ME,
+    );
   };
   expect(told(ME, "5")).toEqual(["You sent 5 mars1lp to …other"]);
   expect(told("mars1stranger", "5")).toEqual([]);

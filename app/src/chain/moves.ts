@@ -5,8 +5,12 @@ import { type AssetAmount, attributesOf, type Event, type Network } from "mars-s
 /** A mint has no `from`, and a burn no `to`. */
 export type Move = AssetAmount & { from: string | undefined; to: string | undefined };
 
-export const isSignedBy = (events: Event[], address: string | undefined): boolean =>
-  events.some((event) => event.type === "tx" && attributesOf(event).acc_seq?.startsWith(`${address}/`));
+/** The bank emits `message` events too, but only that of a signed message has an `action`. */
+export const isSignedBy = (events: Event[], account: string | undefined): boolean =>
+  events
+    .filter(({ type }) => type === "message")
+    .map(attributesOf)
+    .some(({ action, sender }) => action !== undefined && sender === account);
 
 function movesOf(network: Network, event: Event): Move[] {
   const said = attributesOf(event);

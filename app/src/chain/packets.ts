@@ -12,8 +12,10 @@ import {
 } from "mars-sdk";
 import { fromHex, toText } from "mars-sdk/wire";
 
+import { Feed } from "./feed";
 import { searchTransactions } from "./history";
 import type { Live } from "./live";
+import { isSignedBy } from "./moves";
 
 /** A transfer that left a chain. */
 export type Packet = {
@@ -77,13 +79,6 @@ export function deadlineOf({ timeout, memo }: Packet): number {
   }
 }
 
-/** The bank emits `message` events too, but only that of a signed message has an `action`. */
-const isSignedBy = (account: string, events: Event[]): boolean =>
-  events
-    .filter(({ type }) => type === "message")
-    .map(attributesOf)
-    .some(({ action, sender }) => action !== undefined && sender === account);
-
 /**
  * The order that a packet placed, and the events between it and its neighbors. One message can deliver several
  * packets. An invoice is paid `before` the order's event, and the proceeds are forwarded `after` it.
@@ -102,11 +97,15 @@ export function orderOf({ farChannel, sequence }: Packet, events: Event[], gatew
   };
 }
 
-/** The last transfers of an account and of its outbox over some channels, newest first. */
+/**
+ * The last transfers of an account and of its outbox over some channels, newest first. Another call with the same
+ * `feeds` downloads only new transactions.
+ */
 export async function sentPackets(
   { live, network }: { live: Live; network: Network },
   account: string,
   channels: Channel[],
+  feeds = new Map<string, Feed>(),
 ): Promise<Packet[]> {
   // The index finds only what is in one event, and that of the packet does not name the sender. These are events that
   // strangers cannot cause, so that they cannot push the account's own transfers off the page.
@@ -119,13 +118,19 @@ export async function sentPackets(
   );
   const gateway = network.has("gateway") && network.address("gateway");
   if (gateway) queries.add(`transfer.sender='${account}' AND transfer.recipient='${gateway}'`);
-  const found = await Promise.all([...queries].map((query) => searchTransactions(live, query, 1, 10)));
+  const found = await Promise.all(
+    [...queries].map(async (query) => {
+      const feed = feeds.get(query) ?? new Feed(live, [query]);
+      feeds.set(query, feed);
+      return (await feed.read(10)).transactions;
+    }),
+  );
   return [...new Map(found.flat().map((each) => [each.hash, each])).values()]
     .sort((a, b) => Number(b.height) - Number(a.height))
     .flatMap(({ tx_result: { events } }) => {
       // Anybody can name the account as an order's owner.
       const orders =
-        gateway && isSignedBy(account, events) ? findEvents(events, gateway, "mars_gateway_order") : [];
+        gateway && isSignedBy(events, account) ? findEvents(events, gateway, "mars_gateway_order") : [];
       const own = [
         account,
         ...orders.filter(({ owner }) => owner === account).map(({ recipient }) => recipient),

@@ -9,6 +9,7 @@ import {
   type NetworkFile,
   originOf,
   type Querier,
+  TRANSFER_PORT,
   unlessRefused,
 } from "mars-sdk";
 import { carriesCoins, trusted, turned, voucherOf } from "../actions/channels";
@@ -20,6 +21,8 @@ export type Reach = {
   /** The channels over which this chain's assets came, by the assets' keys. */
   came: Map<string, string>;
   foreign: Foreign[];
+  /** Also has the coins of an issuer whose client has expired. They cannot cross, but can be sent on their chain. */
+  spendable: Foreign[];
 };
 
 export async function readReach(chain: Querier, network: Network): Promise<Reach> {
@@ -37,7 +40,14 @@ export async function readReach(chain: Querier, network: Network): Promise<Reach
   const all = await connectedChains(chain, mayBeUsed(network, [...came.values()]));
   const foreign = foreignAssets(network, all);
   const known = [...came.values(), ...foreign.map(({ channel }) => channel.here.channel)];
-  return { chains: trusted(network.file, all, known), came, foreign };
+  // The far ends of such channels are not reported, and only USDM's denom there depends on them.
+  const channels = [...new Set(came.values())].map((channel) => ({
+    here: { port: TRANSFER_PORT, channel },
+    there: { port: TRANSFER_PORT, channel: "" },
+  }));
+  const cutOff = all.flatMap((each) => (each.active ? [] : { ...each, channels }));
+  const stranded = foreignAssets(network, cutOff).filter(({ local }) => came.has(local.key));
+  return { chains: trusted(network.file, all, known), came, foreign, spendable: [...foreign, ...stranded] };
 }
 
 /** Anyone can open channels, so the app asks only about those that it could come to trust. */

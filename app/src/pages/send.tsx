@@ -25,7 +25,7 @@ export default function Send() {
   const [, navigate] = useLocation();
   const [search] = useSearchParams();
   const [scans, setScans] = useState(0);
-  const foreign = useForeignAssets();
+  const foreign = useForeignAssets("spendable");
   if ((search.get("chain") ?? network.file.chain_id) !== network.file.chain_id) return <OtherNetwork />;
   const assets = network.assets
     .toSorted((a, b) => Number(b.symbol === "USDM") - Number(a.symbol === "USDM"))

@@ -23,7 +23,7 @@ import { Tabs } from "../ui/tabs";
 
 const RouteDesk = lazy(() => import("../features/hyperlane/route-desk"));
 
-const UNREACHED: Reach = { chains: [], came: new Map(), foreign: [] };
+const UNREACHED: Reach = { chains: [], came: new Map(), foreign: [], spendable: [] };
 const WAYS = { out: t("Send"), back: t("Deposit") };
 type Way = keyof typeof WAYS;
 

@@ -25,7 +25,7 @@ export function useAbroad(): { chains: Answered<Abroad[]>; amounts: AssetAmount[
   const account = useAccount();
   const offered = tradesAbroad(app.network);
   const reach = useReach(offered);
-  const foreign = reach.value?.foreign;
+  const foreign = reach.value?.spendable;
   const loaded = useLoad(
     ["abroad", account?.address, foreign?.map(({ key }) => key)],
     account && foreign && (async () => (await import("./read-abroad")).readAbroad(app, account, foreign)),

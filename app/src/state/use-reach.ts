@@ -11,10 +11,10 @@ export function useReach(wanted = true): Answered<Reach> {
 }
 
 /** The assets on other chains that forms offer; undefined until they are known. There are none if the node fails. */
-export function useForeignAssets(): Foreign[] | undefined {
+export function useForeignAssets(kind: "foreign" | "spendable" = "foreign"): Foreign[] | undefined {
   const app = useApp();
   const { network } = app.home ?? app;
   const offered = tradesAbroad(network);
   const { value, error } = useReach(offered);
-  return offered ? (value?.foreign ?? (error === undefined ? undefined : [])) : [];
+  return offered ? (value?.[kind] ?? (error === undefined ? undefined : [])) : [];
 }

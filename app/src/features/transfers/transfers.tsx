@@ -1,5 +1,6 @@
 import type { Channel } from "mars-sdk";
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import type { Feed } from "../../chain/feed";
 import { type Packet, sentPackets } from "../../chain/packets";
 import { t } from "../../i18n";
 import { type Answered, useAccount, useApp, useLoad, useStore } from "../../state/hooks";
@@ -48,9 +49,10 @@ export function TransferList<T>({ of, to, children }: ListProps<T>) {
 export function useSent(channels: Channel[]): Answered<Packet[]> {
   const app = useApp();
   const address = useAccount()?.address;
+  const [feeds] = useState(() => new Map<string, Feed>());
   return useHistory(
     ["packets", address, channels],
-    address ? () => sentPackets(app, address, channels) : undefined,
+    address ? () => sentPackets(app, address, channels, feeds) : undefined,
   );
 }
 
