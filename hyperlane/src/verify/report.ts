@@ -14,7 +14,9 @@ export function demandEqual<T extends string | number | bigint>(what: string, fo
 }
 
 const isMismatch = (error: unknown): boolean =>
-  error instanceof HyperlaneError || (error instanceof Failure && error.code === "mismatch");
+  error instanceof HyperlaneError
+    ? error.code !== "unknown_chain"
+    : error instanceof Failure && error.code === "mismatch";
 
 export class Report {
   readonly results: Result[] = [];

@@ -86,11 +86,21 @@ async function open(mars: Mars, node: EvmProvider, options: VerifyOptions, repor
   const { terms } = subject;
   const published = readPublished(terms.name, options.registry);
   demandEqual(`The domain of ${terms.name}`, domain, published.domain);
-  const { domain: homeDomain } = await mars.query(network.query("hyperlane", { config: {} }));
+  const { domain: homeDomain, denom } = await mars.query(network.query("hyperlane", { config: {} }));
   const current = await routeInForce(mars, terms);
   const chain = await Chain.atHead(node);
   const token = addressOf(terms.router);
-  const client = new EvmToken(chain, network, { name: terms.name, domain, homeDomain, token, terms });
+  // The route may not exist yet, and its token ignores these amounts.
+  const closed = { daily: 0n, left: 0n, paused: false };
+  const amounts = { denom, fee: 0n, cap: 0n, escrow: 0n, out: closed, home: closed };
+  const client = new EvmToken(chain, network, {
+    ...amounts,
+    name: terms.name,
+    domain,
+    homeDomain,
+    token,
+    terms,
+  });
   const usdm = (amount: bigint | string) =>
     showAmount({ asset: network.asset("USDM"), amount: BigInt(amount) });
   const context: Context = { ...subject, mars, homeDomain, chain, token, client, published, report, usdm };

@@ -2,9 +2,11 @@ import assert from "node:assert/strict";
 import { cp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
+import { HyperlaneError } from "mars-sdk/hyperlane";
 import { toHex } from "viem";
 import { Chain } from "../../src/verify/chain.ts";
 import { PINNED, readPublished } from "../../src/verify/registry.ts";
+import { Report } from "../../src/verify/report.ts";
 import { temporaryFolder } from "./fixtures.ts";
 
 it("verify refuses a node that lags", async () => {
@@ -14,6 +16,14 @@ it("verify refuses a node that lags", async () => {
     });
   assert.equal((await behind(60)).head, 7n);
   await assert.rejects(behind(3_700), { code: "unreadable", message: /s old, more than 3600 s/ });
+});
+
+it("a mistyped route gives no verdict, and a failure outweighs that", async () => {
+  const report = new Report();
+  await report.check("terms", "", () => Promise.reject(new HyperlaneError("unknown_chain", "")));
+  assert.equal(report.verdict, "unknown");
+  await report.check("pairing", "", () => Promise.reject(new HyperlaneError("wrong_tree", "")));
+  assert.equal(report.verdict, "failed");
 });
 
 it("a voter's registry has the pinned validators, unless it lists its own", async (test) => {

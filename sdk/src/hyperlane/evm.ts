@@ -31,9 +31,6 @@ export type ReturnRequest = {
   amount: bigint;
 };
 
-/** What is known of a route even before it opens. */
-type Place = Pick<RemoteRoute, "name" | "domain" | "homeDomain" | "token" | "terms">;
-
 const addressOf = (word: string): Hex => `0x${unpadded(word)}`;
 const numberOf = (word: string): bigint => BigInt(`0x${word}`);
 const topicsOf = (event: string, ...indexed: Argument[]): Hex[] =>
@@ -52,9 +49,9 @@ function bytesOf({ data }: EvmLog): string {
 export class EvmToken {
   private readonly provider: EvmProvider;
   private readonly network: Network;
-  private readonly route: Place;
+  private readonly route: RemoteRoute;
 
-  constructor(provider: EvmProvider, network: Network, route: Place) {
+  constructor(provider: EvmProvider, network: Network, route: RemoteRoute) {
     if (route.terms.address_bytes !== 20)
       throw new HyperlaneError("wrong_chain", `${route.name} is not an EVM chain.`);
     this.provider = provider;
