@@ -83,11 +83,7 @@ export async function solanaRoute(mars: LocalMars, solana: LocalSolana): Promise
   };
 }
 
-export const firstTerms = (
-  mars: LocalMars,
-  place: Place,
-  { addresses, threshold }: TestValidators,
-): RouteTerms => ({
+const firstTerms = (mars: LocalMars, place: Place, { addresses, threshold }: TestValidators): RouteTerms => ({
   ...place,
   ...LIMITS,
   revision: 1,

@@ -153,11 +153,14 @@ it("return burns nothing that cannot come home", async (test) => {
 });
 
 it("neither the mint nor a token account passes for a wallet", async () => {
-  for (const address of [route.mint, await ofRouter.tokenAccount(token.router, holder.address)]) {
+  for (const [address, reason] of [
+    [route.mint, /is the token's mint, not a wallet/],
+    [await ofRouter.tokenAccount(token.router, holder.address), /no key can sign for/],
+  ] as const) {
     await assert.rejects(tool(`balance ${address}`), /is a mint or a token account/);
     await assert.rejects(
       world.marsd(`tx hyperlane send 1USDM solana ${address} --from minter --yes`),
-      /error: .*(mint|token account)/,
+      reason,
     );
   }
 });

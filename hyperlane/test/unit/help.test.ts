@@ -8,28 +8,29 @@ import { inCheckout } from "../../src/dev/checkout.ts";
 import { Processes } from "../../src/dev/processes.ts";
 import { temporaryFolder } from "./fixtures.ts";
 
-const run = (program: string, ...args: string[]) =>
-  new Processes().run(program, program, args, { env: { PATH: process.env.PATH } });
+// It would change which variables the help names.
+delete process.env.MARS_SOLANA_RPC;
+const { program } = await import("../../src/program.ts");
 
-it("hyperlane/run shows the program's help in a checkout that can install nothing", async (test: TestContext) => {
-  async function helpOf(...command: string[]): Promise<string> {
-    const text = await run(process.execPath, inCheckout("hyperlane/src/main.ts"), ...command, "--help");
-    test.assert.fileSnapshot(text, inCheckout(`hyperlane/help/${command[0] ?? "index"}.txt`), {
-      serializers: [String],
-    });
-    return text;
-  }
-  const index = await helpOf();
-  const commands = new Map<string, string>();
-  for (const [name] of index.matchAll(/(?<=^ {2})\w+(?= \[options\])/gm))
-    commands.set(name, await helpOf(name));
+const pages = new Map<string, string>();
+for (const command of [program, ...program.commands]) {
+  const name = command.parent ? command.name() : "index";
+  const writeOut = (text: string) => pages.set(name, (pages.get(name) ?? "") + text);
+  command.configureOutput({ writeOut, getOutHelpWidth: () => 80 }).outputHelp();
+}
 
+it("hyperlane/help is current; the first line of this test's file says how to update it", (test: TestContext) => {
+  for (const [name, text] of pages)
+    test.assert.fileSnapshot(text, inCheckout(`hyperlane/help/${name}.txt`), { serializers: [String] });
+});
+
+it("hyperlane/run shows it in a checkout that can install nothing", async (test) => {
   const bare = await temporaryFolder(test);
   for (const path of ["hyperlane/run", "hyperlane/help", "scripts/tools"])
     await cp(inCheckout(path), join(bare, path), { recursive: true });
-  const script = join(bare, "hyperlane/run");
-  assert.equal(await run(script, "--help"), index);
-  assert.equal(await run(script, "return", "1USDM", "-h"), commands.get("return"));
-  assert.equal(await run(script, "help", "dev"), commands.get("dev"));
-  await assert.rejects(run(script), /failed \(2\):\nUsage/);
+  const run = (...args: string[]) => new Processes().run("run", join(bare, "hyperlane/run"), args);
+  assert.equal(await run("--help"), pages.get("index"));
+  assert.equal(await run("return", "1USDM", "-h"), pages.get("return"));
+  assert.equal(await run("help", "dev"), pages.get("dev"));
+  await assert.rejects(run(), /failed \(2\):\nUsage/);
 });
