@@ -49,6 +49,8 @@ export class Live {
   connection: Connection = "connecting";
   /** Whether the node has developer controls. Such a chain has its own clock, and may make no blocks while idle. */
   hasControls = false;
+  /** Another chain stays connected once it was read, so it is polled rarely unless the pace is close. */
+  isRemote = false;
   /** Above 0 while the figures on screen are from before a sleep. */
   waking = 0;
   private askControls: boolean;
@@ -70,7 +72,7 @@ export class Live {
     this.status = new QueryObserver<null>(this.cache, {
       queryKey: ["status"],
       queryFn: () => this.poll(),
-      refetchInterval: () => pace.interval(POLL),
+      refetchInterval: () => (this.isRemote && !pace.isClose() ? SWEEP : pace.interval(POLL)),
     });
     this.status.subscribe(() => {});
     pace.onQuickened(() => void this.status.refetch({ cancelRefetch: false }));

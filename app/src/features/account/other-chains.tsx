@@ -16,6 +16,7 @@ export function appOf(home: App, file: NetworkFile): App {
   let app = opened.get(file.chain_id);
   if (app === undefined) {
     app = openApp(file);
+    app.live.isRemote = true;
     app.link.follow(home.link);
     opened.set(file.chain_id, app);
   }
