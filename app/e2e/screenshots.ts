@@ -225,6 +225,8 @@ test.each(["en-US", "es-ES", "zh-CN"])("%s", async (locale) => {
       await page.goto(stage.url + path);
       await page.getByRole("button", { name: /^minter/ }).waitFor();
     }
+    // The overview loads its chart only once it is in view.
+    await page.setViewportSize({ width: 1280, height: 2000 });
     if (english) await sees(page, ready);
     else
       await page
