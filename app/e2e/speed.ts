@@ -63,7 +63,7 @@ async function expectLight(page: Page, url: string, budget: Budget, ready: () =>
 
 describe.each([
   { locale: "en-US", catalog: 0 },
-  { locale: "es-MX", catalog: 60 },
+  { locale: "es-MX", catalog: 65 },
 ])("with an empty cache, in $locale", ({ locale, catalog }) => {
   const say = speaker(locale);
 

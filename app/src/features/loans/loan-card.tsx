@@ -5,7 +5,7 @@ import { formatRounded } from "../../actions/preview";
 import { t } from "../../i18n";
 import { format } from "../../money/amount";
 import { formatTime } from "../../money/time";
-import { useNow } from "../../state/hooks";
+import { useClosePace, useNow } from "../../state/hooks";
 import { AssetMark } from "../../ui/marks";
 import { Row } from "../../ui/row";
 
@@ -25,6 +25,8 @@ export const alertsOf = ({ market, owed, collateral }: Position, now: number) =>
   );
 
 export function LoanCard({ of, act }: { of: Position; act: (action: Action) => void }) {
+  // In a crash, a borrower has no half minute to spare.
+  useClosePace();
   const now = useNow();
   const { market, owed, collateral } = of;
   const { asset } = collateral;
