@@ -47,7 +47,7 @@ test("the launch is announced only while it takes deposits", () => {
   const notice = (changed: object, start = now) => {
     const event = { status: "open", funded: true, end: now + 86_400, ...changed };
     const genesis = { event, config: { terms: { start, asset: { native: "uusdc" } } } };
-    return textOf(<LaunchNotice />, { answers: { genesis }, now });
+    return textOf(<LaunchNotice dismiss={() => {}} />, { answers: { genesis }, now });
   };
   expect(notice({})).toMatch(/The launch is open until 11 Jan.*Deposit USDC/);
   expect(notice({}, now + 1)).toBe("");
