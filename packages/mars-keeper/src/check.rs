@@ -85,11 +85,14 @@ pub async fn check(
 }
 
 async fn escrow(shared: &Shared, route: &Route) -> Finding {
+    // First, because the audit's search may use up the node's rate limit.
+    let logs = route.check_logs(&shared.watcher).await;
     let verdict = route.audit_once(&shared.watcher).await.map_err(|error| error.to_string());
     let found = verdict.and_then(|verdict| {
-        let caveat = verdict.caveat.as_ref().map(|why| format!(", but {why}")).unwrap_or_default();
+        let caveat = logs.as_ref().err().or(verdict.caveat.as_ref());
+        let caveat = caveat.map(|why| format!(", but {why}")).unwrap_or_default();
         let text = format!("{verdict}{caveat}");
-        if route.danger().is_none() { Ok(text) } else { Err(text) }
+        if route.danger().is_none() && logs.is_ok() { Ok(text) } else { Err(text) }
     });
     finding(format!("route {}", route.domain), found)
 }

@@ -35,6 +35,7 @@ pub mod spikes;
 mod turns;
 mod watch;
 mod watcher;
+mod web;
 
 pub use config::{Config, Settings};
 pub use example::example;

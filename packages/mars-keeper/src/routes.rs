@@ -4,9 +4,12 @@
 mod audit;
 mod burns;
 mod chains;
+mod error;
 mod evm;
 mod history;
 mod mars;
+mod rpc;
+mod solana;
 mod standing;
 #[cfg(test)]
 mod tests;
@@ -15,12 +18,17 @@ use std::cell::RefCell;
 use std::time::Duration;
 
 use cosmwasm_std::HexBinary;
+use mars_client::hyperlane::address::EVM_BYTES;
 use mars_client::{Error, Result};
-use mars_types::hyperlane::{ConfigResponse, QueryMsg, RouteResponse, RoutesResponse};
+use mars_types::hyperlane::{ConfigResponse, QueryMsg, RouteResponse, RouteTerms, RoutesResponse};
 use tokio::time::timeout;
 
-use self::audit::{Audit, Verdict};
+use self::audit::{Audit, Claims, Verdict};
+use self::chains::Escrow;
+use self::error::RouteError;
+use self::evm::EvmToken;
 use self::mars::Snapshot;
+use self::solana::SolanaToken;
 use self::standing::{Limits, Standing};
 use crate::alerts::Alert;
 use crate::config::RouteConfig;
@@ -29,8 +37,8 @@ use crate::jobs::View;
 use crate::metrics::Metrics;
 use crate::node::clock;
 use crate::shared::usdm;
-use crate::source::Clients;
 use crate::watcher::{Watcher, ticks};
+use crate::web::Web;
 
 /// The contract's name in the network file.
 pub const CONTRACT: &str = "hyperlane";
@@ -41,24 +49,32 @@ const RETRY_PERIOD: Duration = Duration::from_secs(2);
 /// A `[[route]]` of the keeper file.
 pub struct Route {
     pub domain: u32,
-    node: evm::Node,
+    node: rpc::Node,
     interval: Duration,
     lookback: Duration,
     limits: Limits,
     standing: RefCell<Standing>,
 }
 
-/// An audit with the address of its token, which can change until the route is first used.
-type Progress = Option<(HexBinary, Audit)>;
+/// The audit of one router. That can change until the route is first used.
+struct Progress<'a> {
+    router: HexBinary,
+    token: Remote<'a>,
+    audit: Audit,
+}
+
+enum Remote<'a> {
+    Evm(EvmToken<'a>),
+    Solana(SolanaToken<'a>),
+}
 
 impl Route {
-    pub fn new(config: &RouteConfig, Watcher { chain, network, .. }: &Watcher) -> Result<Self> {
+    pub fn new(config: &RouteConfig, Watcher { network, .. }: &Watcher) -> Result<Self> {
         let RouteConfig { domain, interval, lookback, .. } = *config;
         let wrong = |why: String| Error::Config(format!("keeper file: route {domain}: {why}"));
         network.contract(CONTRACT).map_err(|error| wrong(error.to_string()))?;
-        let clients = Clients::new(chain.clone(), network.clone())
-            .map_err(|error| Error::Internal(error.to_string()))?;
-        let node = evm::Node::new(&config.node, clients).map_err(|why| wrong(format!("node: {why}")))?;
+        let web = Web::new().map_err(|error| Error::Internal(error.to_string()))?;
+        let node = rpc::Node::new(&config.node, web).map_err(|why| wrong(format!("node: {why}")))?;
         let amount =
             |name, text| usdm(name, text, network).map(u128::from).map_err(|error| wrong(error.to_string()));
         let limits = Limits {
@@ -85,7 +101,7 @@ impl Route {
                 _ => {}
             }
             is_failing = outcome.is_err();
-            if is_failing && let Some((_, audit)) = &mut progress {
+            if is_failing && let Some(Progress { audit, .. }) = &mut progress {
                 audit.slow_down();
             }
             if matches!(outcome, Ok(Some(_))) {
@@ -116,6 +132,15 @@ impl Route {
         standing.verdict(now).cloned().map_err(unchecked)
     }
 
+    /// Checks that the node serves enough logs at once. A verdict does not show that, because it needs only the supply.
+    pub async fn check_logs(&self, watcher: &Watcher) -> Result<(), RouteError> {
+        let view = watcher.view().await?;
+        match self.token(view, &Snapshot::take(view, self.domain).await?.route.terms).await? {
+            Remote::Evm(token) => token.check_logs().await,
+            Remote::Solana(_) => Ok(()),
+        }
+    }
+
     /// The reason to pause the route, if there is one.
     pub fn danger(&self) -> Option<String> {
         self.standing
@@ -128,18 +153,39 @@ impl Route {
         self.standing.borrow().alerts(&about(self.domain), clock())
     }
 
-    async fn round(&self, watcher: &Watcher, progress: &mut Progress) -> Result<Option<Verdict>, String> {
-        let text = |error: Error| error.to_string();
-        let view = watcher.view().await.map_err(text)?;
-        let home: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await.map_err(text)?;
-        let snapshot = async || Snapshot::take(view, self.domain).await.map_err(text);
+    async fn round<'a>(
+        &'a self,
+        watcher: &Watcher,
+        progress: &mut Option<Progress<'a>>,
+    ) -> Result<Option<Verdict>, RouteError> {
+        let view = watcher.view().await?;
+        let snapshot = async || Snapshot::take(view, self.domain).await;
         let terms = snapshot().await?.route.terms;
-        let token = self.node.token(&terms, home.domain).await?;
-        progress.take_if(|(router, _)| *router != terms.router);
-        let (_, audit) = progress.get_or_insert_with(|| {
-            (terms.router, Audit::new(self.lookback.as_secs(), self.limits.max_surplus))
-        });
-        audit.round(&token, snapshot, clock).await
+        progress.take_if(|progress| progress.router != terms.router);
+        let Progress { token, audit, .. } = match progress {
+            Some(progress) => progress,
+            None => progress.insert(Progress {
+                token: self.token(view, &terms).await?,
+                router: terms.router,
+                audit: Audit::new(self.lookback.as_secs(), self.limits.max_surplus),
+            }),
+        };
+        match token {
+            Remote::Evm(token) => audit.round(token, snapshot, clock).await,
+            Remote::Solana(token) => {
+                let (supply, time) = token.supply().await?;
+                let claims = Claims::of_supply(supply, time, clock())?;
+                Ok(audit.judge(claims, snapshot().await?.totals(), clock()))
+            }
+        }
+    }
+
+    async fn token(&self, view: View<'_>, terms: &RouteTerms) -> Result<Remote<'_>, RouteError> {
+        if terms.address_bytes != EVM_BYTES {
+            return SolanaToken::find(&self.node, terms).await.map(Remote::Solana);
+        }
+        let home: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await?;
+        EvmToken::find(&self.node, terms, home.domain).await.map(Remote::Evm)
     }
 
     fn export(&self, metrics: &Metrics) {
@@ -147,7 +193,7 @@ impl Route {
         let verdict = standing.verdict(clock()).ok();
         for (gauge, amount) in [
             (gauges::ROUTE_SUPPLY, verdict.map(|verdict| verdict.supply)),
-            (gauges::ROUTE_UNPAID, verdict.map(|verdict| verdict.unpaid)),
+            (gauges::ROUTE_UNPAID, verdict.and_then(|verdict| verdict.unpaid)),
             (gauges::ROUTE_ESCROW, verdict.map(|verdict| verdict.escrow)),
             (gauges::ROUTE_DEFICIT, verdict.map(Verdict::deficit)),
         ] {

@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod registry;
+pub mod solana;
 pub mod terms;
 pub mod transfers;
 
@@ -10,7 +11,7 @@ use cosmwasm_std::{HexBinary, Uint128};
 use mars_types::hyperlane::{
     ConfigResponse, ExecuteMsg, QueryMsg, RouteResponse, RoutesResponse, TransferReceipt,
 };
-use mars_types::{AssetUnchecked, Contract, Refusal, Simulation};
+use mars_types::{AssetUnchecked, Contract, Refusal, RefusalCode, Simulation};
 
 use crate::chain::Chain;
 use crate::coins::Coins;
@@ -87,6 +88,11 @@ impl Hyperlane {
         amount: Uint128,
     ) -> Result<Result<Quote, Refusal>> {
         let recipient = HexBinary::from(address::parse(recipient, route.terms.address_bytes)?);
+        // The contract refuses the router, but does not know its mint.
+        if solana::mint(&route.terms.router).is_some_and(|mint| recipient == mint) {
+            let why = format!("{} is the token's mint, not a wallet", address::show(&recipient));
+            return Ok(Err(Refusal::new(RefusalCode::TokenItself, why, "", "")));
+        }
         let query = QueryMsg::SimulateTransfer {
             dest_domain: route.terms.domain,
             recipient: recipient.clone(),

@@ -30,9 +30,11 @@ pub(crate) fn encode(terms: &mut Value) -> Result<()> {
         }
     }
     for validator in terms.get_mut("validators").and_then(Value::as_array_mut).into_iter().flatten() {
-        if let Value::String(text) = validator
-            && !is_encoded(text, EVM_BYTES.into())
-        {
+        if let Value::String(text) = validator {
+            // Mixed case is a checksum, with or without the prefix.
+            if is_encoded(text, EVM_BYTES.into()) {
+                text.insert_str(0, "0x");
+            }
             *text = hex::encode(unpadded(&read("validators", text, EVM_BYTES)?));
         }
     }
@@ -50,6 +52,14 @@ fn read(field: &str, text: &str, length: u8) -> Result<Word> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_validator_without_its_prefix_must_still_match_its_checksum() {
+        let with = |validator| encode(&mut json!({"address_bytes": 20, "validators": [validator]}));
+        with("5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed").unwrap();
+        let error = with("5aAeb6054F3E94C9b9A09f33669435E7Ef1BeAed").unwrap_err();
+        assert!(error.to_string().contains("wrong checksum"), "{error}");
+    }
 
     #[test]
     fn written_and_encoded_terms_mean_the_same() {

@@ -55,7 +55,7 @@ impl Hyperlane {
         let sent = txs.iter().flat_map(|tx| self.sent_in(tx)).find(|sent| sent.message_id == id);
         sent.map(|sent| vec![Transfer::Sent(sent)]).ok_or_else(|| {
             Error::NotFound(format!(
-                "this node knows no transaction or message {id}; a return appears under its message ID once its first installment is paid"
+                "this node knows no transaction or message {id}; a return appears under its message ID once its first installment is paid, and never under its hash on the other chain"
             ))
         })
     }

@@ -7,6 +7,7 @@ use futures_util::future::try_join_all;
 use mars_types::hyperlane::Word;
 
 use super::chains::{Burn, Escrow};
+use super::error::Result;
 
 /// How many unpaid burns are kept between rounds.
 pub const MAX_KEPT: usize = 1_000;
@@ -55,7 +56,7 @@ impl Burns {
 
     /// Keeps the largest unpaid rests, and returns their sum. A burn is dropped only in favor of those that are known
     /// to be unpaid, so that paid ones cannot crowd it out.
-    pub async fn refresh(&mut self, escrow: &impl Escrow) -> Result<u128, String> {
+    pub async fn refresh(&mut self, escrow: &impl Escrow) -> Result<u128> {
         let largest_first = |(_, debt): &(Word, Debt)| Reverse(debt.rest);
         let mut all = Vec::from_iter(self.debts.clone());
         all.sort_by_key(largest_first);
@@ -80,7 +81,7 @@ impl Burns {
     }
 }
 
-async fn refreshed(id: Word, mut debt: Debt, escrow: &impl Escrow) -> Result<(Word, Debt), String> {
+async fn refreshed(id: Word, mut debt: Debt, escrow: &impl Escrow) -> Result<(Word, Debt)> {
     let returned = escrow.totals().returned;
     if debt.queried_at.replace(returned) != Some(returned) {
         debt.rest = escrow.unpaid(id).await?.unwrap_or(debt.rest);

@@ -4,19 +4,21 @@ use std::ops::RangeInclusive;
 
 use mars_types::hyperlane::Word;
 
-/// A route's token on the other chain.
+use super::error::Result;
+
+/// A route's token on an EVM chain.
 pub trait Token {
     /// The latest block by default. Validators sign before finality, so the finalized block would be too old.
-    async fn block(&self, number: Option<u64>) -> Result<Block, String>;
-    async fn supply(&self, block: u64) -> Result<u128, String>;
-    async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>, String>;
+    async fn block(&self, number: Option<u64>) -> Result<Block>;
+    async fn supply(&self, block: u64) -> Result<u128>;
+    async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>>;
 }
 
 /// A route's escrow, as of one block of Mars.
 pub trait Escrow {
     fn totals(&self) -> Totals;
     /// The unpaid rest of a message; none before its first installment.
-    async fn unpaid(&self, id: Word) -> Result<Option<u128>, String>;
+    async fn unpaid(&self, id: Word) -> Result<Option<u128>>;
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,21 +1,31 @@
-//! Reads a route's token from an EVM node. Errors never quote the node, which could echo an API key.
+//! Reads a route's token from an EVM node.
 
+use std::cell::Cell;
 use std::ops::RangeInclusive;
+use std::time::Duration;
 
-use cosmwasm_std::{Uint128, Uint256, from_hex, to_hex};
-use mars_client::http;
+use cosmwasm_std::{HexBinary, Uint128, Uint256, from_hex, to_hex};
 use mars_types::hyperlane::{RouteTerms, Word, unpadded};
-use serde::de::{DeserializeOwned, Error as _};
+use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
-use serde_json::{Value, json};
+use serde_json::json;
 use sha3::{Digest, Keccak256};
+use tokio::time::sleep;
 
 use super::chains::{Block, Burn, Token};
-use crate::environment;
-use crate::source::{Clients, Request, secure_url};
+use super::error::{RequestError, Result, RouteError};
+use super::rpc::Node;
+use crate::web::{Backoff, WebError};
 
-/// Room for more dispatches than fit in a block.
-const MAX_BYTES: usize = 4 << 20;
+/// Providers limit the cost per second, and logs cost the most. So once a node has throttled them, each request for
+/// logs waits for [`PACE`], until [`PACED_FOR`] has passed.
+const PACE: Duration = Duration::from_secs(1);
+const PACED_FOR: Duration = Duration::from_secs(3_600);
+/// The blocks whose logs a node must serve in one request.
+const MIN_SPAN: u64 = 100;
+
+const GET_BLOCK: &str = "eth_getBlockByNumber";
+const GET_LOGS: &str = "eth_getLogs";
 const TOTAL_SUPPLY: &str = "0x18160ddd";
 const LOCAL_DOMAIN: &str = "0x8d3638f4";
 const MAILBOX: &str = "0xd5438eae";
@@ -24,71 +34,72 @@ const DISPATCH: &str = "Dispatch(address,uint32,bytes32,bytes)";
 /// Where the amount begins in a message.
 const AMOUNT_OFFSET: usize = 109;
 
-pub struct Node {
-    clients: Clients,
-    request: Request,
-}
-
-impl Node {
-    pub fn new(url: &str, clients: Clients) -> Result<Self, String> {
-        let service = http::redact(secure_url(&environment::expand(url)?)?.as_str());
-        Ok(Self { clients, request: Request { url: url.into(), headers: [].into(), service } })
-    }
-
-    /// Finds the route's token, and checks that the node is on its chain. `home` is the domain of Mars.
-    pub async fn token(&self, terms: &RouteTerms, home: u32) -> Result<EvmToken<'_>, String> {
-        if terms.address_bytes != 20 {
-            return Err(format!("{} is not an EVM chain", terms.name));
-        }
-        let address = hex(unpadded(&terms.router));
-        let domain = amount(self.call(&address, LOCAL_DOMAIN, None).await?);
-        if domain != u128::from(terms.domain) {
-            return Err(format!("{} serves domain {domain}, not {}", self.request.service, terms.domain));
-        }
-        let mailbox = hex(unpadded(&self.call(&address, MAILBOX, None).await?));
-        let topics = [hex(&Keccak256::digest(DISPATCH)), hex(&terms.router), format!("0x{home:064x}")];
-        Ok(EvmToken { node: self, address, dispatches: Filter { mailbox, topics } })
-    }
-
-    async fn call(&self, token: &str, selector: &str, block: Option<u64>) -> Result<Word, String> {
-        let Bytes(word) = self.ask("eth_call", json!([{"to": token, "data": selector}, tag(block)])).await?;
-        word.try_into()
-            .map_err(|_| format!("{} has no token at {token}; is it on another chain?", self.request.service))
-    }
-
-    async fn ask<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T, String> {
-        let body = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
-        let response = self.clients.post(&self.request, &body, MAX_BYTES).await;
-        response
-            .and_then(|bytes| result(&bytes))
-            .map_err(|why| format!("{method} at {}: {why}", self.request.service))
-    }
-}
-
 pub struct EvmToken<'a> {
     node: &'a Node,
-    address: String,
+    router: HexBinary,
     dispatches: Filter,
+    /// The last one for logs. It suspends no other request.
+    backoff: Cell<Option<Backoff>>,
+}
+
+impl<'a> EvmToken<'a> {
+    /// Checks that the node is on the route's chain. `home` is the domain of Mars.
+    pub async fn find(node: &'a Node, terms: &RouteTerms, home: u32) -> Result<Self> {
+        let router = terms.router.clone();
+        node.require_domain(amount(call(node, &router, LOCAL_DOMAIN, None).await?), terms.domain)?;
+        let mailbox = hex(unpadded(&call(node, &router, MAILBOX, None).await?));
+        let topics = [hex(&Keccak256::digest(DISPATCH)), hex(&router), format!("0x{home:064x}")];
+        Ok(Self { node, router, dispatches: Filter { mailbox, topics }, backoff: Cell::default() })
+    }
+
+    /// Tries the shortest range of logs that a guard needs. It shares its second with no other request.
+    pub async fn check_logs(&self) -> Result<()> {
+        let head = self.block(None).await?.number;
+        sleep(PACE).await;
+        let logs = self.burns(head.saturating_sub(MIN_SPAN - 1)..=head).await;
+        sleep(PACE).await;
+        logs.map(drop).map_err(|cause| RouteError::ShortLogs { blocks: MIN_SPAN, cause: cause.into() })
+    }
+
+    async fn respect_backoff(&self) -> Result<()> {
+        let Some(backoff) = self.backoff.get() else { return Ok(()) };
+        if backoff.remaining().is_some() {
+            return Err(self.node.failed(GET_LOGS, WebError::Throttled(backoff).into()));
+        }
+        if backoff.until.elapsed() < PACED_FOR {
+            sleep(PACE).await;
+        }
+        Ok(())
+    }
 }
 
 impl Token for EvmToken<'_> {
-    async fn block(&self, number: Option<u64>) -> Result<Block, String> {
-        let header: Header = self.node.ask("eth_getBlockByNumber", json!([tag(number), false])).await?;
-        let hash = header.hash.0.try_into().map_err(|_| "a block's hash does not have 32 bytes")?;
+    async fn block(&self, number: Option<u64>) -> Result<Block> {
+        let header: Header = self.node.ask(GET_BLOCK, json!([tag(number), false])).await?;
+        let hash =
+            header.hash.0.try_into().map_err(|_| self.node.failed(GET_BLOCK, RequestError::Malformed))?;
         Ok(Block { number: header.number.0, time: header.timestamp.0, hash })
     }
 
-    async fn supply(&self, block: u64) -> Result<u128, String> {
-        self.node.call(&self.address, TOTAL_SUPPLY, Some(block)).await.map(amount)
+    async fn supply(&self, block: u64) -> Result<u128> {
+        call(self.node, &self.router, TOTAL_SUPPLY, Some(block)).await.map(amount)
     }
 
-    async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>, String> {
+    async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>> {
+        self.respect_backoff().await?;
         let Filter { mailbox, topics } = &self.dispatches;
         let [from, to] = [blocks.start(), blocks.end()].map(|number| tag(Some(*number)));
         let filter = json!([{"address": mailbox, "topics": topics, "fromBlock": from, "toBlock": to}]);
-        let logs: Vec<Log> = self.node.ask("eth_getLogs", filter).await?;
+        let response = self.node.ask::<Vec<Log>>(GET_LOGS, filter).await;
+        let logs = response.inspect_err(|error| self.backoff.set(error.backoff().or(self.backoff.get())))?;
         Ok(logs.iter().filter(|log| self.dispatches.admits(log, &blocks)).filter_map(Log::burn).collect())
     }
+}
+
+async fn call(node: &Node, router: &[u8], selector: &str, block: Option<u64>) -> Result<Word> {
+    let params = json!([{"to": hex(unpadded(router)), "data": selector}, tag(block)]);
+    let Bytes(word) = node.ask("eth_call", params).await?;
+    word.try_into().map_err(|_| node.lacks("token", router))
 }
 
 /// Selects the token's messages to Mars.
@@ -159,22 +170,6 @@ fn digits<'de, D: Deserializer<'de>>(json: D) -> Result<String, D::Error> {
         .ok_or_else(|| D::Error::custom("expected 0x"))
 }
 
-fn result<T: DeserializeOwned>(response: &[u8]) -> Result<T, String> {
-    #[derive(Deserialize)]
-    struct Response<T> {
-        result: Option<T>,
-        error: Option<Failure>,
-    }
-    #[derive(Deserialize)]
-    struct Failure {
-        code: i64,
-    }
-    match serde_json::from_slice(response).map_err(|_| "the response is malformed")? {
-        Response { error: Some(Failure { code }), .. } => Err(format!("JSON-RPC error {code}")),
-        Response { result, .. } => result.ok_or_else(|| "the response has no result".into()),
-    }
-}
-
 /// Saturates, so that an absurd mint is a deficit instead of an error.
 fn amount(word: Word) -> u128 {
     Uint128::try_from(Uint256::from_be_bytes(word)).unwrap_or(Uint128::MAX).u128()
@@ -190,6 +185,8 @@ fn tag(block: Option<u64>) -> String {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::Value;
+
     use super::*;
 
     #[test]
@@ -202,16 +199,9 @@ mod tests {
     }
 
     #[test]
-    fn errors_do_not_quote_the_node() {
-        for (response, expected) in [
-            (r#"{"error":{"code":-32005,"message":"bad key SECRET"}}"#, "JSON-RPC error -32005"),
-            (r#"{"result":null}"#, "the response has no result"),
-            (r#"{"result":"SECRET"}"#, "the response is malformed"),
-            (r#"{"result":"0x10000000000000000"}"#, "the response is malformed"),
-            ("<html>SECRET", "the response is malformed"),
-        ] {
-            assert_eq!(result::<Quantity>(response.as_bytes()).err().unwrap(), expected);
-        }
+    fn a_quantity_has_at_most_64_bits() {
+        let error = serde_json::from_value::<Quantity>(json!("0x10000000000000000")).err().unwrap();
+        assert!(error.to_string().contains("too large"), "{error}");
     }
 
     #[test]

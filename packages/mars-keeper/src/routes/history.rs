@@ -4,11 +4,14 @@ use std::ops::Range;
 
 use super::burns::Burns;
 use super::chains::{Block, Token};
+use super::error::{Result, RouteError};
 
 /// The newest blocks are read again in every round. They may be replaced, and a provider may index their logs late.
 const UNSETTLED_BLOCKS: u64 = 64;
 /// Maximum number of blocks per request.
 const MAX_SPAN: u64 = 2_000;
+/// The most requests for logs in one round.
+const MAX_REQUESTS: usize = 50;
 /// A round stops reading after this many seconds.
 const MAX_SECONDS: u64 = 5;
 
@@ -21,21 +24,46 @@ pub struct History {
     anchor: Option<Block>,
     /// Oldest first; none is empty.
     unread: Vec<Range<u64>>,
-    /// Blocks per request. It adapts to the node's limits.
-    span: u64,
+    /// For the blocks after the anchor, and for the others, whose logs a node may have pruned.
+    new_span: Span,
+    old_span: Span,
+    /// The next round's requests for logs.
+    requests: usize,
+}
+
+/// Blocks per request. It adapts to the node's limits.
+#[derive(Clone, Copy)]
+struct Span {
+    blocks: u64,
+    was_refused: bool,
 }
 
 impl History {
     pub fn new(lookback: u64) -> Self {
-        Self { burns: Burns::default(), lookback, anchor: None, unread: vec![], span: MAX_SPAN }
+        let span = Span { blocks: MAX_SPAN, was_refused: false };
+        Self {
+            burns: Burns::default(),
+            lookback,
+            anchor: None,
+            unread: vec![],
+            new_span: span,
+            old_span: span,
+            requests: MAX_REQUESTS,
+        }
     }
 
-    /// Forgets all burns that might not precede `head`, and marks their blocks and the new ones as unread.
-    pub async fn follow(&mut self, token: &impl Token, head: Block) -> Result<(), String> {
+    /// To be called after a failure that may be due to the node's rate limit.
+    pub fn slow_down(&mut self) {
+        self.requests = 1;
+    }
+
+    /// Forgets all burns that might not precede `head`, and marks their blocks and the new ones as unread. After an
+    /// error, nothing has changed, and no burn may be counted.
+    pub async fn follow(&mut self, token: &impl Token, head: Block) -> Result<()> {
+        // Read first, so that a reorganization between the two reads cannot give old burns an anchor on a new fork.
+        let next_anchor = token.block(Some(head.number.saturating_sub(UNSETTLED_BLOCKS))).await?;
         let mut from = match self.anchor {
-            Some(anchor) if head.time < anchor.time => {
-                return Err(format!("the node has fallen back to block {}", head.number));
-            }
+            Some(anchor) if head.time < anchor.time => return Err(RouteError::FellBack(head.number)),
             Some(anchor)
                 if anchor.number <= head.number && token.block(Some(anchor.number)).await? == anchor =>
             {
@@ -43,7 +71,7 @@ impl History {
             }
             _ => 0,
         };
-        self.anchor = Some(token.block(Some(head.number.saturating_sub(UNSETTLED_BLOCKS))).await?);
+        self.anchor = Some(next_anchor);
         self.burns.forget_from(from);
         while let Some(adjoining) = self.unread.pop_if(|blocks| blocks.end >= from) {
             from = from.min(adjoining.start);
@@ -53,38 +81,61 @@ impl History {
     }
 
     /// Reads a round's share. An error says why blocks remain unread; the burns found so far are still valid.
-    pub async fn search(
-        &mut self,
-        token: &impl Token,
-        head: Block,
-        requests: usize,
-        clock: &impl Fn() -> u64,
-    ) -> Result<(), String> {
+    pub async fn search(&mut self, token: &impl Token, head: Block, clock: &impl Fn() -> u64) -> Result<()> {
+        // A copy, which counts only if its logs are known to be from the fork of `head`.
+        let mut next = self.clone();
+        let outcome = next.read_share(token, head, clock).await;
+        if token.block(Some(head.number)).await.inspect_err(|_| self.slow_down())? != head {
+            return Err(RouteError::Replaced(head.number));
+        }
+        *self = next;
+        outcome
+    }
+
+    async fn read_share(&mut self, token: &impl Token, head: Block, clock: &impl Fn() -> u64) -> Result<()> {
         let (deadline, mut last_request) = (clock().saturating_add(MAX_SECONDS), Ok(()));
-        self.span = (self.span * 2).min(MAX_SPAN);
-        for _ in 0..requests {
+        for span in [&mut self.new_span, &mut self.old_span].into_iter().filter(|span| !span.was_refused) {
+            span.blocks = (span.blocks * 2).min(MAX_SPAN);
+        }
+        for _ in 0..self.requests {
             last_request = self.read_newest(token).await;
-            let is_hopeless = last_request.is_err() && self.span == 1;
+            let is_hopeless = last_request
+                .as_ref()
+                .is_err_and(|error| error.backoff().is_some() || self.span().blocks == 1);
             if self.unread.is_empty() || is_hopeless || !self.burns.has_room() || clock() > deadline {
                 break;
             }
         }
+        self.requests = (self.requests + 1).min(MAX_REQUESTS);
         let Some(next) = self.unread.last().map(|blocks| blocks.end - 1) else { return Ok(()) };
         if token.block(Some(next)).await?.time < head.time.saturating_sub(self.lookback) {
             self.unread.clear();
             return Ok(());
         }
-        last_request.and(Err(format!("the search for burns has yet to reach block {next}")))
+        last_request.and(Err(RouteError::Searching(next)))
     }
 
-    async fn read_newest(&mut self, token: &impl Token) -> Result<(), String> {
-        let Some(blocks) = self.unread.last_mut() else { return Ok(()) };
-        let from = blocks.end.saturating_sub(self.span).max(blocks.start);
+    async fn read_newest(&mut self, token: &impl Token) -> Result<()> {
+        let Some(Range { start, end }) = self.unread.last().cloned() else { return Ok(()) };
+        let span = self.span();
+        let from = end.saturating_sub(span.blocks).max(start);
+        let found = token.burns(from..=end - 1).await;
         // Providers have no common error for a range that is too long or too full.
-        let found = token.burns(from..=blocks.end - 1).await;
-        self.burns.add(found.inspect_err(|_| self.span = (blocks.end - from).div_ceil(2))?);
-        blocks.end = from;
-        self.unread.retain(|blocks| !blocks.is_empty());
+        span.was_refused = found.as_ref().is_err_and(|error| error.backoff().is_none());
+        if span.was_refused {
+            span.blocks = (end - from).div_ceil(2);
+        }
+        self.burns.add(found?);
+        self.unread.pop();
+        self.unread.extend(Some(start..from).filter(|blocks| !blocks.is_empty()));
         Ok(())
+    }
+
+    /// The span for the newest unread block.
+    fn span(&mut self) -> &mut Span {
+        match (self.unread.last(), self.anchor) {
+            (Some(blocks), Some(anchor)) if blocks.end - 1 > anchor.number => &mut self.new_span,
+            _ => &mut self.old_span,
+        }
     }
 }

@@ -1,11 +1,12 @@
 //! Reads a route from the contract on Mars.
 
+use mars_client::Error;
 use mars_client::chain::Chain;
-use mars_client::{Error, Result};
 use mars_types::hyperlane::{QueryMsg, RouteResponse, RoutesResponse, UnpaidResponse, Word};
 
 use super::CONTRACT;
 use super::chains::{Escrow, Totals};
+use super::error::Result;
 use crate::jobs::View;
 
 /// All of its queries see the same block.
@@ -37,9 +38,9 @@ impl Escrow for Snapshot {
         }
     }
 
-    async fn unpaid(&self, id: Word) -> Result<Option<u128>, String> {
-        let response = self.chain.smart(&self.contract, &QueryMsg::Unpaid { id: id.into() }).await;
-        let UnpaidResponse { unpaid } = response.map_err(|error| error.to_string())?;
+    async fn unpaid(&self, id: Word) -> Result<Option<u128>> {
+        let UnpaidResponse { unpaid } =
+            self.chain.smart(&self.contract, &QueryMsg::Unpaid { id: id.into() }).await?;
         Ok(unpaid.map(u128::from))
     }
 }

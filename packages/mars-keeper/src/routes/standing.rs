@@ -5,6 +5,7 @@ use std::fmt;
 use mars_client::amount::decimal_text;
 
 use super::audit::Verdict;
+use super::error::{Result, RouteError};
 use crate::alerts::Alert;
 use crate::guard::{FADE, ROUND};
 
@@ -29,7 +30,7 @@ pub struct Standing {
     limits: Limits,
     latest: Option<Verdict>,
     /// The last error since that verdict.
-    failure: Option<String>,
+    failure: Option<RouteError>,
     /// When the last verdict arrived, and the last without a caveat. Both begin at the start.
     judged_at: u64,
     complete_at: u64,
@@ -51,7 +52,7 @@ impl Standing {
     }
 
     /// Takes in the outcome of a round.
-    pub fn note(&mut self, outcome: Result<Option<Verdict>, String>, now: u64) {
+    pub fn note(&mut self, outcome: Result<Option<Verdict>>, now: u64) {
         match outcome {
             Ok(None) => {}
             Err(why) => self.failure = Some(why),
@@ -92,11 +93,11 @@ impl Standing {
     }
 
     /// The verdict in force, or why there is none.
-    pub fn verdict(&self, now: u64) -> Result<&Verdict, &str> {
+    pub fn verdict(&self, now: u64) -> Result<&Verdict> {
         match (&self.failure, &self.latest) {
-            (Some(why), _) => Err(why),
+            (Some(why), _) => Err(why.clone()),
             (None, Some(verdict)) if now.saturating_sub(self.judged_at) <= MAX_AGE => Ok(verdict),
-            _ => Err("one of the two chains has no new block"),
+            _ => Err(RouteError::NoNewBlock),
         }
     }
 
@@ -135,12 +136,16 @@ impl Standing {
 
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [deficit, escrow, supply, unpaid] = [self.deficit(), self.escrow, self.supply, self.unpaid]
-            .map(|amount| decimal_text(amount.into(), 6));
+        let usdm = |amount: u128| decimal_text(amount.into(), 6);
+        let [deficit, escrow, supply] = [self.deficit(), self.escrow, self.supply].map(usdm);
         if self.deficit() > 0 {
             write!(f, "{deficit} USDM is missing: ")?;
         }
-        write!(f, "{escrow} USDM in escrow, for a supply of {supply} and unpaid burns of {unpaid}")
+        write!(f, "{escrow} USDM in escrow, for a supply of {supply}")?;
+        match self.unpaid {
+            Some(unpaid) => write!(f, " and unpaid burns of {}", usdm(unpaid)),
+            None => write!(f, ", not counting unpaid burns"),
+        }
     }
 }
 
@@ -156,14 +161,14 @@ mod tests {
         let mut now = 0;
         for round in rounds.chars() {
             let verdict = |supply, caveat| {
-                Ok(Some(Verdict { supply, unpaid: 100, escrow: 500, is_retired: false, caveat }))
+                Ok(Some(Verdict { supply, unpaid: Some(100), escrow: 500, is_retired: false, caveat }))
             };
             let outcome = match round {
                 '.' => verdict(400, None),
                 'D' => verdict(401, None),
                 'S' => verdict(399, None),
-                '?' => verdict(400, Some("unread".into())),
-                'x' => Err("down".into()),
+                '?' => verdict(400, Some(RouteError::Searching(1))),
+                'x' => Err(RouteError::Mars("down".into())),
                 _ => Ok(None),
             };
             now += 10;

@@ -2,8 +2,9 @@
 
 mod world;
 
-use self::world::Bench;
+use self::world::{BAD_RANGE, Bench, failure};
 use super::audit::Audit;
+use super::error::RouteError;
 
 const DAYS_AHEAD: u64 = 13 * 86_400;
 
@@ -39,7 +40,7 @@ fn unpaid_burns_hide_no_theft() {
     world.pay(large, 100_000);
     world.mars.totals.returned += 7;
     let verdict = bench.verdict();
-    assert_eq!((verdict.supply, verdict.unpaid, verdict.deficit()), (650_000, 250_000, 7));
+    assert_eq!((verdict.supply, verdict.unpaid, verdict.deficit()), (650_000, Some(250_000), 7));
     bench.world().mars.totals.sent += 7;
     assert_eq!(bench.verdict().deficit(), 0, "after a refill");
 }
@@ -51,9 +52,9 @@ fn a_burn_on_an_abandoned_fork_is_forgotten() {
         bench.world().pass(20);
         bench.world().burn(9);
         bench.world().pass(depth);
-        assert_eq!(bench.verdict().unpaid, 9);
+        assert_eq!(bench.verdict().unpaid, Some(9));
         bench.world().reorganize(depth + 10);
-        assert_eq!(bench.verdict().unpaid, 0);
+        assert_eq!(bench.verdict().unpaid, Some(0));
     }
 }
 
@@ -67,10 +68,10 @@ fn a_restart_reads_the_newest_burns_first_and_stops_at_the_lookback() {
         bench.world().pass(seconds);
     }
     let first = bench.verdict();
-    assert_eq!(first.unpaid, 3);
-    assert!(first.caveat.unwrap().contains("has yet to reach block"));
+    assert_eq!(first.unpaid, Some(3));
+    assert!(first.caveat.unwrap().to_string().contains("has yet to reach block"));
     let complete = (0..10).map(|_| bench.verdict()).find(|verdict| verdict.caveat.is_none());
-    assert_eq!(complete.unwrap().unpaid, 23);
+    assert_eq!(complete.unwrap().unpaid, Some(23));
 }
 
 #[test]
@@ -84,8 +85,11 @@ fn neither_dust_nor_paid_burns_crowd_out_an_unpaid_one() {
     }
     world.pass(100);
     let verdict = bench.verdict();
-    assert_eq!(verdict.unpaid, 50 + 999);
-    assert_eq!(verdict.caveat.unwrap(), "up to 0.001401 USDM of unpaid burns are not among the 1000 largest");
+    assert_eq!(verdict.unpaid, Some(50 + 999));
+    assert_eq!(
+        verdict.caveat.unwrap().to_string(),
+        "up to 0.001401 USDM of unpaid burns are not among the 1000 largest"
+    );
     assert_eq!(bench.world().mars.queries.get(), 1_200 + 1_000, "none for dropped dust, and none twice");
     bench.world().pay(large, 50);
     assert!(bench.verdict().caveat.is_some(), "the dropped burns are still unpaid");
@@ -104,7 +108,7 @@ fn uncounted_burns_matter_by_their_amount_however_often_they_are_read() {
         assert_eq!(bench.verdict().caveat, None);
     }
     bench.world().burn(1);
-    assert!(bench.verdict().caveat.unwrap().starts_with("up to 0.000101 USDM"));
+    assert!(bench.verdict().caveat.unwrap().to_string().starts_with("up to 0.000101 USDM"));
     bench.world().reorganize(150);
     assert_eq!(bench.verdict().caveat, None);
 }
@@ -113,12 +117,38 @@ fn uncounted_burns_matter_by_their_amount_however_often_they_are_read() {
 fn a_rate_limit_only_slows_the_search() {
     let mut bench = Bench::new(0);
     let world = bench.world();
-    world.max_searches = 2;
+    world.max_requests = 8;
     world.burn(9);
     world.pass(15_000);
-    assert_eq!(bench.round(), Err("rate limit".into()));
-    let complete = (0..40).filter_map(|_| bench.round().ok()?).find(|verdict| verdict.caveat.is_none());
-    assert_eq!(complete.unwrap().unpaid, 9);
+    let complete = (0..40).filter_map(|_| bench.round().unwrap()).find(|verdict| verdict.caveat.is_none());
+    assert_eq!(complete.unwrap().unpaid, Some(9));
+}
+
+#[test]
+fn throttling_hides_neither_the_supply_nor_the_burns_that_are_known() {
+    let mut bench = Bench::new(0);
+    bench.world().burn(9);
+    bench.world().pass(100);
+    assert_eq!((bench.verdict().caveat, bench.world().requests), (None, 6));
+    bench.world().minted += 50;
+    for (max_requests, deficit) in [(2, 41), (3, 41), (4, 50), (5, 50)] {
+        bench.world().max_requests = max_requests;
+        let verdict = bench.verdict();
+        assert_eq!(verdict.deficit(), deficit, "{max_requests} requests");
+        assert!(verdict.caveat.unwrap().to_string().contains("429"));
+    }
+}
+
+#[test]
+fn pruned_logs_cost_two_more_requests_a_round() {
+    let mut bench = Bench::new(0);
+    bench.world().pass(5_000);
+    bench.world().oldest_logs = 4_000;
+    bench.verdict();
+    bench.world().burn(9);
+    let verdict = bench.verdict();
+    assert_eq!((verdict.unpaid, verdict.caveat), (Some(9), Some(failure(BAD_RANGE))));
+    assert_eq!(bench.world().requests, 8);
 }
 
 #[test]
@@ -127,12 +157,12 @@ fn a_node_without_logs_still_shows_a_forged_mint() {
     bench.world().max_span = 0;
     bench.world().minted += 5;
     let verdict = bench.verdict();
-    assert_eq!((verdict.deficit(), verdict.caveat.as_deref()), (5, Some("too many blocks")));
+    assert_eq!((verdict.deficit(), verdict.caveat), (5, Some(failure(BAD_RANGE))));
 }
 
 #[test]
 fn a_frozen_node_gives_no_verdict() {
-    let stale = Err("the node's latest block is 406 s old; the limit is 300 s".to_string());
+    let stale = Err(RouteError::Stale { age: 406, limit: 300 });
     for (skew, later) in [(0, stale), (DAYS_AHEAD, Ok(None))] {
         let mut bench = Bench::new(0);
         bench.world().skew = [DAYS_AHEAD, skew];

@@ -13,8 +13,8 @@ use cosmwasm_std::Decimal;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 
+pub use self::origin::Clients;
 use self::origin::Origin;
-pub use self::origin::{Clients, Request, secure_url};
 pub use self::preset::Endpoints;
 pub use self::settings::Source;
 

@@ -4,28 +4,22 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::UNIX_EPOCH;
 
 use cosmwasm_std::Decimal;
 use mars_client::amount::find_asset;
 use mars_client::chain::Chain;
 use mars_client::network::Network;
-use mars_client::rpc::is_local;
-use mars_client::{http, text};
-use reqwest::{Client, StatusCode, Url};
-use serde_json::Value;
+use mars_client::text;
+use reqwest::Url;
 use tokio::io::{AsyncRead, AsyncReadExt};
-use tokio::time::{Instant, timeout};
 
 use super::fields::{Fields, number};
 use crate::jobs::asset_of;
+use crate::web::{Backoff, Request, Web, WebError, in_time};
 use crate::{environment, pool, price_list};
 
-const TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_BYTES: usize = 65_536;
-/// The backoff after a 429 without `Retry-After`, and the maximum backoff with one.
-const DEFAULT_REST: Duration = Duration::from_secs(30);
-const MAX_REST: Duration = Duration::from_secs(3_600);
 
 #[derive(Debug)]
 pub enum Origin {
@@ -38,15 +32,6 @@ pub enum Origin {
     Command(String, Vec<String>),
     /// The half-hour average of the pool that the oracle uses for the asset with this name.
     Pool(String),
-}
-
-/// An HTTP request. Its address and headers can name variables of the environment.
-#[derive(Debug)]
-pub struct Request {
-    pub url: String,
-    pub headers: BTreeMap<String, String>,
-    /// Requests to the same service share its `Retry-After`.
-    pub service: String,
 }
 
 impl Origin {
@@ -69,7 +54,7 @@ impl Origin {
     pub async fn fetch(&self, clients: &Clients) -> Result<(Decimal, Option<u64>), String> {
         let fetch = async {
             match self {
-                Self::Url(request, fields) => fields.read(&clients.send(request, None, MAX_BYTES).await?),
+                Self::Url(request, fields) => fields.read(&clients.get(request).await?),
                 Self::File(file, fields) => read_file(file, fields).await,
                 Self::List(list, name) => {
                     let prices = price_list::read(list).map_err(|error| error.to_string())?;
@@ -79,37 +64,22 @@ impl Origin {
                 Self::Pool(name) => Ok((clients.pool_average(name).await?, None)),
             }
         };
-        in_time(fetch).await
+        in_time(fetch).await.map_err(|error| error.to_string())?
     }
 }
 
-async fn in_time<T>(fetch: impl Future<Output = Result<T, String>>) -> Result<T, String> {
-    timeout(TIMEOUT, fetch).await.map_err(|_| format!("no response within {} s", TIMEOUT.as_secs()))?
-}
-
-/// The clients for the chain and for servers. The latter follow no redirects, so a source cannot send them and their
-/// keys to another host.
+/// The clients for the chain and for servers.
 pub struct Clients {
     chain: Chain,
     network: Network,
-    remote: Client,
-    /// Without the system's proxy, which cannot reach servers on this machine.
-    local: Client,
-    /// The end of each service's backoff, and the HTTP status that caused it.
-    resting: RefCell<BTreeMap<String, (Instant, StatusCode)>>,
+    web: Web,
+    /// By service.
+    backoffs: RefCell<BTreeMap<String, Backoff>>,
 }
 
 impl Clients {
     pub fn new(chain: Chain, network: Network) -> reqwest::Result<Self> {
-        let builder =
-            || Client::builder().user_agent(http::USER_AGENT).redirect(reqwest::redirect::Policy::none());
-        Ok(Self {
-            chain,
-            network,
-            remote: builder().build()?,
-            local: builder().no_proxy().build()?,
-            resting: RefCell::default(),
-        })
+        Ok(Self { chain, network, web: Web::new()?, backoffs: RefCell::default() })
     }
 
     async fn pool_average(&self, name: &str) -> Result<Decimal, String> {
@@ -119,60 +89,23 @@ impl Clients {
         Ok(averages.ok_or_else(|| format!("the oracle has no pool that prices {name}"))?.half_hour)
     }
 
-    /// Posts JSON, with the time limit and backoff of a price source.
-    pub async fn post(&self, request: &Request, body: &Value, max_bytes: usize) -> Result<Vec<u8>, String> {
-        in_time(self.send(request, Some(body), max_bytes)).await
-    }
-
-    async fn send(
-        &self,
-        request: &Request,
-        body: Option<&Value>,
-        max_bytes: usize,
-    ) -> Result<Vec<u8>, String> {
-        let Request { url, headers, service } = request;
-        self.require_rested(service)?;
-        let url = secure_url(&environment::expand(url)?)?;
-        let client = if is_local(&url) { &self.local } else { &self.remote };
-        let mut request = match body {
-            Some(body) => client.post(url).json(body),
-            None => client.get(url),
-        };
-        for (name, value) in headers {
-            request = request.header(name, environment::expand(value)?);
+    async fn get(&self, request: &Request) -> Result<Vec<u8>, String> {
+        self.require_rested(&request.service)?;
+        let response = self.web.send(request, None, MAX_BYTES).await;
+        if let Err(WebError::Throttled(backoff)) = response {
+            self.backoffs.borrow_mut().insert(request.service.clone(), backoff);
+            self.require_rested(&request.service)?;
         }
-        let response = request.send().await.map_err(http::cause)?;
-        let status = response.status();
-        if status.is_success() {
-            return http::body(response, max_bytes).await;
-        }
-        let default = (status == StatusCode::TOO_MANY_REQUESTS).then_some(DEFAULT_REST);
-        if let Some(rest) = http::retry_after(response.headers()).or(default) {
-            self.resting.borrow_mut().insert(service.clone(), (Instant::now() + rest.min(MAX_REST), status));
-            self.require_rested(service)?;
-        }
-        let advice = if status.is_redirection() { "; name the final address" } else { "" };
-        Err(format!("HTTP status {status}{advice}"))
+        response.map_err(|error| error.to_string())
     }
 
     fn require_rested(&self, service: &str) -> Result<(), String> {
-        let now = Instant::now();
-        match self.resting.borrow().get(service) {
-            Some((until, status)) if *until > now => {
-                Err(format!("HTTP status {status}; retrying in {} s", (*until - now).as_secs()))
-            }
-            _ => Ok(()),
+        if let Some(backoff) = self.backoffs.borrow().get(service)
+            && let Some(wait) = backoff.remaining()
+        {
+            return Err(format!("HTTP status {}; retrying in {} s", backoff.status, wait.as_secs()));
         }
-    }
-}
-
-/// Parses a URL, and rejects it if responses could be altered in transit.
-pub fn secure_url(url: &str) -> Result<Url, String> {
-    let url = Url::parse(url).map_err(|error| format!("the address is not valid: {error}"))?;
-    match url.scheme() {
-        "https" => Ok(url),
-        "http" if is_local(&url) => Ok(url),
-        _ => Err("expected https://, or http:// to this machine".into()),
+        Ok(())
     }
 }
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 use serde::Deserialize;
 
 use super::fields::{Exponent, Fields};
-use super::origin::Request;
+use crate::web::Request;
 
 /// CoinGecko's free plan allows 10,000 requests a month. This makes 8,928 in 31 days.
 pub const FREE_INTERVAL: Duration = Duration::from_secs(300);

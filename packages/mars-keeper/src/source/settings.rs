@@ -13,8 +13,9 @@ use tokio::sync::Mutex;
 
 use super::Reader;
 use super::fields::{Exponent, Fields};
-use super::origin::{Origin, Request, secure_url};
+use super::origin::Origin;
 use super::preset::{Endpoints, Preset};
+use crate::web::{Request, secure_url};
 
 const POOL: &str = "pool";
 const DEFAULT_INTERVAL: Duration = Duration::from_secs(10);

@@ -9,9 +9,19 @@ use futures_util::FutureExt;
 use mars_types::hyperlane::{Word, padded};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
+use reqwest::StatusCode;
+use tokio::time::Instant;
 
 use crate::routes::audit::{Audit, Verdict};
 use crate::routes::chains::{Block, Burn, Escrow, Token, Totals};
+use crate::routes::error::{RequestError, Result, RouteError};
+use crate::web::{Backoff, WebError};
+
+pub const BAD_RANGE: RequestError = RequestError::Rpc(-32_602);
+
+pub fn failure(cause: impl Into<RequestError>) -> RouteError {
+    RouteError::Request { method: "any", node: "the node".into(), cause: cause.into() }
+}
 
 /// A block of Mars.
 #[derive(Clone, Default)]
@@ -39,9 +49,12 @@ pub struct World {
     pub skew: [u64; 2],
     /// The node refuses to search more blocks than this.
     pub max_span: u64,
-    /// After more searches than this in one round, the node refuses all requests.
-    pub max_searches: usize,
-    searches: usize,
+    /// The node has pruned the logs before this block.
+    pub oldest_logs: u64,
+    /// The node throttles all requests of a round beyond this number.
+    pub max_requests: usize,
+    /// In the last round.
+    pub requests: usize,
     pub is_frozen: bool,
 }
 
@@ -61,8 +74,9 @@ impl World {
             lag: [0; 2],
             skew: [0; 2],
             max_span: u64::MAX,
-            max_searches: usize::MAX,
-            searches: 0,
+            oldest_logs: 0,
+            max_requests: usize::MAX,
+            requests: 0,
             is_frozen: false,
         };
         world.mars.totals.sent = world.minted;
@@ -119,15 +133,21 @@ impl World {
         (from..height).for_each(|_| self.mine());
     }
 
-    /// Transfers are minted at once, so that none in transit can mask a false deficit.
-    fn before_read(&mut self) -> Result<(), String> {
-        if self.searches > self.max_searches {
-            return Err("rate limit".into());
+    fn before_request(&mut self) -> Result<()> {
+        self.requests += 1;
+        if self.requests > self.max_requests {
+            let backoff = Backoff { status: StatusCode::TOO_MANY_REQUESTS, until: Instant::now() };
+            return Err(failure(WebError::Throttled(backoff)));
         }
+        self.before_read()
+    }
+
+    /// Transfers are minted at once, so that none in transit can mask a false deficit.
+    fn before_read(&mut self) -> Result<()> {
         while self.is_busy && self.rng.gen_ratio(1, 2) {
             let amount = self.rng.gen_range(1..1_000);
             match self.rng.gen_range(0..40) {
-                0 => return Err("timeout".into()),
+                0 => return Err(failure(WebError::Timeout)),
                 1 => {
                     self.mars.totals.sent += amount;
                     self.minted += amount;
@@ -161,9 +181,9 @@ impl Bench {
         self.world.get_mut()
     }
 
-    pub fn round(&mut self) -> Result<Option<Verdict>, String> {
+    pub fn round(&mut self) -> Result<Option<Verdict>> {
         self.world().pass(2);
-        self.world().searches = 0;
+        self.world().requests = 0;
         let world = &self.world;
         let escrow = async || {
             let world = &mut *world.borrow_mut();
@@ -182,27 +202,26 @@ impl Bench {
 }
 
 impl Token for RefCell<World> {
-    async fn block(&self, number: Option<u64>) -> Result<Block, String> {
+    async fn block(&self, number: Option<u64>) -> Result<Block> {
         let world = &mut *self.borrow_mut();
-        world.before_read()?;
+        world.before_request()?;
         let latest = world.blocks.len().saturating_sub(world.rng.gen_range(0..=world.lag[1]) + 1);
         Ok(world.blocks[number.map_or(latest, |number| number.try_into().unwrap())].0)
     }
 
-    async fn supply(&self, block: u64) -> Result<u128, String> {
+    async fn supply(&self, block: u64) -> Result<u128> {
         let mut world = self.borrow_mut();
-        world.before_read()?;
+        world.before_request()?;
         let burned: u128 =
             world.burns.iter().filter(|burn| burn.block <= block).map(|burn| burn.amount).sum();
         Ok(world.blocks[usize::try_from(block).unwrap()].1 - burned)
     }
 
-    async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>, String> {
+    async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>> {
         let mut world = self.borrow_mut();
-        world.before_read()?;
-        world.searches += 1;
-        if blocks.end() - blocks.start() >= world.max_span {
-            return Err("too many blocks".into());
+        world.before_request()?;
+        if blocks.end() - blocks.start() >= world.max_span || *blocks.start() < world.oldest_logs {
+            return Err(failure(BAD_RANGE));
         }
         Ok(world.burns.iter().filter(|burn| blocks.contains(&burn.block)).copied().collect())
     }
@@ -213,7 +232,7 @@ impl Escrow for Mars {
         self.totals
     }
 
-    async fn unpaid(&self, id: Word) -> Result<Option<u128>, String> {
+    async fn unpaid(&self, id: Word) -> Result<Option<u128>> {
         self.queries.set(self.queries.get() + 1);
         Ok(self.rests.get(&id).copied())
     }
