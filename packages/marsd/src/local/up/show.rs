@@ -35,7 +35,9 @@ impl Ready<'_> {
             fields.insert("contracts".into(), json!(self.network.mars.contracts));
         }
         let contracts = list(&["contract", "address", ">code id"], contract_rows(self.network));
-        let app = if app::is_built_in() { format!("The web app: {}", self.app) } else { app::MISSING.into() };
+        // Passkeys need a host name.
+        let named = self.app.replace("//127.0.0.1:", "//localhost:");
+        let app = if app::is_built_in() { format!("The web app: {named}") } else { app::MISSING.into() };
         let text = format!(
             "\n{contracts}\n\n{}\nTo change a price, edit {}. The logs are in {}.\n\
              Everything is ready after {} s. Stop it with Ctrl-C.\n\n{}\n{app}\n\nTry in another terminal\n{}",
