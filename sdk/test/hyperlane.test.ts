@@ -80,6 +80,12 @@ describe("sending", () => {
       amount,
     });
 
+  test.each(vectors.mints)("refuses the token's mint on Solana: $name", async ({ router, mint }) => {
+    const terms = { ...route.terms, address_bytes: 32, router: parseRemoteAddress(router, 32) };
+    const request = { chain: 1, recipient: mint, amount: "5 USDM" };
+    await expect(quoteSend(marsChain({ terms }), network, request)).rejects.toThrow("the token's mint");
+  });
+
   test("attaches the simulated total, into which cw20 USDM is converted", async () => {
     const { calls, pays, gets, fee } = await quote({ receipt: { fee: "7", total: "5000007" } });
     expect([pays, ...gets, fee].map(({ amount }) => amount)).toEqual([5_000_007n, 5_000_000n, 7n]);

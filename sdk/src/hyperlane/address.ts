@@ -1,5 +1,7 @@
 // Addresses as people write them, and as the 32-byte words of Hyperlane's messages.
 
+import { sha256 } from "@noble/hashes/sha2.js";
+import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { base58, bech32 } from "@scure/base";
 
 import type { Network } from "../network.js";
@@ -45,6 +47,13 @@ export function parseRemoteAddress(typed: string, addressBytes: number): string 
 export function showRemoteAddress(word: string): string {
   const digits = unpadded(word);
   return digits.length === WORD_DIGITS ? base58.encode(fromHex(digits)) : `0x${withChecksum(digits)}`;
+}
+
+/** Whether a word is the mint of a router on Solana. It tries every bump, since finding the right one needs Ed25519. */
+export function isMintOf(router: string, word: string): boolean {
+  const [seed, marker] = [utf8ToBytes("hyperlane_token-mint"), utf8ToBytes("ProgramDerivedAddress")];
+  const derive = (bump: number) => toHex(sha256(concatBytes(seed, Uint8Array.of(bump), fromHex(router), marker)));
+  return Array.from({ length: 256 }, (_, bump) => derive(bump)).includes(word);
 }
 
 /** The word of a bech32 address, whatever its prefix. */

@@ -7,7 +7,7 @@ import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { mapQuery, type Query } from "../query.js";
 import { receiptOf, type Simulation } from "../refusal.js";
-import { parseRemoteAddress, showRemoteAddress } from "./address.js";
+import { isMintOf, parseRemoteAddress, showRemoteAddress } from "./address.js";
 import { HyperlaneError } from "./error.js";
 import { type RemoteRoute, remoteRoute } from "./routes.js";
 
@@ -36,6 +36,9 @@ export function simulateSend(
   amount: bigint,
 ): Query<Simulation<SendQuote>> {
   const word = parseRemoteAddress(recipient, route.terms.address_bytes);
+  // The contract refuses the router, but does not know its mint.
+  if (route.terms.address_bytes === 32 && isMintOf(route.terms.router, word))
+    throw new HyperlaneError("bad_address", `${showRemoteAddress(word)} is the token's mint, not a wallet.`);
   const transfer = { dest_domain: route.domain, recipient: word, amount: `${amount}` };
   const call = network.call("hyperlane", { transfer_remote: transfer });
   const usdm = (units: string): AssetAmount => ({ asset: network.asset("USDM"), amount: BigInt(units) });

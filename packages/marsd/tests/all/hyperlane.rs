@@ -140,6 +140,8 @@ fn refuse_mistakes(mars: &Protocol) {
         (2, ALICE, MINTER, "a Cosmos address"),
         (6, ALICE, ZERO, "nonzero address"),
         (6, ALICE, ROUTER, "other than the token itself"),
+        (6, ALICE, ROUTER, ROUTER),
+        (6, ALICE, ROUTER, "USDM's own contract on ethereum"),
         (5, "ethereum", "etherium", "routes lead to ethereum"),
         (2, "1USDM", "1XMS", "expected USDM"),
         (6, "1USDM", "1000.000001USDM", "route_limit"),
@@ -147,6 +149,7 @@ fn refuse_mistakes(mars: &Protocol) {
         // A fixed gas limit turns the chain's simulation off.
         refuses(mars, code, &format!("{} --gas 900000", transfer("1USDM").replace(right, wrong)), reason);
     }
+    says(mars, &format!("query hyperlane quote 1USDM ethereum 0x{:0>40}", "dEaD"), &["is a burn address"]);
     for group in ["bank", "token"] {
         refuses(mars, 6, &format!("tx {group} send hyperlane 1USDM --from minter"), "tx hyperlane send");
     }

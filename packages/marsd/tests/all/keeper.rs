@@ -3,6 +3,7 @@
 mod evm;
 mod routes;
 pub mod service;
+mod solana;
 
 use std::fs;
 

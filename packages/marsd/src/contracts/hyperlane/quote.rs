@@ -3,12 +3,15 @@
 use clap::Args;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::hyperlane::{Hyperlane, Quote};
-use mars_types::RefusalCode;
+use mars_client::hyperlane::{Hyperlane, Quote, address, solana};
 use mars_types::hyperlane::RouteResponse;
+use mars_types::{Refusal, RefusalCode};
 
 use crate::context::Context;
 use crate::failure::Failure;
+
+/// Nobody has a key for a padded address with so many leading zero bytes, like 0x000…dEaD.
+const BURN_PREFIX: [u8; 28] = [0; 28];
 
 #[derive(Debug, Args)]
 pub struct Destination {
@@ -16,6 +19,9 @@ pub struct Destination {
     pub chain: String,
     /// Recipient's address on that chain
     pub address: String,
+    /// On Solana, accept a recipient that has no key, like the vault of a multisig
+    #[arg(long)]
+    pub allow_off_curve: bool,
 }
 
 impl Destination {
@@ -32,6 +38,12 @@ impl Destination {
                 route.terms.name
             ));
         }
+        if let Ok(recipient) = address::parse(&self.address, route.terms.address_bytes)
+            && recipient.starts_with(&BURN_PREFIX)
+        {
+            context
+                .warn(format!("{} is a burn address, so this USDM would be lost", address::show(&recipient)));
+        }
         Ok(route)
     }
 
@@ -42,13 +54,33 @@ impl Destination {
         route: &RouteResponse,
         amount: Uint128,
     ) -> Result<Quote, Failure> {
-        contract.quote(chain, route, &self.address, amount).await?.map_err(|refusal| {
-            // The usual advice is to wait for the limit to refill.
-            let is_closed = refusal.code == RefusalCode::RouteLimit && route.terms.out.is_zero();
-            let advice = is_closed.then(|| {
-                format!("the route to {} is closed; only the MarsDAO can open it", route.terms.name)
+        let quote = contract.quote(chain, route, &self.address, amount).await?;
+        let quote = quote.map_err(|refusal| explained(route, refusal))?;
+        let has_no_key = route.terms.address_bytes != address::EVM_BYTES
+            && quote.recipient.to_array().is_ok_and(|recipient| !solana::is_on_curve(&recipient));
+        if has_no_key && !self.allow_off_curve {
+            return Err(Failure::Guarded {
+                message: format!(
+                    "no key can sign for {}, so it may be a token account or contain a typo",
+                    address::show(&quote.recipient)
+                ),
+                hint: "name the recipient's wallet; for the vault of a multisig, pass --allow-off-curve"
+                    .into(),
             });
-            Failure::WouldRefuse { refusal: Box::new(refusal), advice }
-        })
+        }
+        Ok(quote)
     }
+}
+
+fn explained(RouteResponse { terms, .. }: &RouteResponse, mut refusal: Refusal) -> Failure {
+    let advice = if refusal.code == RefusalCode::RouteLimit && terms.out.is_zero() {
+        // The usual advice is to wait for the limit to refill.
+        Some(format!("the route to {} is closed; only the MarsDAO can open it", terms.name))
+    } else if refusal.value == terms.router.to_hex() {
+        refusal.value = address::show(&terms.router);
+        Some(format!("that is USDM's own contract on {}, where it would be lost; name a wallet", terms.name))
+    } else {
+        None
+    };
+    Failure::WouldRefuse { refusal: Box::new(refusal), advice }
 }

@@ -1,7 +1,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::hyperlane::transfers::Transfer;
-use mars_client::hyperlane::{Hyperlane, Quote, address};
+use mars_client::hyperlane::{Hyperlane, Quote, address, solana};
 use mars_types::TokenBucket;
 use mars_types::hyperlane::{RouteResponse, RouteTerms};
 use serde_json::json;
@@ -24,7 +24,7 @@ fn route(context: &Context, route: &RouteResponse) -> Result<Table, Failure> {
     let terms = &route.terms;
     let mut rows = vec![
         ("chain", chain(terms)),
-        ("token", address::show(&terms.router)),
+        ("token", remote_token(terms)),
         ("fee", usdm(context, terms.fee)?),
         ("outbound", limit(context, &route.out, route.out_paused)?),
         ("returns", limit(context, &route.home, route.home_paused)?),
@@ -46,7 +46,7 @@ pub fn quote(context: &Context, quote: &Quote) -> Outcome {
         ("destination chain", chain(&route.terms)),
         ("recipient", recipient),
         ("receives", usdm(context, *amount)?),
-        ("as the token", token),
+        ("as the token", remote_token(&route.terms)),
         ("route fee", usdm(context, cost.fee)?),
         ("you pay", usdm(context, cost.total)?),
         ("returns", limit(context, &route.home, route.home_paused)?),
@@ -79,7 +79,10 @@ fn transfer(context: &Context, contract: &Hyperlane, transfer: &Transfer) -> Res
                 ("recipient", sent.recipient.clone()),
                 ("amount", usdm(context, sent.amount)?),
                 ("route fee", usdm(context, sent.fee)?),
-                ("if it does not arrive", format!("mars-hyperlane deliver {}", sent.txhash)),
+                (
+                    "if it does not arrive",
+                    format!("in a checkout of Mars: hyperlane/run deliver {}", sent.txhash),
+                ),
             ];
             (&sent.message_id, "sent; only the other chain knows whether it has arrived", details)
         }
@@ -99,6 +102,14 @@ fn limit(context: &Context, bucket: &TokenBucket, paused: bool) -> Result<String
         (_, true) => "closed".into(),
         _ => format!("{} left of {} a day", usdm(context, bucket.level)?, usdm(context, bucket.capacity)?),
     })
+}
+
+fn remote_token(terms: &RouteTerms) -> String {
+    let router = address::show(&terms.router);
+    match solana::mint(&terms.router).filter(|_| terms.address_bytes != address::EVM_BYTES) {
+        Some(mint) => format!("{router}, whose mint is {}", address::show(&mint)),
+        None => router,
+    }
 }
 
 fn chain(terms: &RouteTerms) -> String {

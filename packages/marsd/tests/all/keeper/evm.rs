@@ -1,10 +1,12 @@
 //! A mock of an EVM node, with one Hyperlane token and a block every second.
 
 use std::sync::{Arc, Mutex};
-use std::time::UNIX_EPOCH;
+use std::time::{Duration, Instant, UNIX_EPOCH};
 
 use axum::Router;
 use axum::extract::State;
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio::runtime::{Builder, Runtime};
@@ -22,6 +24,10 @@ pub enum Fault {
     EchoesKey,
     Oversized,
     Hangs,
+    /// Serves the logs of five blocks at once.
+    ShortLogs,
+    /// Status 429, for a request for logs within half a second of any other.
+    Throttles,
 }
 
 struct Chain {
@@ -30,6 +36,7 @@ struct Chain {
     /// The token's messages in hex, all in block 1.
     burns: Vec<String>,
     fault: Mutex<Option<Fault>>,
+    last_request: Mutex<Instant>,
 }
 
 pub struct Node {
@@ -40,12 +47,14 @@ pub struct Node {
 
 impl Node {
     pub fn start(supply: u64, burns: Vec<String>) -> Self {
-        let chain = Arc::new(Chain { genesis: now() - 5_000, supply, burns, fault: Mutex::default() });
-        let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
-        let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
-        let url = format!("http://{}/{API_KEY}", listener.local_addr().unwrap());
-        let router = Router::new().fallback(respond).with_state(chain.clone());
-        runtime.spawn(async { axum::serve(listener, router).await });
+        let chain = Arc::new(Chain {
+            genesis: now() - 5_000,
+            supply,
+            burns,
+            fault: Mutex::default(),
+            last_request: Instant::now().into(),
+        });
+        let (url, runtime) = serve(Router::new().fallback(respond).with_state(chain.clone()));
         Self { url, chain, _runtime: runtime }
     }
 
@@ -54,16 +63,37 @@ impl Node {
     }
 }
 
-async fn respond(State(chain): State<Arc<Chain>>, request: String) -> String {
+/// Returns the server's URL. It runs until the runtime is dropped.
+pub fn serve(router: Router) -> (String, Runtime) {
+    let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
+    let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
+    let url = format!("http://{}/{API_KEY}", listener.local_addr().unwrap());
+    runtime.spawn(async { axum::serve(listener, router).await });
+    (url, runtime)
+}
+
+async fn respond(State(chain): State<Arc<Chain>>, request: String) -> Response {
     let fault = *chain.fault.lock().unwrap();
+    let request: Value = serde_json::from_str(&request).unwrap();
+    let (is_logs, filter) = (request["method"] == "eth_getLogs", &request["params"][0]);
+    let silence = std::mem::replace(&mut *chain.last_request.lock().unwrap(), Instant::now()).elapsed();
     match fault {
-        None => json!({"result": chain.result(&serde_json::from_str(&request).unwrap())}),
+        Some(Fault::ShortLogs)
+            if is_logs && quantity(&filter["toBlock"]) - quantity(&filter["fromBlock"]) >= 5 =>
+        {
+            json!({"error": {"code": -32_602}})
+        }
+        Some(Fault::Throttles) if is_logs && silence < Duration::from_millis(500) => {
+            return (StatusCode::TOO_MANY_REQUESTS, [("retry-after", "2")]).into_response();
+        }
+        None | Some(Fault::ShortLogs | Fault::Throttles) => json!({"result": chain.result(&request)}),
         Some(Fault::WrongChain) => json!({"result": word(56_u8)}),
         Some(Fault::EchoesKey) => json!({"error": {"code": -32_001, "message": API_KEY}}),
-        Some(Fault::Oversized) => return " ".repeat(5 << 20),
+        Some(Fault::Oversized) => return " ".repeat(5 << 20).into_response(),
         Some(Fault::Hangs) => std::future::pending().await,
     }
     .to_string()
+    .into_response()
 }
 
 impl Chain {
@@ -76,7 +106,7 @@ impl Chain {
             ("eth_getBlockByNumber", _) => {
                 let number = match argument.as_str().unwrap() {
                     "latest" => now() - self.genesis,
-                    tag => u64::from_str_radix(&tag[2..], 16).unwrap(),
+                    _ => quantity(argument),
                 };
                 let time = self.genesis + number;
                 json!({"number": format!("{number:#x}"), "timestamp": format!("{time:#x}"), "hash": word(number)})
@@ -97,10 +127,14 @@ fn dispatch(message: &str) -> Value {
     })
 }
 
+fn quantity(hex: &Value) -> u64 {
+    u64::from_str_radix(&hex.as_str().unwrap()[2..], 16).unwrap()
+}
+
 fn word(number: impl Into<u64>) -> Value {
     format!("0x{:064x}", number.into()).into()
 }
 
-fn now() -> u64 {
+pub fn now() -> u64 {
     UNIX_EPOCH.elapsed().unwrap().as_secs()
 }

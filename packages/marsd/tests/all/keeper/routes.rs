@@ -3,13 +3,14 @@
 use std::fs;
 
 use mars_client::AccountId;
+use mars_client::hyperlane::address;
 use mars_testing::hyperlane::{Burn, Validator};
 use mars_types::hyperlane::padded;
 use serde_json::{Value, json};
 
 use super::evm::{API_KEY, DOMAIN, Fault, HOME_DOMAIN, Node, TOKEN};
 use super::service::Service;
-use super::{configure, kinds, metrics_in_use, run, wait, words};
+use super::{configure, kinds, metrics_in_use, run, solana, wait, words};
 use crate::bench::{Home, TRADER, text};
 use crate::protocol::Protocol;
 use crate::start::Running;
@@ -19,8 +20,19 @@ const USDM: u64 = 1_000_000;
 const TREE: u8 = 0xbb;
 const VALIDATOR: Validator = Validator(1);
 
-/// Deploys the contract, and sends 1,000 USDM over a route with one validator.
-fn open_route(mars: &Protocol) {
+/// A chain on which `minter` has USDM.
+fn start() -> (Protocol, Running) {
+    let mars = Protocol::new(Home::deployed());
+    let first = up::up(&mars.home, &[]);
+    run(&mars.home, "tx treasury mint 2000USDC --from minter");
+    first.stop();
+    let chain = Running::with(&mars.home, &["--step", "1s"]);
+    // From here on, the clock of Mars is far ahead of the other chain's.
+    wait(&mars.home, "13d");
+    (mars, chain)
+}
+
+fn deploy_contract(mars: &Protocol) {
     fs::write(mars.path("deploy/hyperlane.toml"), include_str!("../../../../../deploy/hyperlane.toml"))
         .unwrap();
     let guardian = json!({"address": "${guardian}", "sunset": 4_000_000_000_u64});
@@ -28,16 +40,18 @@ fn open_route(mars: &Protocol) {
     let file = json!({"extends": "hyperlane.toml", "init": {"hyperlane": init}});
     fs::write(mars.path("deploy/route.json"), file.to_string()).unwrap();
     mars.run("deploy deploy/route.json --yes");
+}
 
+/// With one validator. `addresses` are the router and the tree.
+fn open_route(mars: &Protocol, domain: u32, name: &str, address_bytes: u8, addresses: [&str; 2]) {
+    let [router, tree] = addresses.map(|text| hex::encode(address::parse(text, address_bytes).unwrap()));
     let set = json!({"set_route": {
-        "domain": DOMAIN, "revision": 1, "name": "ethereum", "address_bytes": 20,
-        "router": format!("{TOKEN:064x}"), "tree": format!("{TREE:064x}"),
+        "domain": domain, "revision": 1, "name": name, "address_bytes": address_bytes, "router": router, "tree": tree,
         "validators": [VALIDATOR.address()], "threshold": 1,
         "cap": "1000000000", "out": "1000000000", "home": "2000000000",
         "fee": "0", "fee_recipient": TRADER,
     }});
     mars.run(&format!("tx wasm execute hyperlane {set} --from deployer"));
-    mars.run(&format!("tx hyperlane send 1000USDM ethereum 0x{} --from minter", "1".repeat(40)));
 }
 
 fn message(home: &Home, nonce: u32, amount: u64) -> String {
@@ -72,21 +86,18 @@ fn paused(home: &Home) -> [Value; 2] {
 
 #[test]
 fn a_theft_behind_a_withheld_return_pauses_the_route() {
-    let mars = Protocol::new(Home::deployed());
+    let (mars, _chain) = start();
     let home = &mars.home;
-    let first = up::up(home, &[]);
-    run(home, "tx treasury mint 2000USDC --from minter");
-    first.stop();
-    let _chain = Running::with(home, &["--step", "1s"]);
-    // From here on, the clock of Mars is far ahead of the other chain's.
-    wait(home, "13d");
     run(home, "tx authz grant-pause keeper --from guardian");
-    open_route(&mars);
+    deploy_contract(&mars);
+    open_route(&mars, DOMAIN, "ethereum", 20, [&format!("0x{TOKEN:040x}"), &format!("0x{TREE:040x}")]);
+    mars.run(&format!("tx hyperlane send 1000USDM ethereum 0x{} --from minter", "1".repeat(40)));
     let [honest, withheld, forged] =
         [(0, 100), (1, 500), (2, 50)].map(|(nonce, usdm)| message(home, nonce, usdm * USDM));
     let node = Node::start(400 * USDM, vec![honest.clone(), withheld]);
     mistakes_are_found(home, &node);
 
+    node.set_fault(Some(Fault::Throttles));
     let keeper = Service::start(home, &words("keeper run guard"));
     await_gauge(&keeper, "unpaid", 600 * USDM);
     run(home, &delivery(&honest));
@@ -119,6 +130,42 @@ fn a_theft_behind_a_withheld_return_pauses_the_route() {
     assert_eq!(paused(home), [true; 2], "the pauses were renewed");
 }
 
+#[test]
+fn only_wallets_receive_on_solana_and_forged_tokens_pause_its_route() {
+    let (mars, _chain) = start();
+    let home = &mars.home;
+    deploy_contract(&mars);
+    open_route(&mars, solana::DOMAIN, "solana", 32, [solana::ROUTER, solana::MAILBOX]);
+    let send = |to: &str, flag: &str| format!("tx hyperlane send 25USDM solana {to} --from minter{flag}");
+    for (line, reason) in [
+        (send(solana::MINT, " --allow-off-curve"), "the token's mint"),
+        (send(solana::TOKEN_STATE, ""), "may be a token account"),
+    ] {
+        let error = home.error(6, &words(&line)).to_string();
+        assert!(error.contains(reason), "{error}");
+    }
+    mars.run(&send(solana::TOKEN_STATE, " --allow-off-curve"));
+    mars.run(&send("AKnL4NNf3DGWZJS6cPknBuEGnVsV4A4m5tgebLHaRSZ9", ""));
+    assert!(mars.text("query hyperlane routes").contains(solana::MINT));
+
+    let (url, _node) = solana::start();
+    let guard = |domain: u32| {
+        let route = format!("[[route]]\ndomain = {domain}\nnode = '{url}'\ninterval = '1s'");
+        configure(home, &format!("[guard]\nkey = 'guardian'\n{route}"), "60000");
+    };
+    guard(solana::DOMAIN);
+    assert_problem(
+        home,
+        "10 USDM is missing: 50 USDM in escrow, for a supply of 60, not counting unpaid burns",
+    );
+    run(home, "keeper once guard");
+    assert_eq!(paused(home), [true; 2]);
+
+    open_route(&mars, 40_000, "devnet", 32, [solana::ROUTER, solana::MAILBOX]);
+    guard(40_000);
+    assert_problem(home, "serves domain 31339, not 40000");
+}
+
 /// Leaves a correct keeper file and grant.
 fn mistakes_are_found(home: &Home, node: &Node) {
     let guard =
@@ -133,6 +180,7 @@ fn mistakes_are_found(home: &Home, node: &Node) {
         (Some(Fault::WrongChain), "serves domain 56, not 1"),
         (Some(Fault::EchoesKey), "JSON-RPC error -32001"),
         (Some(Fault::Oversized), "more than 4194304 bytes"),
+        (Some(Fault::ShortLogs), "must serve the logs of 100 blocks at once"),
         // The grant is older than the contract.
         (None, "in the Hyperlane contract"),
     ] {
