@@ -8,12 +8,16 @@ import { addHyperlane } from "../../src/dev/local-mars.ts";
 import { Processes } from "../../src/dev/processes.ts";
 import { prefixed } from "../../src/hex.ts";
 import { findTransaction } from "../../src/mars-end.ts";
+import { Agent } from "./agent.ts";
+import { followTree, relay, startValidator } from "./agent-requests.ts";
 import { cheatAround, ON_EVM, ON_MARS } from "./forgery.ts";
 import { HOLDER, PORT_OFFSET, USDM, World } from "./world.ts";
 
 const MAX_GAS = 250_000;
 /** Not the embedded chain's, with which it shares the anvil chain. */
 const DOMAIN = 31_340;
+/** In scripts/network. */
+const RPC_TO_GRPC_PORT = 20;
 
 export function realNode(home: string, evm: LocalEvm): void {
   it(`USDM leaves marschaind and returns, for under ${MAX_GAS} gas each way`, async (test) => {
@@ -41,5 +45,15 @@ export function realNode(home: string, evm: LocalEvm): void {
     );
     assert.equal(await world.balance(), balance + 40n * USDM);
     assert.equal(await route.abroad.token.balance(HOLDER.address), 60n * USDM);
+
+    await test.test("it serves the requests of Hyperlane's agents, with our settings", async () => {
+      const grpc = new URL(mars.client.rpc.address);
+      grpc.port = `${Number(grpc.port) + RPC_TO_GRPC_PORT}`;
+      const agent = new Agent(mars, grpc.origin);
+      const { simulated, used } = await startValidator(agent, mars);
+      test.diagnostic(`announcing: ${simulated} gas simulated, ${used} used`);
+      await followTree(agent, [sent, await world.send(route, USDM), await world.send(route, USDM)]);
+      await relay(agent, await world.burn(route, USDM), evm.validators);
+    });
   });
 }
