@@ -34,6 +34,6 @@ test.each(names.suspicious)("%s may imitate another name", (name) => {
 });
 
 test("the element that holds a name clips stacked accents, with or without a class", () => {
-  const css = readFileSync(new URL("../ui/look/payments.css", import.meta.url), "utf8");
+  const css = readFileSync(new URL("../ui/look/parts.css", import.meta.url), "utf8");
   expect(css).toMatch(/^bdi {[^}]*display: inline-block;[^}]*overflow: clip;/m);
 });
