@@ -16,13 +16,14 @@ import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/paym
 import { AddLinkedTill, Tills } from "../features/payments/tills";
 import { useDoubtedCoins, usePauses } from "../features/treasury/pauses";
 import { rich, t } from "../i18n";
-import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
+import { useAccount, useAnswer, useApp, useClosePace, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
 import { useHref } from "../state/use-href";
 import { useStored } from "../state/use-stored";
 
 export default function Page() {
   useTitle(t("Till"));
+  useClosePace();
   const [till, set] = useState(storedTill);
   const open = useCallback((next: Till | undefined) => {
     storeTill(next);

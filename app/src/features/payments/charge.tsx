@@ -16,7 +16,7 @@ import type { Till } from "../../actions/till";
 import { t } from "../../i18n";
 import { format } from "../../money/amount";
 import { parseTyped } from "../../money/typed";
-import { useApp, useClosePace } from "../../state/hooks";
+import { useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
 import { PricingFields, usePricing } from "./pricing";
@@ -45,7 +45,6 @@ type Props = { name: string; till: Till; ask: (issued: IssuedInvoice) => void; d
 
 /** The till's form for a new invoice. */
 export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) {
-  useClosePace();
   const { live, network } = useApp();
   const [text, type] = useState("");
   const [description, setDescription] = useState("");

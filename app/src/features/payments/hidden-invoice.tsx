@@ -3,7 +3,7 @@ import { useEffect } from "react";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
-import { useClosePace, useLive, useNextTime } from "../../state/hooks";
+import { useLive, useNextTime } from "../../state/hooks";
 import type { Asked } from "./till-invoice";
 import { useSettlement } from "./use-settlement";
 
@@ -11,7 +11,6 @@ type Props = { asked: Asked; show: () => void; forget: () => void };
 
 /** An invoice whose code is off the screen. Nothing can revoke it, so the till watches it until it expires. */
 export function HiddenInvoice({ asked: { invoice, link }, show, forget }: Props) {
-  useClosePace();
   const now = useNextTime();
   const { block } = useLive();
   const { id, expiry } = invoice;

@@ -6,7 +6,7 @@ import { invoiceAmount, invoiceName, refund } from "../../actions/pay-invoice";
 import { t } from "../../i18n";
 import { format, formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
-import { useAccount, useApp, useClosePace, useNow, useSteadyAnswers } from "../../state/hooks";
+import { useAccount, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
 import { SheetButton } from "../../ui/sheet-button";
 import { Answer, together } from "../figures/answer";
 import { ExchangeForm } from "../forms/exchange";
@@ -21,7 +21,6 @@ export function MerchantPayments({
 }: {
   merchant: MerchantResponse;
 }) {
-  useClosePace();
   const { network } = useApp();
   const you = useAccount()?.address;
   const [pages, setPages] = useState(1);
