@@ -177,14 +177,7 @@ test.each([
   [90_000_000n, 43_200, 0n],
   [301_000_000n, 224_640, 1_000_000n],
 ])("a return of %s uusdm waits %s seconds", (amount, wait, uncovered) => {
-  expect(returnOutlook(route, amount)).toEqual({
-    paused: false,
-    atOnce: 40_000_000n,
-    wait,
-    uncovered,
-    ahead: 0n,
-    deficit: 0n,
-  });
+  expect(returnOutlook(route, amount)).toEqual({ paused: false, atOnce: 40_000_000n, wait, uncovered });
 });
 
 test.each([
@@ -225,7 +218,7 @@ describe("the token", () => {
     ["wrong_chain", { [SELECTORS.localDomain]: `0x${word(43_114)}` }, {}],
     ["bad_response", { [SELECTORS.localDomain]: "0x" }, {}],
     ["balance", {}, { amount: 400_000_001n }],
-    ["bad_amount", {}, { amount: -1n }],
+    ["bad_amount", {}, { amount: 0n }],
     ["bad_address", {}, { recipient: HOLDER }],
   ])("refuses a return: %s", (code, answers, change) =>
     expect(token(answers).prepareReturn(marsChain(), { ...request, ...change })).rejects.toMatchObject({
@@ -235,7 +228,7 @@ describe("the token", () => {
 
   test("returns zero for an account without tokens", async () => {
     const empty = token({ [SELECTORS.balanceOf]: `0x${word(0)}` });
-    const { data } = await empty.prepareReturn(marsChain(), { ...request, amount: 0n });
+    const { data } = await empty.prepareReturn(marsChain(), { ...request, amount: 0n }, { allowZero: true });
     expect(data.slice(-64)).toBe(word(0));
   });
 

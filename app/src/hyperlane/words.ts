@@ -54,7 +54,11 @@ export function returnTerms(
   amount: bigint,
   supply: bigint | undefined,
 ): { arrives: string; warning: Terms["warning"] } {
-  const { paused, atOnce, uncovered, wait, ahead, deficit } = returnOutlook(route, amount, supply);
+  const { paused, atOnce, uncovered, wait, ahead, deficit } = returnOutlook(
+    route,
+    amount,
+    supply ?? route.escrow,
+  );
   const risks = [
     paused &&
       t("Deposits over this route are paused. Your USDM would be burned now, and paid only after the pause."),

@@ -46,7 +46,9 @@ export function onEvm(client: PublicClient, mars: Mars, route: RemoteRoute): Abr
       }),
     async prepareReturn(keys, recipient, amount) {
       const from = keys.evm().address;
-      const call = evm.callOf(await token.prepareReturn(mars, { from, recipient, amount }));
+      const call = evm.callOf(
+        await token.prepareReturn(mars, { from, recipient, amount }, { allowZero: true }),
+      );
       return {
         from,
         async send(approve, onSigned) {

@@ -61,11 +61,8 @@ export async function checkPairing({
       "The token has no hook of its own. Do you accept that its returns depend on the mailbox's default hook?",
     );
   // Nothing is sent, so any accounts will do.
-  await client.prepareReturn(mars, {
-    from: token,
-    recipient: localAddress(mars.network, wordOf(token)),
-    amount: 0n,
-  });
+  const request = { from: token, recipient: localAddress(mars.network, wordOf(token)), amount: 0n };
+  await client.prepareReturn(mars, request, { allowZero: true });
 }
 
 /** The aggregation and the multisig have no state. Their addresses follow from their factory, code and members. */

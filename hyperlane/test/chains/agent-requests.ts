@@ -28,7 +28,8 @@ export async function startValidator(agent: Agent, { domain, contract }: LocalMa
   const { validator: address, location, signature } = first ?? assert.fail();
   const validator = hexOf(address);
   const announced = async (height?: number) =>
-    (await agent.query({ get_announce_storage_locations: { validators: [validator] } }, height)).storage_locations;
+    (await agent.query({ get_announce_storage_locations: { validators: [validator] } }, height))
+      .storage_locations;
   assert.deepEqual(await announced(), [[validator, []]]);
   const announce = { validator, storage_location: location, signature: bare(signature) };
   const { height, ...gas } = await agent.execute(PAYER, { announce });
@@ -58,7 +59,10 @@ export async function followTree(agent: Agent, transfers: (Dispatch & { hash: st
 export async function relay(agent: Agent, burned: Dispatch, { addresses, threshold, keys }: TestValidators) {
   const { contract } = agent;
   const process = async ({ id, bytes: message }: TransferMessage, proof: Hex) => {
-    const [delivery, isDelivered] = [{ metadata: bare(proof), message }, { mailbox: { message_delivered: { id } } }];
+    const [delivery, isDelivered] = [
+      { metadata: bare(proof), message },
+      { mailbox: { message_delivered: { id } } },
+    ];
     assert.equal((await new Wasm(agent.grpc()).ContractInfo({ address: contract })).address, contract);
     for (const [query, expected] of [
       [isDelivered, { delivered: false }],

@@ -102,13 +102,21 @@ export class Agent {
     const { account } = await new Auth(this.abci).Account({ address });
     const { sequence, accountNumber } = BaseAccount.decode(account?.value ?? assert.fail());
 
-    const call = { sender: address, contract: this.contract, msg: Buffer.from(JSON.stringify(msg)), funds: [] };
+    const call = {
+      sender: address,
+      contract: this.contract,
+      msg: Buffer.from(JSON.stringify(msg)),
+      funds: [],
+    };
     const body = TxBody.fromPartial({
       messages: [{ typeUrl: MsgExecuteContract.typeUrl, value: MsgExecuteContract.encode(call).finish() }],
       timeoutHeight: BigInt((await this.rpc("block", {})).block.header.height) + 100n,
     });
     const bodyBytes = TxBody.encode(body).finish();
-    const signer = { pubkey: encodePubkey({ type: "tendermint/PubKeySecp256k1", value: base64(pubkey) }), sequence };
+    const signer = {
+      pubkey: encodePubkey({ type: "tendermint/PubKeySecp256k1", value: base64(pubkey) }),
+      sequence,
+    };
     const authInfo = (gas: number) => {
       const fee = { denom: gasPrice.denom, amount: `${Math.ceil(gas * Number(gasPrice.amount))}` };
       return makeAuthInfoBytes([signer], [fee], gas, undefined, undefined);
@@ -119,7 +127,10 @@ export class Agent {
     const { gasInfo } = await new Transactions(this.abci).Simulate({ txBytes: encode(0, new Uint8Array()) });
     const simulated = Number(gasInfo?.gasUsed);
     const gas = Math.floor(simulated * gasMultiplier);
-    const { signature } = await wallet.signDirect(address, makeSignDoc(bodyBytes, authInfo(gas), chainId, accountNumber));
+    const { signature } = await wallet.signDirect(
+      address,
+      makeSignDoc(bodyBytes, authInfo(gas), chainId, accountNumber),
+    );
     const tx = base64(encode(gas, Buffer.from(signature.signature, "base64")));
     const { check_tx, tx_result, height } = await this.rpc("broadcast_tx_commit", { tx });
     assert.deepEqual([check_tx.code, tx_result.code], [0, 0], check_tx.log + tx_result.log);

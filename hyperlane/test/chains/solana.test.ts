@@ -155,7 +155,7 @@ it("return burns nothing that cannot come home", async (test) => {
 it("neither the mint nor a token account passes for a wallet", async () => {
   for (const [address, reason] of [
     [route.mint, /is the token's mint, not a wallet/],
-    [await ofRouter.tokenAccount(token.router, holder.address), /no key can sign for/],
+    [await ofRouter.tokenAccount(token.router, holder.address), /may be a token account/],
   ] as const) {
     await assert.rejects(tool(`balance ${address}`), /is a mint or a token account/);
     await assert.rejects(

@@ -74,7 +74,9 @@ export class World {
 
   async burn(route: LocalRoute, amount: bigint) {
     const request = { from: HOLDER.address, recipient: this.user.address, amount };
-    const call = callOf(await route.abroad.token.prepareReturn(this.mars.client, request));
+    const call = callOf(
+      await route.abroad.token.prepareReturn(this.mars.client, request, { allowZero: true }),
+    );
     return transferIn(route, (await transact(route.evm.client, HOLDER, call)).transactionHash);
   }
 

@@ -52,7 +52,8 @@ export function showRemoteAddress(word: string): string {
 /** Whether a word is the mint of a router on Solana. It tries every bump, since finding the right one needs Ed25519. */
 export function isMintOf(router: string, word: string): boolean {
   const [seed, marker] = [utf8ToBytes("hyperlane_token-mint"), utf8ToBytes("ProgramDerivedAddress")];
-  const derive = (bump: number) => toHex(sha256(concatBytes(seed, Uint8Array.of(bump), fromHex(router), marker)));
+  const derive = (bump: number) =>
+    toHex(sha256(concatBytes(seed, Uint8Array.of(bump), fromHex(router), marker)));
   return Array.from({ length: 256 }, (_, bump) => derive(bump)).includes(word);
 }
 

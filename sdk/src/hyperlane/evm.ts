@@ -22,12 +22,17 @@ export type EvmLog = { address: string; topics: readonly string[]; data: string 
 /** For `eth_sendTransaction`. Its `value` is what the token charges for delivery, in the chain's own coin. */
 export type EvmTransaction = { from: Hex; to: Hex; data: Hex; value: Hex };
 
+type ReturnOptions = {
+  /** A return of zero needs no tokens, and tests the way home. */
+  allowZero?: boolean;
+};
+
 export type ReturnRequest = {
   /** The account on the EVM chain. */
   from: string;
   /** The account on this chain. */
   recipient: string;
-  /** In uusdm. Zero needs no tokens, and tests the way home. */
+  /** In uusdm. */
   amount: bigint;
 };
 
@@ -74,10 +79,15 @@ export class EvmToken {
   }
 
   /** The transaction that burns tokens for a return. Show `returnOutlook` before it is signed. */
-  async prepareReturn(querier: Querier, { from, recipient, amount }: ReturnRequest): Promise<EvmTransaction> {
+  async prepareReturn(
+    querier: Querier,
+    { from, recipient, amount }: ReturnRequest,
+    { allowZero = false }: ReturnOptions = {},
+  ): Promise<EvmTransaction> {
     const { token, homeDomain, name } = this.route;
     const usdm = (amount: bigint) => showAmount({ asset: this.network.asset("USDM"), amount });
-    if (amount < 0n) throw new HyperlaneError("bad_amount", `${usdm(amount)} is a negative amount.`);
+    if (amount < (allowZero ? 0n : 1n))
+      throw new HyperlaneError("bad_amount", `${usdm(amount)} is not a positive amount.`);
     const word = await checkReturnRecipient(querier, this.network, recipient);
     await this.checkPairing();
     await this.checkTree(amount);

@@ -76,8 +76,12 @@ export type ReturnOutlook = {
   atOnce: bigint;
   /** The part above the route's escrow, which may never be paid. */
   uncovered: bigint;
-  /** Seconds until the limit allows the last covered installment, if only `ahead` is paid before it. */
+  /** Seconds until the limit allows the last covered installment, if nobody else returns USDM from now on. */
   wait: number;
+};
+
+/** What only the token's supply reveals. */
+type Backlog = {
   /** The most that earlier burns can still claim: the escrow less the supply. It includes outbound transfers under way. */
   ahead: bigint;
   /** The supply less the escrow. Above zero, the route has been robbed, and any amount may be waiting ahead. */
@@ -91,6 +95,8 @@ const excess = (a: bigint, b: bigint): bigint => a - min(a, b);
  * How the contract would pay a return that is burned now. Validators and relayers take some time on top.
  * `supply` is the token's on the other chain, before the burn. Without it, the outlook ignores earlier burns.
  */
+export function returnOutlook(route: RemoteRoute, amount: bigint, supply: bigint): ReturnOutlook & Backlog;
+export function returnOutlook(route: RemoteRoute, amount: bigint, supply?: bigint): ReturnOutlook;
 export function returnOutlook({ home, escrow }: RemoteRoute, amount: bigint, supply?: bigint): ReturnOutlook {
   const tokens = supply ?? escrow;
   const [ahead, deficit] = [excess(escrow, tokens), excess(tokens, escrow)];
@@ -98,7 +104,13 @@ export function returnOutlook({ home, escrow }: RemoteRoute, amount: bigint, sup
   const atOnce = min(covered, excess(home.left, ahead));
   const lacking = atOnce === covered ? 0n : ahead + covered - home.left;
   const wait = Number((lacking * DAY + home.daily - 1n) / home.daily);
-  return { paused: home.paused, atOnce, uncovered: amount - covered, wait, ahead, deficit };
+  return {
+    paused: home.paused,
+    atOnce,
+    uncovered: amount - covered,
+    wait,
+    ...(supply !== undefined && { ahead, deficit }),
+  };
 }
 
 export type ReturnState = { status: "waiting" | "partial" | "delivered"; paid: bigint; unpaid: bigint };
