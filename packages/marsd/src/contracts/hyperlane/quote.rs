@@ -56,19 +56,28 @@ impl Destination {
     ) -> Result<Quote, Failure> {
         let quote = contract.quote(chain, route, &self.address, amount).await?;
         let quote = quote.map_err(|refusal| explained(route, refusal))?;
-        let has_no_key = route.terms.address_bytes != address::EVM_BYTES
-            && quote.recipient.to_array().is_ok_and(|recipient| !solana::is_on_curve(&recipient));
-        if has_no_key && !self.allow_off_curve {
-            return Err(Failure::Guarded {
-                message: format!(
-                    "no key can sign for {}, so it may be a token account or contain a typo",
-                    address::show(&quote.recipient)
-                ),
-                hint: "name the recipient's wallet; for the vault of a multisig, pass --allow-off-curve"
-                    .into(),
-            });
+        if route.terms.address_bytes != address::EVM_BYTES {
+            self.require_solana_wallet(&quote)?;
         }
         Ok(quote)
+    }
+
+    fn require_solana_wallet(&self, Quote { route, recipient, .. }: &Quote) -> Result<(), Failure> {
+        let has_key = recipient.to_array().is_ok_and(|recipient| solana::is_on_curve(&recipient));
+        let (problem, hint) = if *recipient == route.terms.tree {
+            ("is Hyperlane's mailbox", "name the recipient's wallet")
+        } else if has_key || self.allow_off_curve {
+            return Ok(());
+        } else {
+            (
+                "has no key, so it may be a token account or contain a typo",
+                "name the recipient's wallet; for the vault of a multisig, pass --allow-off-curve",
+            )
+        };
+        Err(Failure::Guarded {
+            message: format!("{} {problem}", address::show(recipient)),
+            hint: hint.into(),
+        })
     }
 }
 

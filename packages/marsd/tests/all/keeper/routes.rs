@@ -139,6 +139,7 @@ fn only_wallets_receive_on_solana_and_forged_tokens_pause_its_route() {
     let send = |to: &str, flag: &str| format!("tx hyperlane send 25USDM solana {to} --from minter{flag}");
     for (line, reason) in [
         (send(solana::MINT, " --allow-off-curve"), "the token's mint"),
+        (send(solana::MAILBOX, ""), "Hyperlane's mailbox"),
         (send(solana::TOKEN_STATE, ""), "may be a token account"),
     ] {
         let error = home.error(6, &words(&line)).to_string();
