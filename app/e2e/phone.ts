@@ -2,10 +2,10 @@
 
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { violations } from "./accessibility";
 import { press, sees, type } from "./act";
 import { film, scan } from "./camera";
 import { speaker } from "./languages";
+import { inspectScreen } from "./screen";
 import type { AnyChain, Stage } from "./stage";
 
 export type Phone = {
@@ -63,18 +63,13 @@ async function asTestAccount(page: Page): Promise<void> {
 export async function phoneStory(
   stage: Stage<AnyChain>,
   locale: string,
+  feeCoin: "USDM" | "MARS" = "USDM",
 ): Promise<{ page: Page; address: string; phrase: string }> {
   const say = speaker(locale);
   let screens = 0;
-  async function inspect(page: Page, name: string): Promise<void> {
-    expect(await violations(page), name).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(360);
-    const folder = process.env.SCREENSHOTS;
-    if (folder)
-      await page.screenshot({
-        path: `${folder}/${locale}-${String(++screens).padStart(2, "0")}-${name}.png`,
-      });
-  }
+  const inspect = (page: Page, name: string) =>
+    inspectScreen(page, `${locale}-${String(++screens).padStart(2, "0")}-${name}`);
+  const left = feeCoin === "USDM" ? "115\\.4\\d" : "115\\.50";
   const ready = (page: Page, name: string) =>
     page.getByRole("button", { name, exact: true, disabled: false }).waitFor();
   const visitor = { wallet: asTestAccount, width: 360, locale };
@@ -144,7 +139,7 @@ export async function phoneStory(
   await ready(page, say("I already have a passkey"));
   await inspect(page, "connect");
   await press(page, say("I already have a passkey"));
-  await page.getByRole("heading", { name: /115\.4\d/ }).waitFor();
+  await page.getByRole("heading", { name: new RegExp(left) }).waitFor();
   await press(page, say("Back up your wallet"));
   await inspect(page, "backup");
   await press(page, say("Show the 24 words"));
@@ -186,7 +181,7 @@ export async function phoneStory(
   await type(page, say("Your 24 words, in order"), lines.join("\n"));
   await press(page, say("Continue"));
   await sees(page, address);
-  await sees(page, /115\.4\d USDM/);
+  await sees(page, new RegExp(`${left} USDM`));
   await inspect(page, "restore-review");
   expect(await phone.uses()).toEqual([]);
   await press(page, say("Restore this wallet"));

@@ -5,16 +5,21 @@ import { t } from "../i18n";
 import type { Live } from "./live";
 
 /** For fees, and to mint with. */
-const COINS: Record<string, bigint> = { MARS: 100_000_000n, USDC: 10_000_000_000n };
+const COINS = { MARS: 100_000_000n, USDC: 10_000_000_000n };
 /** In milliseconds. A request may queue for 30 seconds, and the faucet answers once its transfer is in a block. */
 const PATIENCE = 90_000;
 
 /** Uses the developer controls of a local chain. */
-export async function createCoins(live: Live, network: Network, address: string): Promise<void> {
+export async function createCoins(
+  live: Live,
+  network: Network,
+  address: string,
+  symbols: (keyof typeof COINS)[] = ["MARS", "USDC"],
+): Promise<void> {
   const had = await live.query(bankBalances(address));
-  const given = Object.entries(COINS).map(([symbol, amount]) => {
+  const given = symbols.map((symbol) => {
     const denom = network.asset(symbol).key.replace("native:", "");
-    return `${(had.get(denom) ?? 0n) + amount}${denom}`;
+    return `${(had.get(denom) ?? 0n) + COINS[symbol]}${denom}`;
   });
   await live.rpc.call("dev_setBalance", { address, coins: given.join(",") });
 }

@@ -5,12 +5,14 @@ import { t } from "../../i18n";
 import { useAccount, useAnswer, useApp, useLive } from "../../state/hooks";
 import { Connect } from "./connect";
 import { FeeHelp } from "./fee-help";
+import { useLocalFees } from "./use-local-fees";
 
 /** Shows its children once the account can send; before that, the first thing that is missing. */
 export function AccountGate({ children }: { children: ReactNode }) {
   const live = useLive();
   const account = useAccount();
   const unfunded = useUnfunded();
+  const awaitsFees = useLocalFees(unfunded);
   if (live.connection === "wrong chain") {
     return (
       <button type="button" className="button main" disabled>
@@ -19,7 +21,7 @@ export function AccountGate({ children }: { children: ReactNode }) {
     );
   }
   if (account === undefined) return <Connect className="button main" />;
-
+  if (awaitsFees) return <div className="wait" role="status" aria-label={t("Loading")} />;
   return unfunded ? <FeeHelp /> : children;
 }
 
