@@ -58,7 +58,6 @@ export default defineConfig({
   plugins: [network(), packed()],
   // The package ../sdk has its own copies.
   resolve: {
-    alias: { react: "preact/compat", wouter: "wouter-preact" },
     dedupe: [
       "@cosmjs/cosmwasm",
       "@cosmjs/crypto",

@@ -8,7 +8,7 @@ import {
   isValidElement,
   type ReactElement,
   type ReactNode,
-} from "react";
+} from "preact/compat";
 
 import { localizeDollars } from "../money/amount";
 import { dateLocale, language } from "./language";

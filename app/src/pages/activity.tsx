@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { accountSearches } from "../chain/history";
 import { capitalize } from "../chain/words";
 import { History } from "../features/activity/history";

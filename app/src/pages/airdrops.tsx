@@ -1,6 +1,6 @@
 import { allCampaigns } from "mars-sdk";
 import type { CampaignResponse } from "mars-sdk/schema/airdrop";
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, useId, useState } from "preact/compat";
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
 import { vests, xmsClaim } from "../actions/claim";
 import { explain } from "../actions/explain";

@@ -1,6 +1,6 @@
 import type { ContractName } from "mars-sdk";
-import { useEffect, useState } from "react";
-import { Link } from "wouter";
+import { useEffect, useState } from "preact/compat";
+import { Link } from "wouter-preact";
 import { humanize } from "../chain/words";
 import { Conflicts } from "../features/dao/conflicts";
 import { Message } from "../features/dao/message";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Route } from "wouter";
+import { Route } from "wouter-preact";
 import { execute } from "../test/messages";
 import { textOf } from "../test/render";
 import Compose from "./compose";

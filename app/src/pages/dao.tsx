@@ -1,6 +1,6 @@
 import { allProposals } from "mars-sdk";
 import type { ProposalSummary, Status } from "mars-sdk/schema/governance";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { nameOf } from "../chain/describe";
 import { DaoFigures } from "../features/dao/dao-figures";
 import { statusText } from "../features/dao/status";

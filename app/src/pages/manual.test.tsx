@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from "preact-render-to-string";
 import { expect, test } from "vitest";
-import { Router } from "wouter";
+import { Router } from "wouter-preact";
 import { ManualPage } from "./manual";
 
 const html = (text: string) =>

@@ -1,5 +1,5 @@
-import { useEffect } from "react";
-import { useParams } from "wouter";
+import { useEffect } from "preact/compat";
+import { useParams } from "wouter-preact";
 import { useLocationProperty } from "wouter-preact/use-browser-location";
 import { Answer } from "../features/figures/answer";
 import { t } from "../i18n";

@@ -2,7 +2,7 @@ import "../ui/look/membership.css";
 
 import { tokensOf } from "mars-sdk";
 import type { WornResponse } from "mars-sdk/schema/membership";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { xmsClaim } from "../actions/claim";
 import { type Member, memberOf, partner } from "../actions/membership";
 import { Connect } from "../features/account/connect";

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "preact/compat";
 import { TestCoins } from "../features/account/test-coins";
 import { Answer } from "../features/figures/answer";
 import { Json } from "../features/figures/source";

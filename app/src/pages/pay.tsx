@@ -1,8 +1,8 @@
 import "../ui/look/payments.css";
 
 import { parseLink } from "mars-sdk";
-import { type FormEvent, useState } from "react";
-import { Link, useLocation } from "wouter";
+import { type FormEvent, useState } from "preact/compat";
+import { Link, useLocation } from "wouter-preact";
 import { readPaymentCode } from "../actions/codes";
 import { BuyerInvoice } from "../features/payments/buyer-invoice";
 import { OtherNetwork } from "../features/payments/other-network";

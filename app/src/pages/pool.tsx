@@ -1,7 +1,7 @@
 import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
 import type { PoolResponse } from "mars-sdk/schema/swap";
-import { useState } from "react";
-import { Link } from "wouter";
+import { useState } from "preact/compat";
+import { Link } from "wouter-preact";
 
 import { farm, fundedPerDay, waits } from "../actions/farm";
 import { type Liquidity, provide, underlying, withdraw } from "../actions/liquidity";

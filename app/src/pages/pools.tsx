@@ -1,5 +1,5 @@
 import { knownPools } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { OtherPools } from "../features/pools/other-pools";

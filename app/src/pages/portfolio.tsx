@@ -1,6 +1,6 @@
 import { knownPools, type Prices, totalValue } from "mars-sdk";
-import { lazy, Suspense } from "react";
-import { Link } from "wouter";
+import { lazy, Suspense } from "preact/compat";
+import { Link } from "wouter-preact";
 import { accountSearches } from "../chain/history";
 import { Connect } from "../features/account/connect";
 import { AddFundsButton, ReceiveButton } from "../features/account/fund-buttons";

@@ -1,7 +1,7 @@
 import { contractQuery } from "mars-sdk";
 import type { Contracts } from "mars-sdk/schema/contracts";
 import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { AccountGate } from "../features/account/account-gate";
 import { Conflicts } from "../features/dao/conflicts";
 import { Description } from "../features/dao/description";

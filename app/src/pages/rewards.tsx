@@ -1,6 +1,6 @@
 import { knownPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { rewardClaim } from "../actions/claim";
 import { fundedPerDay, waits } from "../actions/farm";
 import { Answer, together } from "../features/figures/answer";

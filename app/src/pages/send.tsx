@@ -1,7 +1,7 @@
 import "../ui/look/wallet.css";
 
-import { lazy, Suspense, useState } from "react";
-import { useLocation, useSearchParams } from "wouter";
+import { lazy, Suspense, useState } from "preact/compat";
+import { useLocation, useSearchParams } from "wouter-preact";
 import { isAddressOf } from "../actions/addresses";
 import { type Reading, readPaymentCode } from "../actions/codes";
 import { readAddress } from "../features/forms/form-address";

@@ -1,7 +1,7 @@
 import type { Network } from "mars-sdk";
 import type { StreamResponse, Unbonding } from "mars-sdk/schema/staking";
-import { useMemo } from "react";
-import { Link } from "wouter";
+import { useMemo } from "preact/compat";
+import { Link } from "wouter-preact";
 import { xmsClaim } from "../actions/claim";
 import type { Terms } from "../actions/exchange";
 import { formatRounded } from "../actions/preview";

@@ -2,7 +2,7 @@ import "../ui/look/payments.css";
 
 import { allPauses, parseLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "preact/compat";
 import { readTillCode } from "../actions/codes";
 import { lossWarning } from "../actions/loss";
 import { hasChanged, type Till, tillOf, tillTag } from "../actions/till";

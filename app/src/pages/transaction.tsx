@@ -1,7 +1,7 @@
 import { findRefusal, type Transaction, usedItsSequence } from "mars-sdk";
 import { fromHex, toBase64 } from "mars-sdk/wire";
-import { useState } from "react";
-import { useParams } from "wouter";
+import { useState } from "preact/compat";
+import { useParams } from "wouter-preact";
 import { explain } from "../actions/explain";
 import { describe } from "../chain/describe";
 import { lastBlockOf, paidListing } from "../chain/listings";

@@ -1,6 +1,6 @@
 import { type ConnectedChain, Network, type NetworkFile } from "mars-sdk";
-import { lazy, type ReactNode, Suspense, useMemo } from "react";
-import { Link, useSearch } from "wouter";
+import { lazy, type ReactNode, Suspense, useMemo } from "preact/compat";
+import { Link, useSearch } from "wouter-preact";
 import { prefixOf } from "../actions/addresses";
 import { turned } from "../actions/channels";
 import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfer";

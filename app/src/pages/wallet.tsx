@@ -1,8 +1,8 @@
 import "../ui/look/wallet.css";
 
 import { totalValue } from "mars-sdk";
-import { lazy, Suspense } from "react";
-import { Link } from "wouter";
+import { lazy, Suspense } from "preact/compat";
+import { Link } from "wouter-preact";
 import { AddFundsButton, ReceiveButton } from "../features/account/fund-buttons";
 import { PriceNotes } from "../features/figures/price-notes";
 import UnseenTokens from "../features/forms/unseen-tokens";

@@ -1,4 +1,4 @@
-import { lazy, useState } from "react";
+import { lazy, useState } from "preact/compat";
 import { connectLabel, WalletSheet } from "../features/account/connect";
 import { t } from "../i18n";
 import { useAccount, useWallet } from "../state/hooks";

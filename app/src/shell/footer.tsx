@@ -1,5 +1,5 @@
-import { useEffect, useState } from "react";
-import { Link } from "wouter";
+import { useEffect, useState } from "preact/compat";
+import { Link } from "wouter-preact";
 import { chainName } from "../chain/name";
 import { t } from "../i18n";
 import { chooseLanguage, LANGUAGES, language } from "../i18n/language";

@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { stageOf } from "../actions/raise";
 import { rich, t } from "../i18n";
 import { formatTime } from "../money/time";

@@ -1,5 +1,5 @@
 import { contractQuery, type Listed, Network } from "mars-sdk";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo } from "preact/compat";
 
 import { AppContext, useAnswer, useAnswers, useApp } from "../state/hooks";
 

@@ -1,4 +1,4 @@
-import { Link, useLocation } from "wouter";
+import { Link, useLocation } from "wouter-preact";
 import { t } from "../i18n";
 import type { PageEntry } from "../navigation";
 import { useAccount } from "../state/hooks";

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import type { Connection } from "../chain/live";
 import { rich, t } from "../i18n";
 import { formatCount } from "../money/amount";

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import { TransactionStatus } from "../features/forms/transaction-status";
 import { t } from "../i18n";
 import { useApp, useStore } from "../state/hooks";

@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 
 import { t } from "../i18n";
 import type { Group, PageEntry } from "../navigation";

@@ -1,6 +1,6 @@
 import { balance } from "mars-sdk";
-import { lazy, useState } from "react";
-import { Link } from "wouter";
+import { lazy, useState } from "preact/compat";
+import { Link } from "wouter-preact";
 import { Backup } from "../features/account/backup";
 import { ShowToken } from "../features/account/show-token";
 import { TestAccounts } from "../features/account/test-accounts";

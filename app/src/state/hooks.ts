@@ -1,7 +1,7 @@
 import { useQueries } from "@tanstack/preact-query";
 import { hasChannels, type Network, nextTime, type Query, unlessRefused } from "mars-sdk";
 import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
-import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from "preact/compat";
 import type { Answer, Live } from "../chain/live";
 import { pace } from "../chain/pace";
 import type { Account, WalletLink } from "../wallet/link";

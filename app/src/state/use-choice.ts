@@ -1,6 +1,6 @@
 // Choices that the page's address keeps, so that a reload or a link opens the same form.
 
-import { useLocation, useSearch } from "wouter";
+import { useLocation, useSearch } from "wouter-preact";
 
 /** One of `options`, kept as `name`, or else `usual`. Choosing another removes the parameters in `drops`. */
 export function useChoice<K extends string>(

@@ -2,9 +2,9 @@ import { QueryClient } from "@tanstack/preact-query";
 import type { Query } from "mars-sdk";
 import { encodeFields, fromHex } from "mars-sdk/wire";
 import { options } from "preact";
+import type { ReactNode } from "preact/compat";
 import { renderToStaticMarkup } from "preact-render-to-string";
-import type { ReactNode } from "react";
-import { Router } from "wouter";
+import { Router } from "wouter-preact";
 
 import { type App, AppContext } from "../state/hooks";
 import type { Progress } from "../wallet/transactions";

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { t } from "../i18n";
 
 /** Copies a text. Where the browser refuses, it shows the text to copy by hand. */

@@ -1,5 +1,5 @@
-import type { ReactNode } from "react";
-import { useEffect, useRef } from "react";
+import type { ReactNode } from "preact/compat";
+import { useEffect, useRef } from "preact/compat";
 
 /** Scrolls its children into view whenever `on` changes. On a phone they may be below the fold. */
 export function InView({ on, children }: { on: string; children: ReactNode }) {

@@ -2,9 +2,9 @@
 
 import MarkdownIt, { type Token } from "markdown-it";
 import "./look/markdown.css";
-import type { ReactNode } from "react";
-import { createElement, Fragment, useMemo } from "react";
-import { Link } from "wouter";
+import type { ReactNode } from "preact/compat";
+import { createElement, Fragment, useMemo } from "preact/compat";
+import { Link } from "wouter-preact";
 
 type Props = {
   text: string;

@@ -1,4 +1,4 @@
-import { Link, useParams } from "wouter";
+import { Link, useParams } from "wouter-preact";
 
 /** The number in the address of a page. Anything else is 0, which no pool or proposal has. */
 export function usePageNumber(): number {

@@ -1,6 +1,6 @@
 // A line chart of a few dozen points, as SVG.
 
-import { useState } from "react";
+import { useState } from "preact/compat";
 import type { Point } from "../chain/past";
 import { t } from "../i18n";
 import { UNKNOWN } from "../money/amount";

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "preact/compat";
 
 import { Icon, type IconName } from "./marks";
 import { Sheet } from "./sheet";

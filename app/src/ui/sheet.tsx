@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense, useEffect, useRef } from "react";
+import { type ReactNode, Suspense, useEffect, useRef } from "preact/compat";
 import { t } from "../i18n";
 import { Boundary } from "./boundary";
 import { Icon } from "./marks";

@@ -1,5 +1,5 @@
 import { toCsv } from "mars-sdk";
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 import { t } from "../i18n";
 import { saveFile } from "./save-file";
 

@@ -1,5 +1,5 @@
 import { bankBalances } from "mars-sdk";
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 
 import { t } from "../../i18n";
 import { useAccount, useAnswer, useApp, useLive } from "../../state/hooks";

@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from "react";
+import { useEffect, useId, useRef, useState } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { markBackedUp } from "../../wallet/passkey/backed-up";

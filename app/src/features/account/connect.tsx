@@ -1,4 +1,4 @@
-import { lazy, useState } from "react";
+import { lazy, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useWallet } from "../../state/hooks";
 import { Sheet } from "../../ui/sheet";

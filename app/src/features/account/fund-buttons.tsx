@@ -1,6 +1,6 @@
 // The two ways to get money into the connected account, each behind a button.
 
-import { lazy } from "react";
+import { lazy } from "preact/compat";
 import { t } from "../../i18n";
 import { SheetButton } from "../../ui/sheet-button";
 import { PasskeyCheck } from "./passkey-check";

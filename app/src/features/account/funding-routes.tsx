@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { chainName } from "../../chain/name";
 import { titleCase } from "../../chain/words";
 import { rich, t } from "../../i18n";

@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { useAccount, useApp, useConnected } from "../../state/hooks";

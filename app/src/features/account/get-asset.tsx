@@ -1,5 +1,5 @@
 import type { Asset } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { t } from "../../i18n";
 import { isForeign } from "../../money/located";
 import { useApp } from "../../state/hooks";

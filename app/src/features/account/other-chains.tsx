@@ -1,7 +1,7 @@
 // How to act on another chain with the same wallet.
 
 import { ethereumKeyType, type NetworkFile } from "mars-sdk";
-import { type ReactNode, useEffect, useMemo } from "react";
+import { type ReactNode, useEffect, useMemo } from "preact/compat";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { openApp } from "../../open-app";

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { useBackedUp } from "../../wallet/passkey/backed-up";

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from "react";
+import { lazy, Suspense, useState } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { AppContext, useApp } from "../../state/hooks";
 import { useHref } from "../../state/use-href";

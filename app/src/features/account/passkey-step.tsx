@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef } from "preact/compat";
 
 /** A step that needs the user's whole attention. The style sheet hides whatever stands beside it. */
 export function PasskeyStep({ title, children }: { title: string; children: ReactNode }) {

@@ -1,6 +1,6 @@
 import "../../ui/look/wallet.css";
 
-import { useId, useState } from "react";
+import { useId, useState } from "preact/compat";
 import { requestLink } from "../../actions/codes";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";

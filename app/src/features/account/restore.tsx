@@ -1,4 +1,4 @@
-import { useId, useRef, useState } from "react";
+import { useId, useRef, useState } from "preact/compat";
 import { chainName } from "../../chain/name";
 import { rich, t } from "../../i18n";
 import { useApp, useLoad } from "../../state/hooks";

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState } from "preact/compat";
 
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";

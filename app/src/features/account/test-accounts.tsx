@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
 

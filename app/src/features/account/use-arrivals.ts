@@ -1,5 +1,5 @@
 import { latestBlock } from "mars-sdk";
-import { useRef, useState } from "react";
+import { useRef, useState } from "preact/compat";
 import { Feed } from "../../chain/feed";
 import { incomingSearches } from "../../chain/history";
 import { isSignedBy, type Move, movesFor } from "../../chain/moves";

@@ -1,5 +1,5 @@
 import { tokenBalance } from "mars-sdk";
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 
 import { useAccount, useAnswer, useApp, useTestChain } from "../../state/hooks";
 

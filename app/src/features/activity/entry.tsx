@@ -1,5 +1,5 @@
 import { type Event, type Network, type Transaction, usedItsSequence } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { describe } from "../../chain/describe";
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";

@@ -1,5 +1,5 @@
 import { attributesOf, type Transaction } from "mars-sdk";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "preact/compat";
 import { Feed } from "../../chain/feed";
 import { keptBlocks } from "../../chain/past";
 import { t } from "../../i18n";

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useRef } from "preact/compat";
 import { useBalances } from "../../portfolio/use-balances";
 import { type Answered, useApp, useLoad } from "../../state/hooks";
 

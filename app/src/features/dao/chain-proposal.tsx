@@ -1,6 +1,6 @@
 import { contractQuery } from "mars-sdk";
 import type { ConfigResponse } from "mars-sdk/schema/delegator";
-import { createContext, type ReactNode, useContext } from "react";
+import { createContext, type ReactNode, useContext } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { formatExactTime } from "../../money/time";
 import { chainProposal } from "../../proposal/chain-queries";

@@ -1,6 +1,6 @@
 import { allProposals } from "mars-sdk";
-import { Fragment } from "react";
-import { Link } from "wouter";
+import { Fragment } from "preact/compat";
+import { Link } from "wouter-preact";
 
 import { rich } from "../../i18n";
 import { parameterAt } from "../../proposal/parameters";

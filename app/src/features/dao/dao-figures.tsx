@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { t } from "../../i18n";
 import { format, formatDollars, UNKNOWN } from "../../money/amount";
 import { useAccount, useAnswer, useApp } from "../../state/hooks";

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { capitalize } from "../../chain/words";
 import { rich, t } from "../../i18n";
 import { localizeDollars } from "../../money/amount";

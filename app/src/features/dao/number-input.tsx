@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import { t } from "../../i18n";
 import type { EntryUnit } from "../../proposal/entry";
 import { readEntry, showEntry } from "../../proposal/entry";

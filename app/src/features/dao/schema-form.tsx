@@ -1,8 +1,8 @@
 // A form for any message of any contract, made from its schema.
 
 import { type AssetId, allPauses, type ContractName, knownPools } from "mars-sdk";
-import type { ReactNode } from "react";
-import { useId, useState } from "react";
+import type { ReactNode } from "preact/compat";
+import { useId, useState } from "preact/compat";
 import { everPaused } from "../../chain/paused-pools";
 import { humanize } from "../../chain/words";
 import { t } from "../../i18n";

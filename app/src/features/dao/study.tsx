@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { rich, t } from "../../i18n";
 import { type Table, takeTable } from "../../lab/table";
 import { formatDollars } from "../../money/amount";

@@ -1,5 +1,5 @@
 import type { ProposalResponse, TimelockReason } from "mars-sdk/schema/governance";
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 import { rich } from "../../i18n";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";

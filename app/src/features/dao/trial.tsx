@@ -1,5 +1,5 @@
 import { findRefusal } from "mars-sdk";
-import { useState } from "react";
+import { useState } from "preact/compat";
 
 import { explain } from "../../actions/explain";
 import { t } from "../../i18n";

@@ -1,5 +1,5 @@
 import type { Choice } from "mars-sdk/schema/governance";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import { format } from "../../money/amount";
 import { useAccount, useApp, useSteadyAnswers } from "../../state/hooks";

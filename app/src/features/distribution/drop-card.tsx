@@ -1,5 +1,5 @@
 import type { DropResponse } from "mars-sdk/schema/membership";
-import { useState } from "react";
+import { useState } from "preact/compat";
 
 import { findListed, type Listed } from "../../actions/drop-list";
 import { explain } from "../../actions/explain";

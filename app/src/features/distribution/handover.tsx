@@ -1,6 +1,6 @@
 // Hands all vesting XMS of an account to another one, which has to accept it.
 
-import { useId, useState } from "react";
+import { useId, useState } from "preact/compat";
 import { vests, xmsClaim } from "../../actions/claim";
 import { rich, t } from "../../i18n";
 import { format } from "../../money/amount";

@@ -2,7 +2,7 @@
 
 import { contractQuery, type Simulation } from "mars-sdk";
 import type { Contracts } from "mars-sdk/schema/contracts";
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 
 import { explain } from "../../actions/explain";
 import { type Stage, stageOf } from "../../actions/raise";

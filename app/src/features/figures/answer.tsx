@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { formatCount } from "../../money/amount";
 import type { Answered } from "../../state/hooks";

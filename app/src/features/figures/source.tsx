@@ -1,5 +1,5 @@
 import type { Query } from "mars-sdk";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import { formatCount, UNKNOWN } from "../../money/amount";
 import { useAnswer } from "../../state/hooks";

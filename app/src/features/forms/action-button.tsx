@@ -1,6 +1,6 @@
 import type { Calls } from "mars-sdk";
-import type { ReactNode } from "react";
-import { useState } from "react";
+import type { ReactNode } from "preact/compat";
+import { useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { useAccount, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";

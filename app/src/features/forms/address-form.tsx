@@ -1,5 +1,5 @@
 import type { AssetAmount, Call } from "mars-sdk";
-import { type ReactNode, useId, useState } from "react";
+import { type ReactNode, useId, useState } from "preact/compat";
 import { lossWarning } from "../../actions/loss";
 import { t } from "../../i18n";
 import { useApp } from "../../state/hooks";

@@ -1,5 +1,5 @@
 import type { Asset, AssetAmount } from "mars-sdk";
-import { type ComponentProps, type CSSProperties, type ReactNode, useId } from "react";
+import { type ComponentProps, type CSSProperties, type ReactNode, useId } from "preact/compat";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
 import { ownKey } from "../../money/located";

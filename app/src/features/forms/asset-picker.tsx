@@ -1,7 +1,7 @@
 import type { Asset } from "mars-sdk";
 import { balance } from "mars-sdk";
-import { useState } from "react";
-import { useLocation } from "wouter";
+import { useState } from "preact/compat";
+import { useLocation } from "wouter-preact";
 import { titleCase } from "../../chain/words";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";

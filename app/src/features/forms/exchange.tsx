@@ -1,7 +1,7 @@
 import type { Calls, GasPrice, Way } from "mars-sdk";
 import { balance } from "mars-sdk";
-import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "react";
-import { Link } from "wouter";
+import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "preact/compat";
+import { Link } from "wouter-preact";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
 import { amountOf, buttonLabel, formatRounded, maxPayable, usedOfLimits } from "../../actions/preview";

@@ -1,4 +1,4 @@
-import { useId, useState } from "react";
+import { useId, useState } from "preact/compat";
 import type { Fact, Outcome } from "../../actions/exchange";
 import { readTolerance } from "../../actions/price-limits";
 import { t } from "../../i18n";

@@ -1,7 +1,7 @@
 // A transfer from the current chain, followed to a receipt that says what arrived where.
 
 import { type Asset, type Event, findEvents, Network, type RefusalCode, TRANSFER_PORT } from "mars-sdk";
-import { useRef } from "react";
+import { useRef } from "preact/compat";
 import { voucher } from "../../actions/channels";
 import { explain } from "../../actions/explain";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";

@@ -1,6 +1,6 @@
 // For pages that rarely show a button that signs, so that they load without the code of the forms.
 
-import { type ComponentProps, lazy, Suspense } from "react";
+import { type ComponentProps, lazy, Suspense } from "preact/compat";
 import { useProgress } from "../../state/hooks";
 
 const Button = lazy(async () => ({ default: (await import("./action-button")).ActionButton }));

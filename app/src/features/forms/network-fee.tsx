@@ -1,6 +1,6 @@
 import type { AssetAmount, GasPrice } from "mars-sdk";
 import { type Asset, balance, bankBalances, type Calls, feeFor, feeReserve, gasPrices } from "mars-sdk";
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { amountOf, formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";

@@ -1,5 +1,5 @@
 import type { Asset } from "mars-sdk";
-import { lazy, type ReactNode, Suspense } from "react";
+import { lazy, type ReactNode, Suspense } from "preact/compat";
 import { chainOf } from "../../money/located";
 
 const OnChain = lazy(async () => ({ default: (await import("../account/other-chains")).OnChain }));

@@ -1,5 +1,5 @@
 import type { Raise } from "mars-sdk/signing";
-import { useState } from "react";
+import { useState } from "preact/compat";
 
 import { formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";

@@ -1,4 +1,4 @@
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";

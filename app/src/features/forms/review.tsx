@@ -1,5 +1,5 @@
 import type { Calls, GasPrice } from "mars-sdk";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { formatAmount } from "../../actions/preview";
 import { isRequoted } from "../../actions/requote";

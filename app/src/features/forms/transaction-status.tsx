@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect } from "react";
+import { lazy, Suspense, useEffect } from "preact/compat";
 
 import { type Explanation, explain } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";

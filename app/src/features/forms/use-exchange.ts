@@ -1,5 +1,5 @@
 import { type Asset, balance } from "mars-sdk";
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "preact/compat";
 import type { Exchange, Input } from "../../actions/exchange";
 import { type Explanation, explain } from "../../actions/explain";
 import { largestAccepted } from "../../actions/largest";

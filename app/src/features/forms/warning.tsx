@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState } from "preact/compat";
 import type { Outcome } from "../../actions/exchange";
 import { isCovered } from "../../actions/requote";
 import { t } from "../../i18n";

@@ -1,5 +1,5 @@
 import { type RemoteRoute, showRemoteAddress } from "mars-sdk/hyperlane";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { titleCase } from "../../chain/words";
 import { switchChain } from "../../hyperlane/wallet";
 import { problemOf } from "../../hyperlane/words";

@@ -1,5 +1,5 @@
 import { checkReturnRecipient, type RemoteRoute } from "mars-sdk/hyperlane";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useState } from "preact/compat";
 import { formatRounded } from "../../actions/preview";
 import { chainName } from "../../chain/name";
 import { titleCase } from "../../chain/words";

@@ -6,7 +6,7 @@ import {
   returnOutlook,
   returnState,
 } from "mars-sdk/hyperlane";
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 import { chainName } from "../../chain/name";
 import { titleCase } from "../../chain/words";
 import { type Return, trace } from "../../hyperlane/trace";

@@ -1,6 +1,6 @@
 import { balance } from "mars-sdk";
 import { parseRemoteAddress, type RemoteRoute, showRemoteAddress } from "mars-sdk/hyperlane";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import type { Used } from "../../actions/limit";
 import { titleCase } from "../../chain/words";
 import { sendLimits, sendOver } from "../../hyperlane/send";

@@ -1,7 +1,7 @@
 import { findEvents } from "mars-sdk";
 import { type RemoteRoute, showRemoteAddress } from "mars-sdk/hyperlane";
 import type { Events } from "mars-sdk/schema/events";
-import { useRef } from "react";
+import { useRef } from "preact/compat";
 import { searchTransactions } from "../../chain/history";
 import { chainName } from "../../chain/name";
 import { titleCase } from "../../chain/words";

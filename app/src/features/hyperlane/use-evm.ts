@@ -1,5 +1,5 @@
 import { EvmToken, type RemoteRoute } from "mars-sdk/hyperlane";
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import type { EvmChain } from "../../hyperlane/trace";
 import {
   ask,

@@ -1,6 +1,6 @@
 import { allDates } from "mars-sdk";
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import { explain } from "../../actions/explain";
 import { extend } from "../../actions/loan";
 import { t } from "../../i18n";

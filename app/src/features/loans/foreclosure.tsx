@@ -2,8 +2,8 @@
 
 import { assetKey } from "mars-sdk";
 import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
-import type { ReactNode } from "react";
-import { useState } from "react";
+import type { ReactNode } from "preact/compat";
+import { useState } from "preact/compat";
 import { claimTerms } from "../../actions/claim";
 import { usdm } from "../../actions/notes";
 import { formatAmount } from "../../actions/preview";

@@ -1,5 +1,5 @@
 import { type Event, findEvents } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { loanSearch, searchTransactions } from "../../chain/history";
 import { blockTime } from "../../chain/past";
 import { formatTime } from "../../money/time";

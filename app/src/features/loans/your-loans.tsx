@@ -1,7 +1,7 @@
 import "../../ui/look/loans.css";
 
 import { collateralTerms } from "mars-sdk";
-import { lazy, Suspense, useState } from "react";
+import { lazy, Suspense, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useApp, useNow } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";

@@ -1,7 +1,7 @@
 import { gatewayFeatures, type LocalPrice, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
-import { useCallback, useState } from "react";
-import { Link } from "wouter";
+import { useCallback, useState } from "preact/compat";
+import { Link } from "wouter-preact";
 import { lossWarning } from "../../actions/loss";
 import { buyerOf, invoiceAmount, invoiceName, invoicePlace } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";

@@ -9,7 +9,7 @@ import {
   type Rate,
   usdmOf,
 } from "mars-sdk";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useState } from "preact/compat";
 import { attempt, chargeProblem, formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import type { Till } from "../../actions/till";

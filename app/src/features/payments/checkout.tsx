@@ -1,6 +1,6 @@
 import { type Asset, balance, type InvoiceDetails, knownPools, type SignedInvoice } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { pooledAssets } from "../../actions/trade";

@@ -1,4 +1,4 @@
-import type { ComponentProps } from "react";
+import type { ComponentProps } from "preact/compat";
 import { expect, test } from "vitest";
 import { textOf } from "../../test/render";
 import { ForeignStatus } from "./foreign-status";

@@ -1,4 +1,4 @@
-import { type EffectCallback, useEffect } from "react";
+import { type EffectCallback, useEffect } from "preact/compat";
 import { turned } from "../../actions/channels";
 import { invoicePlace } from "../../actions/pay-invoice";
 import { packetsIn } from "../../chain/packets";

@@ -1,5 +1,5 @@
 import { parseLink } from "mars-sdk";
-import { useEffect } from "react";
+import { useEffect } from "preact/compat";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";

@@ -1,5 +1,5 @@
 import { type Asset, balance, type Network, type PaymentQuote, payCall, paymentWays } from "mars-sdk";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import type { Outcome } from "../../actions/exchange";
 import { explain } from "../../actions/explain";
 import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";

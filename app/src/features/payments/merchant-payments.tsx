@@ -1,6 +1,6 @@
 import { type StatementSale, settles } from "mars-sdk";
 import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
-import { useMemo, useState } from "react";
+import { useMemo, useState } from "preact/compat";
 import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount, invoiceName, refund } from "../../actions/pay-invoice";
 import { t } from "../../i18n";

@@ -1,6 +1,6 @@
 import type { LocalPrice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
-import { useEffect, useRef } from "react";
+import { useEffect, useRef } from "preact/compat";
 import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { t } from "../../i18n";

@@ -1,7 +1,7 @@
 // The invoices that were paid from this device, with their local prices. The chain has only their USDM.
 
 import type { Invoice, LocalPrice } from "mars-sdk";
-import { useEffect } from "react";
+import { useEffect } from "preact/compat";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
 

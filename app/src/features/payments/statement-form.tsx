@@ -1,5 +1,5 @@
 import { readStatement, type Statement, statementFile } from "mars-sdk";
-import { useId, useState } from "react";
+import { useId, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { useApp, useNow } from "../../state/hooks";

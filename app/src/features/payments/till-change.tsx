@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { ReactNode } from "preact/compat";
 import { MAX_TILLS, tillTag } from "../../actions/till";
 import { t } from "../../i18n";
 import { useAnswer, useApp, useLive, useProgress } from "../../state/hooks";

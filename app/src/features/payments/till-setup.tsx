@@ -1,6 +1,6 @@
 import { newKey, publicKey } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "preact/compat";
 import { tillLink } from "../../actions/codes";
 import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
 import { opened, type Till, tillOf, tillTag } from "../../actions/till";

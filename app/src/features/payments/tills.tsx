@@ -1,7 +1,7 @@
 // Where an owner sees a shop's tills, adds a staff phone and removes a lost one.
 
-import { useState } from "react";
-import { Link } from "wouter";
+import { useState } from "preact/compat";
+import { Link } from "wouter-preact";
 import { readTillCode } from "../../actions/codes";
 import { tillTag } from "../../actions/till";
 import { t } from "../../i18n";

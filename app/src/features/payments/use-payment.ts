@@ -1,5 +1,5 @@
 import type { Invoice } from "mars-sdk";
-import { useEffect } from "react";
+import { useEffect } from "preact/compat";
 import { invoicePlace } from "../../actions/pay-invoice";
 import { useApp, useProgress } from "../../state/hooks";
 import type { Progress } from "../../wallet/transactions";

@@ -1,6 +1,6 @@
 import { type SignedInvoice, verifyPayment } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
-import { useRef } from "react";
+import { useRef } from "preact/compat";
 import { type Answered, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
 import { mapAnswer } from "../figures/answer";
 

@@ -1,5 +1,5 @@
 import type { PoolResponse } from "mars-sdk/schema/swap";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useAnswer, useApp } from "../../state/hooks";
 import { Answer } from "../figures/answer";

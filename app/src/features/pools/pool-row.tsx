@@ -1,6 +1,6 @@
 import type { PoolResponse } from "mars-sdk/schema/swap";
-import type { ReactNode } from "react";
-import { Link } from "wouter";
+import type { ReactNode } from "preact/compat";
+import { Link } from "wouter-preact";
 import { underlying } from "../../actions/liquidity";
 import { listOf, t } from "../../i18n";
 import { formatShare, formatSignificant, percent } from "../../money/amount";

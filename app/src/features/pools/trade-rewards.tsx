@@ -1,5 +1,5 @@
 import type { DayResponse } from "mars-sdk/schema/incentives";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { rewardClaim } from "../../actions/claim";
 
 import { explain } from "../../actions/explain";

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "preact/compat";
 import type { Reading } from "../../actions/codes";
 import { t } from "../../i18n";
 

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useState } from "preact/compat";
 import { searchTransactions } from "../../chain/history";
 import { type Payee, payeesOf } from "../../chain/payees";
 import { t } from "../../i18n";

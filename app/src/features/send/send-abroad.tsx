@@ -1,5 +1,5 @@
 import { type Asset, Network } from "mars-sdk";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo } from "preact/compat";
 import { located } from "../../chain/reach";
 import { t } from "../../i18n";
 import type { Foreign } from "../../money/located";

@@ -1,6 +1,6 @@
 import { type Asset, balance, mapQuery, type Network, send } from "mars-sdk";
-import { type ReactNode, useState } from "react";
-import { useSearchParams } from "wouter";
+import { type ReactNode, useState } from "preact/compat";
+import { useSearchParams } from "wouter-preact";
 import { isAddressOf } from "../../actions/addresses";
 import type { Exchange } from "../../actions/exchange";
 import { lossWarning } from "../../actions/loss";

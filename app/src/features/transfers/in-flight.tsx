@@ -1,5 +1,5 @@
 import type { Channel } from "mars-sdk";
-import { Fragment, type ReactNode } from "react";
+import { Fragment, type ReactNode } from "preact/compat";
 import { turned } from "../../actions/channels";
 import type { Packet } from "../../chain/packets";
 import { useForeignAssets } from "../../state/use-reach";

@@ -1,4 +1,4 @@
-import { useId } from "react";
+import { useId } from "preact/compat";
 import { t } from "../../i18n";
 
 type Props = {

@@ -1,5 +1,5 @@
 import type { Network } from "mars-sdk";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "preact/compat";
 import { addressOn, isAddressOf, sharesAddresses } from "../../actions/addresses";
 import type { Limit, Used } from "../../actions/limit";
 import { lossWarning } from "../../actions/loss";

@@ -1,5 +1,5 @@
 import type { Channel } from "mars-sdk";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "preact/compat";
 import type { Feed } from "../../chain/feed";
 import { type Packet, sentPackets } from "../../chain/packets";
 import { t } from "../../i18n";

@@ -1,5 +1,5 @@
 import { knownPools } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { listOf, rich, t } from "../../i18n";
 import { format, formatPrice, formatSignificant, inDollars, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";

@@ -1,5 +1,5 @@
 import { type Asset, lastPrice, queryBacking, unlessRefused } from "mars-sdk";
-import { type ComponentProps, useState } from "react";
+import { type ComponentProps, useState } from "preact/compat";
 import { sampleEvents } from "../../chain/history";
 import { queryPast, sampleState } from "../../chain/past";
 import { t } from "../../i18n";

@@ -1,5 +1,5 @@
 import type { Prices } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { formatRounded } from "../../actions/preview";
 import { formatDollars } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";

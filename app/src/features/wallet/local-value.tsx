@@ -1,5 +1,5 @@
 import { currencyCodes, isCurrentRate, type Rate, sourceHost } from "mars-sdk";
-import { useState } from "react";
+import { useState } from "preact/compat";
 import { formatRate } from "../../actions/invoice-details";
 import { listOf, t } from "../../i18n";
 import { format, parseDecimal } from "../../money/amount";

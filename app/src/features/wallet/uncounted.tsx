@@ -1,5 +1,5 @@
 import { bankBalances } from "mars-sdk";
-import { Link } from "wouter";
+import { Link } from "wouter-preact";
 import { t } from "../../i18n";
 import { sendLink } from "../../money/located";
 import type { Abroad } from "../../portfolio/read-abroad";

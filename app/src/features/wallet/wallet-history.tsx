@@ -1,6 +1,6 @@
 import { type AssetAmount, attributesOf, type Event, type Network, type Transaction } from "mars-sdk";
-import type { ReactNode } from "react";
-import { Link } from "wouter";
+import type { ReactNode } from "preact/compat";
+import { Link } from "wouter-preact";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { nameOf } from "../../chain/describe";
 import { accountSearches } from "../../chain/history";
