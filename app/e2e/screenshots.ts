@@ -60,7 +60,7 @@ const SHOTS: Shot[] = [
     },
   },
   { name: "portfolio", path: "/portfolio", ready: "Your portfolio is worth" },
-  { name: "send", path: "/send", ready: "Your receiving address" },
+  { name: "send", path: "/send", ready: "Send to an address" },
   { name: "manual", path: "/manual", ready: "If something fails" },
   { name: "pools", path: "/pools", ready: "XMS and USDC" },
   { name: "pool", path: "/pools/1", ready: "Show as a table" },

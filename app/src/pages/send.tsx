@@ -11,7 +11,7 @@ import { Scanner } from "../features/scan/scanner";
 import { SendForm } from "../features/send/send-form";
 import { t } from "../i18n";
 import { isForeign, labelOf } from "../money/located";
-import { useAccount, useApp, useTitle } from "../state/hooks";
+import { useApp, useTitle } from "../state/hooks";
 import { useForeignAssets } from "../state/use-reach";
 import { Missing } from "../ui/missing";
 
@@ -21,7 +21,6 @@ const SendAbroad = lazy(() => import("../features/send/send-abroad"));
 export default function Send() {
   useTitle(t("Send"));
   const { network } = useApp();
-  const you = useAccount()?.address;
   const [, navigate] = useLocation();
   const [search] = useSearchParams();
   const [scans, setScans] = useState(0);
@@ -69,12 +68,6 @@ export default function Send() {
             {isForeign(pay) && t("Check that the recipient accepts {asset}.", { asset: labelOf(pay) })}
           </p>
           <UnseenTokens />
-          {you !== undefined && !isForeign(pay) && (
-            <section>
-              <h2>{t("Your receiving address")}</h2>
-              <p className="address">{you}</p>
-            </section>
-          )}
         </section>
       </div>
     </>
