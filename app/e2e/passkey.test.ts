@@ -47,7 +47,7 @@ test("a second wallet leaves the first passkey alone, and signs only after a rev
 
   await recognizes(false);
   await sign(page, "Remove");
-  await sees(page, /The passkey request was canceled.* Nothing was sent/);
+  await sees(page, /The passkey request was canceled.* your 24 words.* Nothing was sent/);
   await sees(page, "Back up your wallet");
 });
 
@@ -58,8 +58,9 @@ async function connect(page: Page, way: string): Promise<void> {
 
 async function enterWords(page: Page, words: string): Promise<void> {
   await type(page, "Your 24 words, in order", words);
-  // A tap beside the dialog keeps them.
+  // A tap beside the dialog keeps them, and so does Escape.
   await page.mouse.click(2, 2);
+  await page.keyboard.press("Escape");
   await press(page, "Continue");
 }
 
@@ -136,6 +137,16 @@ test("a retry continues with its passkey, unless the user starts over", async ()
 test("an account that is unused, unchecked or changed opens only after a warning", async () => {
   const { page, clearStorage } = await openPhone(stage(), "/");
   const address = await createWallet(page);
+  await press(page, "Disconnect");
+  await page.evaluate(() => {
+    const first = new Uint8Array(32).fill(7);
+    PublicKeyCredential.prototype.getClientExtensionResults = () => ({ prf: { results: { first } } });
+  });
+  await connect(page, "I already have a passkey");
+  await sees(page, "now opens a different account");
+  await sees(page, address);
+  expect(await violations(page)).toEqual([]);
+
   await clearStorage();
   await connect(page, "I already have a passkey");
   await sees(page, "has never been used");
@@ -146,37 +157,41 @@ test("an account that is unused, unchecked or changed opens only after a warning
   await page.unrouteAll({ behavior: "wait" });
   await press(page, "Open this account anyway");
   await opens(page, address);
-
-  await press(page, /^Wallet /);
-  await press(page, "Disconnect");
-  await page.evaluate(() => {
-    const first = new Uint8Array(32).fill(7);
-    PublicKeyCredential.prototype.getClientExtensionResults = () => ({ prf: { results: { first } } });
-  });
-  await connect(page, "I already have a passkey");
-  await sees(page, "now opens a different account");
-  await sees(page, address);
-  expect(await violations(page)).toEqual([]);
 });
 
-test("without a backup, Receive needs the passkey; the account's dialog restores a wallet", async () => {
+test("without a checked backup, Receive needs the passkey; the account's dialog restores a wallet", async () => {
   const { page, losePasskeys } = await openPhone(stage(), "/");
-  await createWallet(page);
+  const address = await createWallet(page);
   await page.reload();
   await press(page, "Receive");
   await page.locator(".qr").waitFor();
   await losePasskeys();
+  // The backup of 0.19.0, which took one tap.
+  await page.evaluate((key) => localStorage.setItem(key, "true"), `mars.backed-up.${address}`);
   await page.reload();
   await press(page, "Receive");
   await sees(page, "money sent to this wallet is lost");
   expect(await page.locator(".qr").count()).toBe(0);
 
-  await press(page, "Close");
+  for (const [path, text] of [
+    ["send", "cannot be undone"],
+    ["transfer", "money sent to this wallet is lost"],
+  ] as const) {
+    await page.goto(`${stage().namedUrl}/${path}`);
+    await sees(page, text);
+    expect(await page.getByText(address).count()).toBe(0);
+  }
+
   await press(page, /^Wallet /);
+  await sees(page, "Your 24 words have not been checked");
   await press(page, "I lost my passkey");
   await enterWords(page, PHRASE);
+  await sees(page, /This replaces Wallet .* To open it again/);
   await press(page, "Restore this wallet");
   await opens(page, ADDRESS);
+  await losePasskeys();
+  await page.reload();
+  await sees(page, ADDRESS);
 });
 
 test("an owner keeps the wallet when no script but the first ones loads", async () => {

@@ -106,6 +106,9 @@ export async function phoneStory(
   await press(friend, say("Confirm"));
   await friend.locator(".note.good").waitFor();
   await friend.close();
+  await ready(page, say("Pay {amount}", { amount: "4.50 USDM" }));
+  await sees(page, say("You received {amount}.", { amount: "120.00 USDM" }));
+  await inspect(page, "received");
 
   await film(till.locator(".qr"), stage.camera);
   await page.goto(stage.namedUrl);

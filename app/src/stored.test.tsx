@@ -189,6 +189,14 @@ test("0.19.0: a passkey wallet, which urges a backup until it has one", async ()
   expect((await passkeyWallet(network).getKey("")).bech32Address).toBe(address);
 });
 
+test("0.19.0 after 0.20.0: the owner of a restored passkey is warned of its wrong address", () => {
+  const notice = () => textOf(<BackupNotice address={YOU} />, scene);
+  restore(addedIn20);
+  expect(notice()).not.toContain("wrong address");
+  localStorage.setItem("mars.passkey", addedIn19.localStorage["mars.passkey"].replace("0102", "0304"));
+  expect(notice()).toContain("wrong address: mars16yy");
+});
+
 test("0.19.0: the names of staff phones", () => {
   restore(addedIn19);
   const merchant = { details: { name: "Mars Cafe", keys: [`02${"1".repeat(64)}`] } };

@@ -9,6 +9,7 @@ import { type Reach, withNode } from "../chain/reach";
 import { titleCase } from "../chain/words";
 import Funding from "../features/account/funding";
 import { OnChain, useAddressOn } from "../features/account/other-chains";
+import { PasskeyCheck } from "../features/account/passkey-check";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ManualReturn } from "../features/transfers/manual-return";
@@ -44,7 +45,9 @@ export default function Transfer() {
         <>
           <h1>{t("No other chain is connected yet")}</h1>
           <div className="narrow">
-            <Funding isolated />
+            <PasskeyCheck>
+              <Funding isolated />
+            </PasskeyCheck>
           </div>
         </>
       }
@@ -150,7 +153,9 @@ function Open({ chain, came, way, file }: Props) {
         </p>
       )}
       {other === undefined || reachable === undefined ? (
-        <ManualReturn chain={chain} limits={limits} />
+        <PasskeyCheck>
+          <ManualReturn chain={chain} limits={limits} />
+        </PasskeyCheck>
       ) : (
         <Elsewhere file={reachable}>
           <TransferForm

@@ -1,11 +1,12 @@
 import { Backup } from "../features/account/backup";
-import { t } from "../i18n";
+import { rich, t } from "../i18n";
 import { useBackedUp } from "../wallet/passkey/backed-up";
-import { currentPasskey, survivesReload } from "../wallet/passkey/store";
+import { currentPasskey, strayPasskey, survivesReload } from "../wallet/passkey/store";
 
 /** Urges the user of a passkey wallet to write its recovery phrase down, or to keep it at hand. */
 export default function BackupNotice({ address }: { address: string }) {
   const backedUp = useBackedUp(address);
+  const stray = strayPasskey()?.accounts[0]?.address;
   return (
     <>
       {!survivesReload() && (
@@ -14,6 +15,14 @@ export default function BackupNotice({ address }: { address: string }) {
           {currentPasskey()?.restored
             ? t("You will need your 24 words again next time.")
             : t("Next time, press “I already have a passkey”.")}
+        </div>
+      )}
+      {stray && (
+        <div className="band" role="alert">
+          {rich(
+            "An older version of this app showed you a wrong address: <address>{stray}</address>. Do not use it. If it has received money, keep your passkey and contact this site's operator.",
+            { stray },
+          )}
         </div>
       )}
       {!backedUp && (

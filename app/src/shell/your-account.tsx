@@ -10,6 +10,7 @@ import { formatSignificant, UNKNOWN } from "../money/amount";
 import { useAccount, useAnswers, useApp } from "../state/hooks";
 import { CopyButton } from "../ui/copy-button";
 import { AssetMark } from "../ui/marks";
+import { useCheckedBackup } from "../wallet/passkey/backed-up";
 
 const Restore = lazy(() => import("../features/account/restore"));
 
@@ -20,6 +21,7 @@ export default function YourAccount({ close }: { close: () => void }) {
 
   const address = account?.address ?? "";
   const balances = useAnswers(network.assets.map((asset) => balance(address, asset)));
+  const isChecked = useCheckedBackup(address);
   const test = account?.wallet === "Test account";
   const [restoring, setRestoring] = useState(false);
   const opened = (): void => {
@@ -63,6 +65,11 @@ export default function YourAccount({ close }: { close: () => void }) {
       </div>
       {account?.wallet === "Passkey" && (
         <>
+          {!isChecked && (
+            <p className="note warn">
+              {t("Your 24 words have not been checked. Back up your wallet before you share its address.")}
+            </p>
+          )}
           <Backup address={address} className="button quiet" />
           <button type="button" className="plain" onClick={() => setRestoring(true)}>
             {t("I lost my passkey")}

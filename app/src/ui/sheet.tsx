@@ -3,6 +3,9 @@ import { t } from "../i18n";
 import { Boundary } from "./boundary";
 import { Icon } from "./marks";
 
+/** A tap, Escape or Back that was meant to put the keyboard away must not discard a long text. */
+const hasText = (dialog: HTMLElement | null): boolean => Boolean(dialog?.querySelector("textarea")?.value);
+
 /** A dialog over the page, closed by Escape or a click outside. Its content may load on demand. */
 export function Sheet({ title, close, children }: { title: string; close: () => void; children: ReactNode }) {
   const dialog = useRef<HTMLDialogElement>(null);
@@ -13,8 +16,7 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
     // On a phone, the keyboard would cover the list.
     if (matchMedia("(pointer: fine)").matches) element?.querySelector<HTMLElement>("[type=search]")?.focus();
     const beside = (event: MouseEvent) => {
-      // A tap that was meant to put the keyboard away must not discard a long text.
-      if (event.target === element && !element?.querySelector("textarea")?.value) element?.close();
+      if (event.target === element && !hasText(element)) element?.close();
     };
     element?.addEventListener("click", beside);
     return () => {
@@ -27,6 +29,7 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
     <dialog
       ref={dialog}
       className="sheet"
+      onCancel={(event) => hasText(dialog.current) && event.preventDefault()}
       onClose={({ target }) => target === dialog.current && close()}
       aria-label={title}
     >

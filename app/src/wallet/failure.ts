@@ -2,7 +2,7 @@ import { type Calls, findRefusal, type Network, NodeError, type Refusal, Unreach
 import { NotSent, TransactionFailed } from "mars-sdk/signing";
 
 import { AccountChanged } from "./account-changed";
-import { PasskeyError } from "./passkey/error";
+import { PasskeyError, withWayOut } from "./passkey/error";
 
 /** Why a transaction did not happen. */
 export type Failure =
@@ -32,7 +32,7 @@ export function failure(error: unknown, contract?: string): Failure {
   if (error instanceof NotSent && error.reason !== "rejected") return { kind: error.reason };
   if (error instanceof Unreachable) return { kind: "unreachable" };
   if (error instanceof AccountChanged) return { kind: "account changed" };
-  if (error instanceof PasskeyError) return { kind: "passkey", text: error.message };
+  if (error instanceof PasskeyError) return { kind: "passkey", text: withWayOut(error) };
   // Not every wallet throws an `Error`.
   const text = (error as Partial<Error> | undefined)?.message ?? String(error);
   const refusal = findRefusal(text);

@@ -16,10 +16,14 @@ export const AddFundsButton = () => (
   </SheetButton>
 );
 
+export const CheckedReceive = ({ address }: { address: string }) => (
+  <PasskeyCheck>
+    <Receive address={address} />
+  </PasskeyCheck>
+);
+
 export const ReceiveButton = ({ address, icon }: { address: string; icon?: "receive" }) => (
   <SheetButton name={t("Receive")} icon={icon}>
-    <PasskeyCheck>
-      <Receive address={address} />
-    </PasskeyCheck>
+    <CheckedReceive address={address} />
   </SheetButton>
 );

@@ -1,7 +1,8 @@
-import { type ReactNode, useEffect, useRef, useState } from "preact/compat";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useApp } from "../../state/hooks";
-import { useBackedUp } from "../../wallet/passkey/backed-up";
+import { useCheckedBackup } from "../../wallet/passkey/backed-up";
+import { withWayOut } from "../../wallet/passkey/error";
 import { hasRecentProof, noteProof } from "../../wallet/passkey/proof";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
 
@@ -11,30 +12,35 @@ export function PasskeyCheck({ children }: { children: ReactNode }) {
   const { link, network } = app.home ?? app;
   const account = link.wallet.state === "connected" ? link.wallet.account : undefined;
   const address = account?.address ?? "";
-  const [proved, setProved] = useState(() => hasRecentProof(address));
+  const isRecent = useMemo(() => hasRecentProof(address), [address]);
+  const [proved, setProved] = useState<string>();
   const [error, setError] = useState<Error>();
-  const isSafe = useBackedUp(address) || proved || account?.wallet !== "Passkey";
-  const asked = useRef(false);
+  const isSafe = useCheckedBackup(address) || isRecent || proved === address || account?.wallet !== "Passkey";
+  const asked = useRef("");
   const ask = (): void => {
-    asked.current = true;
+    asked.current = address;
     setError(undefined);
     recoveryPhrase(network, address).then(() => {
       noteProof(address);
-      setProved(true);
+      setProved(address);
     }, setError);
   };
   useEffect(() => {
-    if (!isSafe && !asked.current) ask();
+    if (!isSafe && asked.current !== address) ask();
   });
   if (isSafe) return children;
   return (
     <div className="stack">
-      <p>{t("This wallet has no backup yet, so the app first checks that you still have its passkey.")}</p>
+      <p>
+        {t(
+          "This wallet has no verified backup yet, so the app first checks that you still have its passkey.",
+        )}
+      </p>
       {error && (
         <>
           <p className="note bad" role="alert">
             <b>{t("Without the passkey or the 24 words, money sent to this wallet is lost.")}</b>{" "}
-            {error.message}
+            {withWayOut(error)}
           </p>
           <button type="button" className="button main" onClick={ask}>
             {t("Try again")}

@@ -1,7 +1,7 @@
 import { useId, useRef, useState } from "preact/compat";
 import { chainName } from "../../chain/name";
 import { rich, t } from "../../i18n";
-import { useApp, useLoad } from "../../state/hooks";
+import { useAccount, useApp, useLoad } from "../../state/hooks";
 import { markBackedUp } from "../../wallet/passkey/backed-up";
 import { dropDraft } from "../../wallet/passkey/draft";
 import { PasskeyError } from "../../wallet/passkey/error";
@@ -90,6 +90,7 @@ function whyLocked({ outcome, credential }: Locked): string {
 
 function Review({ entropy, address, locked, opened, back }: Props & Found) {
   const { live, network } = useApp();
+  const open = useAccount();
   const usage = useLoad(["usage", address], () => usageOf(live, network, address), { every: 10_000 }).value;
   const [asking, setAsking] = useState(false);
   const [error, setError] = useState<Error>();
@@ -124,6 +125,14 @@ function Review({ entropy, address, locked, opened, back }: Props & Found) {
       {usage === "unchecked" && (
         <p className="note warn" role="alert">
           {t("The node cannot be reached.")}
+        </p>
+      )}
+      {open && open.address !== address && (
+        <p className="note warn">
+          {t(
+            "This replaces {name} here, but does not move its money. To open it again, press “Disconnect”, and connect with its passkey or its 24 words.",
+            { name: open.name },
+          )}
         </p>
       )}
       <p>

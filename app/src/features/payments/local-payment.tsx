@@ -10,7 +10,8 @@ import { isFixedMint, outcomeOf, WAY_NAMES } from "../../actions/trade";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
-import { AddFundsButton, ReceiveButton } from "../account/fund-buttons";
+import { Sheet } from "../../ui/sheet";
+import { AddFundsButton, CheckedReceive } from "../account/fund-buttons";
 import { ActionButton } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
 import { Facts } from "../forms/facts";
@@ -36,6 +37,7 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
   const now = useNow();
   const usdm = network.asset("USDM");
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
+  const [receiving, setReceiving] = useState(false);
   const slippage = readTolerance(tolerance);
   const amount = BigInt(signed.invoice.usdm);
   const quoted = useQuote<PaymentChoice<PaymentQuote>>(
@@ -104,7 +106,9 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
             <b>{words.problem}</b> {words.advice}
             {short && account && (
               <div className="row">
-                <ReceiveButton address={account.address} />
+                <button type="button" className="button quiet" onClick={() => setReceiving(true)}>
+                  {t("Receive")}
+                </button>
                 <AddFundsButton />
               </div>
             )}
@@ -158,6 +162,12 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
         >
           {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
         </ActionButton>
+      )}
+      {/* It outlasts its button, which goes when enough money has arrived. */}
+      {receiving && account && (
+        <Sheet title={t("Receive")} close={() => setReceiving(false)}>
+          <CheckedReceive address={account.address} />
+        </Sheet>
       )}
     </section>
   );

@@ -3,6 +3,9 @@
 import { useStore } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 
+/** Release 0.19.0 stored `true` after one tap, without asking for any word. */
+const CHECKED = JSON.stringify("checked");
+
 const keyOf = (address: string): string => `mars.backed-up.${address}`;
 
 function watch(changed: () => void): () => void {
@@ -13,9 +16,12 @@ function watch(changed: () => void): () => void {
 export const useBackedUp = (address: string): boolean =>
   useStore(watch, () => deviceStore.getItem(keyOf(address)) !== null);
 
+export const useCheckedBackup = (address: string): boolean =>
+  useStore(watch, () => deviceStore.getItem(keyOf(address)) === CHECKED);
+
 export function markBackedUp(address: string): void {
   const key = keyOf(address);
-  deviceStore.setItem(key, "true");
+  deviceStore.setItem(key, CHECKED);
   // The browser tells only the other tabs.
   dispatchEvent(new StorageEvent("storage", { key }));
 }

@@ -19,3 +19,8 @@ export const saveDraft = (kind: Kind, draft: Draft): void =>
   deviceStore.setItem(keyOf(kind), JSON.stringify(draft));
 
 export const dropDraft = (kind: Kind): void => deviceStore.removeItem(keyOf(kind));
+
+/** For a passkey that has opened its wallet, or never can. */
+export function dropDraftWith(id: string | undefined): void {
+  for (const kind of ["derived", "restored"] as const) if (draftOf(kind)?.id === id) dropDraft(kind);
+}

@@ -17,6 +17,12 @@ const PROBLEMS = {
   ),
 };
 
+/** The message for the user of a wallet that is already open. */
+export const withWayOut = (error: Error): string =>
+  error instanceof PasskeyError && error.reason === "unused"
+    ? `${error.message} ${t("If it is lost, press your wallet's name, and restore it with your 24 words.")}`
+    : error.message;
+
 /** Why a passkey cannot be used. The message is for its user. */
 export class PasskeyError extends Error {
   readonly reason: keyof typeof PROBLEMS;

@@ -3,13 +3,13 @@
 import type { NetworkFile } from "mars-sdk";
 import { toHex } from "mars-sdk/wire";
 import { deviceStore } from "../../state/storage";
-import { type Draft, draftOf, dropDraft } from "./draft";
+import { type Draft, draftOf, dropDraftWith } from "./draft";
 import { PasskeyError } from "./error";
 import { isFor, isRestored, restoredHandle } from "./handle";
 import { accountOn } from "./keys";
 import { noteProof } from "./proof";
 import { seal, unseal } from "./seal";
-import { CURRENT, type Passkey, readPasskey, setCurrentPasskey } from "./store";
+import { CURRENT, keyOf, type Passkey, readPasskey, setCurrentPasskey } from "./store";
 import type { Usage } from "./usage";
 import { askPasskey, createPasskey, resumePasskey, tagOf, type Use } from "./webauthn";
 
@@ -23,12 +23,9 @@ export type Doubt =
 export type Locked = { outcome: "no copy" | "unreadable"; credential: Draft };
 export type Opening = { outcome: "open" } | Doubt | Locked;
 
-/** One entry for each passkey, so that two tabs cannot undo each other's changes to a list. */
-const keyOf = (id: string): string => `${CURRENT}.${id}`;
-
 /** Release 0.19.0 stored only the current one. */
 const knownAs = (id: string): Passkey | undefined =>
-  [readPasskey(keyOf(id)), readPasskey(CURRENT)].find((each) => each?.id === id);
+  [readPasskey(keyOf(id)), readPasskey(CURRENT)].find((each) => each?.id === id && !each.doubted);
 
 /** Compares keys, which stay the same when a chain gets a new id. */
 const isSameWallet = (one: Passkey, other: Passkey): boolean =>
@@ -48,7 +45,9 @@ async function walletOf(home: NetworkFile, id: string, tag: string, entropy: Uin
 
 /** Asks for the passkey again. Money that depends on a secret which it cannot reproduce would be lost. */
 async function confirm({ id, secret }: Use): Promise<void> {
-  if (toHex((await askPasskey(id)).secret) !== toHex(secret)) throw new PasskeyError("unsteady");
+  if (toHex((await askPasskey(id)).secret) === toHex(secret)) return;
+  dropDraftWith(id);
+  throw new PasskeyError("unsteady");
 }
 
 /** Returns whether the entry will survive a reload. */
@@ -57,16 +56,14 @@ function write(key: string, passkey: Passkey): boolean {
   return deviceStore.keeps(key);
 }
 
-/** Makes this the browser's wallet. It forgets neither the last wallet nor the account that the passkey opened first. */
+/** Makes this the browser's wallet. Every passkey's known account stays known. */
 export function keep(passkey: Passkey): void {
   const last = readPasskey(CURRENT);
-  const mayReplace = last === undefined || write(keyOf(last.id), knownAs(last.id) ?? last);
-  const known = knownAs(passkey.id);
-  if (known === undefined || passkey.restored || isSameWallet(known, passkey))
-    write(keyOf(passkey.id), passkey);
+  const known = last && knownAs(last.id);
+  const mayReplace = known === undefined || write(keyOf(known.id), known);
+  if (!passkey.doubted) write(keyOf(passkey.id), passkey);
   setCurrentPasskey(passkey, mayReplace && write(CURRENT, passkey));
-  const kind = passkey.restored ? "restored" : "derived";
-  if (draftOf(kind)?.id === passkey.id) dropDraft(kind);
+  dropDraftWith(passkey.id);
   noteProof(addressOf(passkey));
 }
 
@@ -94,13 +91,13 @@ export async function openPasskey(
   const passkey = await walletOf(home, id, tag, secret);
   // Two accounts must not go by one name.
   if (known && !isSameWallet(known, passkey))
-    return { outcome: "changed", passkey: { ...passkey, tag: `${tag}-2` }, known };
+    return { outcome: "changed", passkey: { ...passkey, tag: `${tag}-2`, doubted: true }, known };
   if (!known && !draft) {
     const outcome = await usage(addressOf(passkey));
     if (outcome !== "used") {
       // Without its handle, this may be a restored passkey, whose own account must never open.
       if (user === undefined) throw new PasskeyError("unidentified");
-      return { outcome, passkey };
+      return { outcome, passkey: { ...passkey, doubted: true } };
     }
   }
   keep(passkey);

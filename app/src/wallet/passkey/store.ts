@@ -12,9 +12,13 @@ export type Passkey = {
   accounts: PublicAccount[];
   /** Of a wallet that was restored from its words: the passkey's user handle, and the encrypted words. */
   restored?: { user: string; sealed: string };
+  /** The user opened it despite a warning, so it says nothing about which account is the right one. */
+  doubted?: true;
 };
 
 export const CURRENT = "mars.passkey";
+/** One entry for each passkey, so that two tabs cannot undo each other's changes to a list. */
+export const keyOf = (id: string): string => `${CURRENT}.${id}`;
 
 /** A damaged entry counts as absent, so that it cannot keep a passkey or the words from opening the wallet. */
 export function readEntry<T>(key: string): Partial<T> {
@@ -30,12 +34,19 @@ export function readPasskey(key: string): Passkey | undefined {
   return entry.id && Array.isArray(entry.accounts) ? (entry as Passkey) : undefined;
 }
 
+/** The wrong wallet that release 0.19.0 leaves as the current one after it has opened a restored passkey. */
+export function strayPasskey(): Passkey | undefined {
+  const last = readPasskey(CURRENT);
+  return last && !last.restored && readPasskey(keyOf(last.id))?.restored ? last : undefined;
+}
+
 /** Read once, so that this tab keeps to one passkey on all chains when another tab opens a different one. */
 let chosen: Passkey | undefined;
 let saved = true;
 
 export function currentPasskey(): Passkey | undefined {
-  chosen ??= readPasskey(CURRENT);
+  const stray = strayPasskey();
+  chosen ??= readPasskey(stray ? keyOf(stray.id) : CURRENT);
   return chosen;
 }
 

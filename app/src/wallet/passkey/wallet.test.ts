@@ -140,6 +140,7 @@ test.each([
   answering(...outputs);
   await expect(begin()).rejects.toMatchObject({ reason });
   expect(app.currentPasskey()).toBeUndefined();
+  expect([...stored.keys()], "no draft is left to retry").toEqual([]);
 });
 
 describe("an unexpected account", () => {
@@ -162,6 +163,18 @@ describe("an unexpected account", () => {
     answering(OTHER, OTHER);
     app.keep(((await reopen()) as Doubt).passkey);
     expect([...stored.values()]).toEqual([RELEASED]);
+  });
+
+  test.each(["unused", "unchecked"] as const)("does not become the known one: %s", async (usage) => {
+    answering(OTHER, OTHER, OTHER, OTHER, SECRET, SECRET, OTHER, OTHER);
+    app.keep(((await reopen(usage)) as Doubt).passkey);
+    expect(await shown(await openTab())).toEqual(await shown());
+    const again = (await reopen(usage)) as Doubt;
+    expect(again.outcome).toBe(usage);
+    app.keep(again.passkey);
+    expect(await reopen()).toEqual({ outcome: "open" });
+    expect(await shown()).toEqual({ name: "Wallet A1B2C3", bech32Address: ADDRESS });
+    expect((await reopen()).outcome).toBe("changed");
   });
 
   test("is noticed after another wallet was open", async () => {
@@ -225,6 +238,25 @@ describe("a restored wallet", () => {
     picked = { id: "ff00", user: null };
     await reopen();
     expect(await shown()).toEqual(await shown(first));
+  });
+
+  test("opens instead of the account that 0.19.0 derived from its passkey, on every chain", async () => {
+    stored = new Map(Object.entries(withRestored.localStorage));
+    stored.set("mars.passkey", RELEASED.replace("0102", "0304").replace(ADDRESS, "mars1stray"));
+    expect((await shown()).bech32Address).toBe(ADDRESS);
+    expect(app.strayPasskey()?.accounts[0]?.address).toBe("mars1stray");
+
+    vi.stubGlobal("window", new EventTarget());
+    const { WalletLink } = await import("../link");
+    const [home, abroad] = [new WalletLink(network), new WalletLink(network)];
+    const account = { name: "Wallet ABABAB", address: ADDRESS, wallet: "Passkey" } as const;
+    home.wallet = { state: "connected", account };
+    const states = [ADDRESS, "mars1stray"].map((address) => {
+      stored.set("mars.account.mars-test-1", JSON.stringify({ ...account, address }));
+      abroad.follow(home);
+      return abroad.wallet.state;
+    });
+    expect(states).toEqual(["connected", "idle"]);
   });
 
   test("works until a reload if the storage refuses it", async () => {

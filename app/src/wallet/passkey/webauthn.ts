@@ -1,7 +1,7 @@
 // Gets a secret from a passkey through WebAuthn's PRF extension. No server checks the passkey's own signatures.
 
 import { fromHex, toHex } from "mars-sdk/wire";
-import { type Draft, draftOf, type Kind, saveDraft } from "./draft";
+import { type Draft, draftOf, dropDraftWith, type Kind, saveDraft } from "./draft";
 import { PasskeyError } from "./error";
 
 // Never change these two. An authenticator gives another secret for another input, or without user verification.
@@ -29,10 +29,15 @@ export function obstacle(): PasskeyError | undefined {
   return "PublicKeyCredential" in globalThis ? undefined : new PasskeyError("unsupported");
 }
 
-async function answerTo(request: Promise<Credential | null>): Promise<PublicKeyCredential> {
+function unsupported(id: string | undefined): never {
+  dropDraftWith(id);
+  throw new PasskeyError("unsupported");
+}
+
+async function answerTo(request: Promise<Credential | null>, id?: string): Promise<PublicKeyCredential> {
   const credential = await request.catch((error: Error) => {
     if (["NotAllowedError", "AbortError"].includes(error.name)) return null;
-    if (["NotSupportedError", "ConstraintError"].includes(error.name)) throw new PasskeyError("unsupported");
+    if (["NotSupportedError", "ConstraintError"].includes(error.name)) unsupported(id);
     throw error.name === "SecurityError" ? new PasskeyError("host") : error;
   });
   if (credential === null) throw new PasskeyError("unused");
@@ -54,9 +59,9 @@ export async function askPasskey(id?: string): Promise<Use> {
     navigator.credentials.get({
       publicKey: { challenge: random(), allowCredentials, userVerification, extensions },
     }),
+    id,
   );
-  const secret = secretOf(credential);
-  if (secret === undefined) throw new PasskeyError("unsupported");
+  const secret = secretOf(credential) ?? unsupported(idOf(credential));
   const { userHandle } = credential.response as AuthenticatorAssertionResponse;
   return {
     id: idOf(credential),

@@ -26,6 +26,10 @@ test.each([
   ["numbered again by an editor", numbered.map((item, at) => `${at + 1}. ${item}`).join("\n")],
   ["without its first number", numbered.join("\n").slice(3)],
   ["read across the backup's columns", inColumns(numbered)],
+  ["with numbers that touch the words", words.map((word, at) => `${at + 1}${word}`).join(" ")],
+  ["with ordinals", words.map((word, at) => `${at + 1}º ${word}`).join("\n")],
+  ["with labels", words.map((word, at) => `Word ${at + 1}: ${word}`).join("\n")],
+  ["below a title", `Mars 3F9A1C\r\n\r\n${numbered.join("\r\n")}`],
   ["in full width", fullWidth(inColumns(numbered))],
 ])("a phrase is the same %s", (_, text) => expect(readPhrase(text)).toEqual(SECRET));
 
@@ -35,6 +39,11 @@ test.each([
   [PHRASE.replace("era", "éra"), "Word 15, “éra”"],
   [inColumns(numbered).replace("absurd", "absurdo"), "Word 13, “absurdo”"],
   [words.join(""), "Word 1, “abandonamountliaramo…”"],
+  [PHRASE.replace("live", "1ive"), "Word 16, “1ive”"],
+  [PHRASE.replace("crouch", "cr0uch"), "Word 20, “cr0uch”"],
+  [`Mars\n${numbered.with(6, "7. caje").join("\n")}`, "Word 7, “caje”"],
+  [numbered.with(6, "7. word").join(" "), "one is wrong or out of order"],
+  [`${PHRASE}\n${numbered.join("\n")}`, "you entered 48."],
   ["", "you entered 0."],
   [words.slice(12).join(" "), /has 24 words, and you entered 12\.$/],
   [`${PHRASE} zoo`, /you entered 25\.$/],

@@ -10,18 +10,41 @@ const INVISIBLE = /\p{Default_Ignorable_Code_Point}+/u;
 
 export type Entry = { word: string; place: number };
 
+/** As in “Word 7:”. */
+const LABEL = /(?:word|palabra|单词|第)\s*#?(?=\d)/g;
+const ORDINAL = /(?<=\d)(?:\.?[ºª]|(?:st|nd|rd|th)\b|\s*个单词)/gi;
+
+const isNumber = (part: string): boolean => /^\d+$/.test(part);
+
+/** Splits “7cage” into a number and a word, but leaves a typo such as “1ive” whole. */
+function partsOf(token: string): string[] {
+  const parts = (token.match(/\d+|\D+/g) ?? []).flatMap((run) => {
+    const pieces = run.split(INVISIBLE).filter(Boolean);
+    return LIST.has(pieces.join("")) ? pieces.join("") : pieces;
+  });
+  return parts.every((part) => isNumber(part) || LIST.has(part))
+    ? parts
+    : token.split(INVISIBLE).filter(Boolean);
+}
+
 /** The words of a text. Each has the number that stands before it, or else follows the previous word. */
 export function entriesOf(text: string): Entry[] {
-  const plain = text.normalize("NFKC").toLowerCase();
+  const plain = text.replace(ORDINAL, " ").normalize("NFKC").toLowerCase();
+  // “word” is also on the list, so it is a label only if most numbers have it.
+  const bare = (plain.match(LABEL) ?? []).length > WORDS / 2 ? plain.replace(LABEL, " ") : plain;
   const entries: Entry[] = [];
   let place = 1;
-  for (const [token, digits] of plain.matchAll(/(\d+)|[\p{L}\p{M}\p{Cf}]+/gu)) {
-    const parts = token.split(INVISIBLE).filter(Boolean);
-    const whole = parts.join("");
-    if (digits) place = Number(digits);
-    else for (const word of LIST.has(whole) ? [whole] : parts) entries.push({ word, place: place++ });
+  for (const part of (bare.match(/[\d\p{L}\p{M}\p{Cf}]+/gu) ?? []).flatMap(partsOf)) {
+    if (isNumber(part)) place = Number(part);
+    else entries.push({ word: part, place: place++ });
   }
   return entries;
+}
+
+/** A short line is a title if the words below it are numbered from 1. */
+function withoutTitle(text: string): string {
+  const [, title = "", rest = text] = /^([^\n]*)\n\s*([^\d\n]{0,9}0?1\D.*)/s.exec(text.trim()) ?? [];
+  return entriesOf(title).length < WORDS / 2 && entriesOf(rest).length >= WORDS ? rest : text;
 }
 
 function flawOf(entries: Entry[]): string | undefined {
@@ -53,7 +76,7 @@ function flawOf(entries: Entry[]): string | undefined {
 
 /** The entropy of a phrase, or what is wrong with it. That message may quote a word, so never log it. */
 export function readPhrase(text: string): Uint8Array | string {
-  const entries = entriesOf(text);
+  const entries = entriesOf(withoutTitle(text));
   const flaw = flawOf(entries);
   if (flaw !== undefined) return flaw;
   const words = entries.toSorted((a, b) => a.place - b.place).map(({ word }) => word);
