@@ -1,4 +1,5 @@
 import {
+  type AccountData,
   DirectSecp256k1Wallet,
   makeAuthInfoBytes,
   makeSignDoc,
@@ -9,6 +10,7 @@ import { expect, test } from "vitest";
 
 import { ethereumKeyType, Network } from "../src/index.js";
 import { readAccount, signerOn } from "../src/signing/ethereum.js";
+import { sign } from "../src/signing/sign.js";
 import { file } from "./network.js";
 import { message } from "./protobuf.js";
 
@@ -59,4 +61,22 @@ test("a Ledger is refused only where keys are Ethereum's", () => {
   const ledger = { getAccounts: async () => [], signAmino: () => expect.unreachable() };
   expect(() => signerOn(injective, ledger)).toThrow("A Ledger or another amino signer cannot sign");
   expect(signerOn(new Network(file), ledger)).toBe(ledger);
+});
+
+test("a signer that names no algorithm has a Cosmos key", async () => {
+  const wallet = await DirectSecp256k1Wallet.fromKey(new Uint8Array(32).fill(1));
+  const { address, pubkey } = (await wallet.getAccounts())[0] ?? expect.unreachable();
+  const signWith = (signer: OfflineDirectSigner) =>
+    sign(new Network(file), signer, {
+      account: { address, pubkey: null, accountNumber: 3n, sequence: 2 },
+      messages: [],
+      memo: "",
+      gas: 1,
+      fee: { asset: new Network(file).asset("MARS"), denom: "umars", amount: 5n },
+      timeoutHeight: 0n,
+    });
+  const getAccounts = async () => [{ address, pubkey } as AccountData];
+  expect(await signWith({ getAccounts, signDirect: wallet.signDirect.bind(wallet) })).toEqual(
+    await signWith(wallet),
+  );
 });
