@@ -118,7 +118,11 @@ test("Portfolio lists an invoice that the gateway paid without change", async ()
   await press(page, "Pay 4.50 USDM");
   await confirm();
   expect(await held()).toBe(before);
-  await sees((await visit("/portfolio")).page, "You paid 4.5 USDM for invoice cake");
+  await page.goto(`${stage.url}/portfolio`);
+  await sees(page, "You paid 4.5 USDM for invoice cake");
+  // To another device, it looks like a stranger's order in the account's name.
+  const elsewhere = (await visit("/portfolio")).page;
+  expect(await elsewhere.locator(".feed").innerText()).not.toContain("cake");
 });
 
 test("Portfolio shows USDC from the other chain until it arrives", async () => {

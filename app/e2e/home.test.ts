@@ -151,3 +151,64 @@ test("no source is asked before a currency is chosen, and a missing or old rate 
   await sees(page, "No current rate for MXN");
   expect(await page.locator("main").innerText()).not.toContain("≈");
 });
+
+test("a name belongs to one memo, a filled-in memo to one address, and a typed memo stays", async () => {
+  const exchange = await stage().chain.addressOf("guardian");
+  const link = (memo: string) => `/send?pay=1USDM&to=${exchange}&memo=${memo}`;
+  const page = await stage().open(link("MINE"), { width: 360 });
+  const memo = page.locator("#memo");
+  const name = page.getByLabel("Name (only on this device)");
+  await sign(page, "Send 1 USDM");
+  await name.fill("My exchange");
+  await page.goto(stage().url + link("OTHER"));
+  await sees(page, "had a different memo (MINE)");
+  await sign(page, "Send 1 USDM");
+  expect(await name.inputValue()).toBe("");
+
+  await page.locator("#recipient").fill("my");
+  await press(page, /^My exchange/);
+  expect(await memo.inputValue()).toBe("MINE");
+  await page.locator("#recipient").fill(await stage().chain.addressOf("trader"));
+  expect(await memo.inputValue()).toBe("");
+  await press(page, "Clear");
+  await memo.fill("TYPED");
+  await press(page, /^My exchange/);
+  await sees(page, "had a different memo (MINE)");
+  expect(await memo.inputValue()).toBe("TYPED");
+
+  await page.goto(stage().url);
+  await sees(page, "To My exchange");
+  expect(await page.getByText("To My exchange").count()).toBe(1);
+});
+
+test("a request that appears during an outage reports what arrived meanwhile", async () => {
+  const { page, address } = await openReceive();
+  await page.route("**", (route) =>
+    route.request().method() === "POST"
+      ? route.fulfill({ body: "<html>Sign in to this Wi-Fi" })
+      : route.fallback(),
+  );
+  await type(page, "Amount in USDM (optional)", "5");
+  await sees(page, "The app cannot watch for payments now.");
+  await give(address, "5USDM");
+  await page.unroute("**");
+  await sees(page, "You received 5 USDM, but it may not be for this request.");
+});
+
+test("a buyer sees what they spent and a shop's owner their income, despite transfers of nothing", async () => {
+  await marsd("keys add bakery");
+  await marsd("tx payments open Bakery --till bakery --from staker --yes");
+  const invoice = await marsd("invoice 4.5USDM --merchant 1 --id bun --till bakery --quiet");
+  const buyer = await stage().open("/pay", { wallet: { account: "trader" }, width: 360 });
+  await type(buyer, "Payment link", invoice);
+  await press(buyer, "Open");
+  await sign(buyer, "Pay 4.50 USDM");
+  await buyer.getByRole("link", { name: "Close" }).click();
+  await sees(buyer, /Bakery.*−4\.50 USDC/);
+
+  const transfer = { recipient: await stage().chain.addressOf("staker"), amount: "0" };
+  for (let sent = 0; sent < 5; sent++)
+    await marsd(`tx wasm execute usdm ${JSON.stringify({ transfer })} --from minter --yes`);
+  const owner = await stage().open("/", { wallet: { account: "staker" }, width: 360 });
+  await sees(owner, /Bakery.*\+4\.50 USDM/);
+});

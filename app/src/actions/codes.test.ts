@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { packLink, unpackLink } from "../packed-link";
 import { network } from "../test/network";
 import { addressOn } from "./addresses";
-import { readPaymentCode, readTillCode, requestLink, tillLink } from "./codes";
+import { readPaymentCode, readTillCode, requestLink, tillLink, withAddress } from "./codes";
 
 const SITE = "https://elsewhere.example";
 const ADDRESS = "mars16yy67pj7ncthhpmfmyascn2qp2al0g0e60veav";
@@ -47,4 +47,12 @@ test("a packed link has nothing to unescape, and never leaves its site", () => {
   expect(unpackLink(new URL(packLink(href))).href).toBe(href);
   for (const packed of [btoa("//other.example"), btoa("@other.example"), "!"])
     expect(unpackLink(new URL(`${SITE}/#open=${packed}`)).origin).toBe(SITE);
+});
+
+test.each([
+  ["to=&memo=7", "to=noble1b&memo=7"],
+  ["to=noble1b&memo=7", "to=noble1b&memo=7"],
+  ["to=noble1a&memo=7", "to=noble1b"],
+])("a scanned address turns the form %s into %s", (form, next) => {
+  expect(withAddress(new URLSearchParams(form), " NOBLE1B")).toBe(`/send?${next}`);
 });

@@ -46,3 +46,11 @@ export function readPaymentCode(network: Network, code: string): Reading {
       : t("This is not an invoice, a payment request or an address."),
   };
 }
+
+/** The path of the form Send with a scanned address in it. The memo of another address is dropped. */
+export function withAddress(form: URLSearchParams, code: string): string {
+  const to = code.trim().toLowerCase();
+  const next = new URLSearchParams({ ...Object.fromEntries(form), to });
+  if ((form.get("to")?.toLowerCase() || to) !== to) next.delete("memo");
+  return `/send?${next}`;
+}

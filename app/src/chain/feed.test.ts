@@ -30,3 +30,18 @@ test("searches merge without gaps, and nothing is downloaded twice while the pag
   await read(60);
   await read(tip);
 });
+
+test("unwanted transactions do not count, and a flood of them is not read to its end", async () => {
+  let pages = 0;
+  const live = connectTo({
+    tx_search({ page }) {
+      pages++;
+      const heights = Array.from({ length: 10 }, (_, at) => 1010 - 10 * Number(page) - at);
+      return { txs: heights.map((height) => ({ height, hash: height, tx_result: { code: 0 } })) };
+    },
+  });
+  const below = (top: number) => new Feed(live, ["all"]).read(2, ({ height }) => Number(height) < top);
+  expect(await below(5)).toEqual({ transactions: [], more: true });
+  expect(pages).toBe(2);
+  expect((await below(986)).transactions.map(({ height }) => height)).toEqual([985, 984]);
+});

@@ -5,6 +5,8 @@ import { searchTransactions } from "./history";
 import type { Live } from "./live";
 
 const PAGE = 10;
+/** How many transactions are examined at most for each one that is wanted. */
+const EXAMINED = 10;
 
 type Search = {
   query: string;
@@ -33,16 +35,20 @@ export class Feed {
     }));
   }
 
-  /** The newest `count` transactions without gaps, and whether there may be more. */
-  async read(count: number): Promise<{ transactions: Transaction[]; more: boolean }> {
+  /** The newest `count` transactions that `keeps` accepts, without gaps, and whether there may be more. */
+  async read(
+    count: number,
+    keeps: (transaction: Transaction) => boolean = () => true,
+  ): Promise<{ transactions: Transaction[]; more: boolean }> {
     await Promise.all(this.searches.filter(({ pages }) => pages > 0).map((search) => this.newer(search)));
     for (;;) {
       const horizon = Math.max(0, ...this.searches.map(({ oldest }) => oldest));
       const sure = [...this.found.values()]
         .filter((each) => Number(each.height) >= horizon)
         .sort((a, b) => Number(b.height) - Number(a.height));
-      if (horizon === 0 || sure.length >= count)
-        return { transactions: sure.slice(0, count), more: horizon > 0 || sure.length > count };
+      const kept = sure.filter(keeps);
+      if (horizon === 0 || kept.length >= count || sure.length >= count * EXAMINED)
+        return { transactions: kept.slice(0, count), more: horizon > 0 || kept.length > count };
       await Promise.all(
         this.searches.filter(({ oldest }) => oldest === horizon).map((search) => this.older(search)),
       );

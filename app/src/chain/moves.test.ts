@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { formatAmount } from "../actions/preview";
 import { network as plain } from "../test/network";
 import { describe } from "./describe";
-import { movesFor, netOf } from "./moves";
+import { isDirect, movesFor, netOf } from "./moves";
 
 const ME = "mars1me";
 const network = new Network({ ...plain.file, mars: { ...plain.file.mars, coins: { usdm: "uusdm" } } });
@@ -47,4 +47,15 @@ test("an unknown token's transfer is told only of the signer, and only with a nu
   expect(told(ME, "5")).toEqual(["You sent 5 mars1lp to …other"]);
   expect(told("mars1stranger", "5")).toEqual([]);
   expect(told(ME, "many")).toEqual([]);
+});
+
+test.each([
+  ["mars1ana", true],
+  ["mars1gateway", false],
+  ["mars1outbox", false],
+  ["mars1escrow", false],
+])("coins of %s in Ana's transaction are her payment: %s", (from, expected) => {
+  const signed = event("message", { action: "execute", sender: "mars1ana" });
+  expect(isDirect(network, [signed, coins(from, "5uusdm")], ME)).toBe(expected);
+  expect(isDirect(network, [signed, ...toCoins(from)], ME)).toBe(expected);
 });

@@ -46,3 +46,9 @@ export function netOf(moves: Move[], address: string): AssetAmount[] {
   }
   return [...sums.values()].filter(({ amount }) => amount !== 0n);
 }
+
+/** Whether the senders themselves signed. A deposit, a refund or a payout is delivered by a relayer or a keeper. */
+export const isDirect = (network: Network, events: Event[], address: string): boolean =>
+  movesFor(network, events, address).every(
+    ({ from }) => from === address || (from && isSignedBy(events, from)),
+  );

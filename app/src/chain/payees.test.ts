@@ -35,12 +35,13 @@ test.each<[string, Message]>([
   ["of an unknown token", { ...tokens, contract: "mars1fake" }],
 ])("a transfer %s does not count", (_, message) => expect(payees(message)).toEqual([]));
 
-test("new recipients push out only those without a name, and bring their last memo", () => {
+test("new recipients push out only those without a name, and another memo is another recipient", () => {
   const known = ["Ana", "", "Bo"].map((name, at) => ({ address: `${at}`, memo: "old", name }));
   const all = withPayees(
     known,
     [..."2abacde"].map((address) => ({ address, memo: "new" })),
   );
-  expect(all.map(({ address }) => address).join("")).toBe("2abcde0");
-  expect(all[0]).toEqual({ address: "2", memo: "new", name: "Bo" });
+  expect(all.map(({ address }) => address).join("")).toBe("2abcd02");
+  expect(all[0]).toEqual({ address: "2", memo: "new", name: "" });
+  expect(all.at(-1)).toEqual({ address: "2", memo: "old", name: "Bo" });
 });

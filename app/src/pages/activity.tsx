@@ -49,6 +49,7 @@ export default function Activity() {
         key={queries.join() + contract}
         queries={queries}
         pageSize={20}
+        account={you}
         contract={network.file.mars.contracts[contract]?.address}
       />
     </>

@@ -3,7 +3,7 @@ import "../ui/look/wallet.css";
 import { lazy, Suspense, useState } from "preact/compat";
 import { useLocation, useSearchParams } from "wouter-preact";
 import { isAddressOf } from "../actions/addresses";
-import { type Reading, readPaymentCode } from "../actions/codes";
+import { type Reading, readPaymentCode, withAddress } from "../actions/codes";
 import { readAddress } from "../features/forms/form-address";
 import UnseenTokens from "../features/forms/unseen-tokens";
 import { OtherNetwork } from "../features/payments/other-network";
@@ -41,8 +41,8 @@ export default function Send() {
     );
   }
   const read = (code: string): Reading =>
-    isForeign(pay) && isAddressOf(code.trim(), pay.chain.file.bech32_prefix)
-      ? { value: `/send?${new URLSearchParams({ ...Object.fromEntries(search), to: code })}` }
+    isAddressOf(code.trim(), (isForeign(pay) ? pay.chain : network).file.bech32_prefix)
+      ? { value: withAddress(new URLSearchParams(location.search), code) }
       : readPaymentCode(network, code);
   const open = (path: string): void => {
     navigate(path, { replace: true });

@@ -3,9 +3,9 @@ import { fromHex, toBase64 } from "mars-sdk/wire";
 import { useState } from "preact/compat";
 import { useParams } from "wouter-preact";
 import { explain } from "../actions/explain";
-import { describe } from "../chain/describe";
 import { lastBlockOf, paidListing } from "../chain/listings";
 import { blockTime } from "../chain/past";
+import { useReader } from "../features/activity/use-reader";
 import { Answer } from "../features/figures/answer";
 import { Json } from "../features/figures/source";
 import { Receipt } from "../features/forms/receipt";
@@ -42,11 +42,10 @@ export default function Page() {
 }
 
 function Told({ found }: { found: Found }) {
-  const { network } = useApp();
   const now = useNow();
   const you = useAccount()?.address;
   const { hash, height, time, tx_result: result } = found;
-  const told = describe(network, result.events, you);
+  const { told } = useReader(you)(result.events);
   const refusal = result.code ? findRefusal(result.log) : undefined;
   const isPaid = usedItsSequence(result);
   const lastBlock = lastBlockOf(found);

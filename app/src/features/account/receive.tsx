@@ -4,7 +4,7 @@ import { useId, useState } from "preact/compat";
 import { requestLink } from "../../actions/codes";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
-import { netOf } from "../../chain/moves";
+import { type Move, netOf } from "../../chain/moves";
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
 import { parseTyped } from "../../money/typed";
@@ -49,8 +49,11 @@ export default function Receive({ address }: { address: string }) {
 function Request({ address, amount, again }: { address: string; amount: bigint; again: () => void }) {
   const { network } = useApp();
   const chain = chainName(network);
-  const { value: moves = [], error } = useArrivals(address);
-  const arrived = netOf(moves, address).filter((each) => each.amount > 0n);
+  const { value, error } = useArrivals(address);
+  const { paid = [], unsure = [], hasGap = false } = value ?? {};
+  const gains = (moves: Move[]) => netOf(moves, address).filter((each) => each.amount > 0n);
+  const arrived = gains(amount > 0n ? paid : [...paid, ...unsure]);
+  const doubtful = amount > 0n && listOf(gains(unsure).map(formatAmount));
   const wanted = arrived.find(({ asset }) => amount > 0n && asset.key === network.asset("USDM").key);
   const others = listOf(arrived.filter((each) => each !== wanted).map(formatAmount));
   const missing = amount - (wanted?.amount ?? 0n);
@@ -90,7 +93,14 @@ function Request({ address, amount, again }: { address: string; amount: bigint; 
           )}
         </p>
       )}
-      {error !== undefined && (
+      {doubtful && (
+        <p className="note warn" role="status">
+          {t("You received {amount}, but it may not be for this request. Check your history.", {
+            amount: doubtful,
+          })}
+        </p>
+      )}
+      {(error !== undefined || hasGap) && (
         <p className="note warn">{t("The app cannot watch for payments now. Check your balance.")}</p>
       )}
       <Qr text={code} name={name} />

@@ -8,6 +8,7 @@ import { useApp, useLoad, useNow } from "../../state/hooks";
 import { Answer } from "../figures/answer";
 import { Entry } from "./entry";
 import { useAccountLoad } from "./use-account-load";
+import { useReader } from "./use-reader";
 
 /** How often to look for new transactions, milliseconds. */
 const EVERY = 15_000;
@@ -22,8 +23,8 @@ type Props = {
   queries: string[];
   pageSize: number;
   contract?: string | undefined;
-  /** The list is that of this account, so it follows its balances, and otherwise rarely looks. */
-  account?: string;
+  /** The list has only what concerns this account. It follows its balances, and otherwise rarely looks. */
+  account?: string | undefined;
   entry?: (transaction: Transaction) => ReactNode;
 };
 
@@ -34,10 +35,13 @@ export function History({ queries, pageSize, contract, account, entry = inSenten
   const { live } = useApp();
   const [feed] = useState(() => new Feed(live, queries));
   const [{ count, before }, set] = useState<{ count: number; before?: Transaction[] }>({ count: pageSize });
+  const read = useReader(account);
+  const isListed = ({ tx_result: { code, events } }: Transaction) =>
+    !account || Boolean(code) || read(events).concernsYou;
   const answer = useAccountLoad(
     account,
     ["feed", queries, count],
-    () => feed.read(count),
+    () => feed.read(count, isListed),
     account ? ACCOUNT_EVERY : EVERY,
   );
   return (
@@ -46,7 +50,7 @@ export function History({ queries, pageSize, contract, account, entry = inSenten
         of={{ ...(before && { value: { transactions: before, more: false } }), ...answer }}
         height={`${1.5 * pageSize}rem`}
         empty={t("No transactions yet.")}
-        hasContent={({ transactions }) => transactions.length > 0}
+        hasContent={({ transactions, more }) => more || transactions.length > 0}
       >
         {({ transactions, more }) => (
           <>

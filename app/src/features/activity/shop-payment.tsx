@@ -6,10 +6,10 @@ import { buyerOf } from "../../actions/pay-invoice";
 import { nameWarning } from "../../actions/shop-name";
 import { t } from "../../i18n";
 import { useApp, useLoad } from "../../state/hooks";
-import { usePurchase } from "../payments/purchases";
+import { useFindPurchase } from "../payments/purchases";
 import { ShopName } from "../payments/shop";
 
-type Payment = { buyer: string; merchant: number; id: string; usdm: string };
+type Payment = { buyer: string; payout: string; merchant: number; id: string; usdm: string };
 
 /** The invoice that a transaction paid, if it paid exactly one. */
 export function paymentIn(network: Network, events: Event[]): Payment | undefined {
@@ -18,25 +18,27 @@ export function paymentIn(network: Network, events: Event[]): Payment | undefine
   if (!paid || other) return undefined;
   return {
     buyer: buyerOf(network, paid),
+    payout: paid.payout,
     merchant: Number(paid.merchant),
     id: paid.invoice,
     usdm: paid.usdm,
   };
 }
 
-export function PaidShop({ of: { merchant } }: { of: Payment }) {
+/** With `owner`, only that account's shop is named: a stranger's can pay out to anybody, under any slogan. */
+export function PaidShop({ of: { merchant }, owner }: { of: Payment; owner?: string | undefined }) {
   const { live, network } = useApp();
   const read = () => live.query(network.query("payments", { merchant: { merchant } }));
   const shop = useLoad(["shop", merchant], read).value;
   // A list has no room for the warning that the invoice gave.
-  return shop && !nameWarning(shop.details.name) ? (
+  return shop && (!owner || shop.details.owner === owner) && !nameWarning(shop.details.name) ? (
     <ShopName shop={shop} />
   ) : (
     t("Shop {merchant}", { merchant })
   );
 }
 
-export function PaidPrice({ of }: { of: Payment }) {
-  const price = usePurchase(of.buyer, of)?.price;
+export function PaidPrice({ of }: { of: Omit<Payment, "payout"> }) {
+  const price = useFindPurchase()(of.buyer, of)?.price;
   return price && <span className="dim">{formatLocal(price)}</span>;
 }

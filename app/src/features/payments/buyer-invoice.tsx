@@ -47,8 +47,8 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const inFlight = busy(step) || step?.stage === "done" || transfers > 0;
   const you = useAccount()?.address;
   const settled = invoice.value?.paid && invoice.value.payment;
-  // Already in flight, because the buyer may leave before the block.
-  const isYours = inFlight || (settled && buyerOf(network, settled) === you);
+  // Already in flight, because the buyer may leave before the block. Anybody can name an order's owner.
+  const isYours = inFlight || (settled && settled.payer === you);
   useStorePurchase(isYours && verified.value ? you : undefined, signed.invoice, verified.value?.price);
   const name = invoiceName(id);
   return (

@@ -30,7 +30,7 @@ export function useStorePurchase(
   }, [key, price, store]);
 }
 
-export const usePurchase = (
-  buyer: string,
-  invoice: Omit<Invoice, "expiry"> | undefined,
-): Purchase | undefined => usePurchases()[0]?.find(({ key }) => invoice && key === keyOf(buyer, invoice));
+export function useFindPurchase(): (buyer: string, invoice: Omit<Invoice, "expiry">) => Purchase | undefined {
+  const [all] = usePurchases();
+  return (buyer, invoice) => all?.find(({ key }) => key === keyOf(buyer, invoice));
+}

@@ -3,7 +3,7 @@ import { searchTransactions } from "../../chain/history";
 import { type Payee, payeesOf } from "../../chain/payees";
 import { t } from "../../i18n";
 import { useApp, useLoad, useProgress } from "../../state/hooks";
-import { useRecipients, withPayees } from "./use-recipients";
+import { isSamePayee, useRecipients, withPayees } from "./use-recipients";
 
 /** Transactions are large, and the device remembers the recipients of older ones. */
 const SEARCHED = 20;
@@ -27,7 +27,7 @@ export function Recipients({ account, place, entered, choose }: Props) {
   useEffect(() => {
     if (step?.stage === "done") setLastSent(step.hash);
   }, [step]);
-  // An answer from an earlier visit would bring back an older memo.
+  // An answer from an earlier visit would lack the newest recipients.
   const [visit] = useState(Math.random);
   const payees = useLoad(["payees", account, visit, lastSent], async () =>
     (await searchTransactions(live, `message.sender='${account}'`, 1, SEARCHED)).flatMap((each) =>
@@ -38,10 +38,20 @@ export function Recipients({ account, place, entered, choose }: Props) {
     if (payees?.length) store((before = []) => withPayees(before, payees));
   }, [payees, store]);
 
-  const chosen = known.find(({ address }) => address === entered.address);
+  const chosen = known.find((each) => isSamePayee(each, entered));
+  const others = known.filter((each) => each !== chosen && each.address === entered.address);
+  const usual = others.find(({ name }) => name !== "") ?? others[0];
+  const warning = usual && !chosen?.name && (
+    <p className="note warn">
+      {t(
+        "An earlier transfer to this address had a different memo ({memo}). Check the memo before you send.",
+        { memo: usual.memo || t("No memo") },
+      )}
+    </p>
+  );
   if (chosen) {
     const rename = (name: string) =>
-      store((all = []) => all.map((each) => (each.address === chosen.address ? { ...each, name } : each)));
+      store((all = []) => all.map((each) => (isSamePayee(each, chosen) ? { ...each, name } : each)));
     return (
       <>
         <div className="field">
@@ -63,14 +73,11 @@ export function Recipients({ account, place, entered, choose }: Props) {
             }}
           />
         </div>
-        {chosen.memo !== "" && entered.memo === "" && (
-          <p className="note warn">
-            {t("Your last transfer to this address had a memo. This one has none.")}
-          </p>
-        )}
+        {warning}
       </>
     );
   }
+  if (warning) return warning;
   // Never by a part of the address, which is what a look-alike shares.
   const offered = known.filter(({ name }) => name.toLowerCase().includes(entered.address));
   if (offered.length === 0) return null;
@@ -79,7 +86,7 @@ export function Recipients({ account, place, entered, choose }: Props) {
       <h2 className="label">{t("Recent recipients")}</h2>
       <ul className="assets">
         {offered.map(({ address, memo, name }) => (
-          <li key={address}>
+          <li key={`${address} ${memo}`}>
             <button type="button" onClick={() => choose({ address, memo })}>
               <span className="disc" aria-hidden="true">
                 {[...name][0] ?? address.slice(-2)}

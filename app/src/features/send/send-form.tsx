@@ -6,6 +6,7 @@ import type { Exchange } from "../../actions/exchange";
 import { lossWarning } from "../../actions/loss";
 import { memoLimit, memoProblem, readMemo } from "../../actions/memo";
 import { chainName } from "../../chain/name";
+import type { Payee } from "../../chain/payees";
 import { t } from "../../i18n";
 import { chainOf } from "../../money/located";
 import { useAccount, useApp, useLoad } from "../../state/hooks";
@@ -27,6 +28,14 @@ function recipientProblem(network: Network, typed: string, assets: Asset[]): str
     : problem;
 }
 
+/** A memo that a link or a recipient filled in holds only for the address `memoFor`. A typed one has none. */
+type Input = { to: string; memo: string; memoFor: string | undefined };
+
+const fieldsOf = ({ to, memo, memoFor }: Input) => ({
+  to,
+  memo: memoFor === undefined || memoFor === to.toLowerCase() ? memo : "",
+});
+
 type Props = {
   /** Those of other chains name their chain. The page replaces the form when one of them is chosen. */
   assets: Asset[];
@@ -39,11 +48,24 @@ export function SendForm({ assets, scanner, gate }: Props) {
   const { home, live, network } = useApp();
   const you = useAccount()?.address;
   const [search, setSearch] = useSearchParams();
-  const [typed, setTyped] = useState({ to: search.get("to")?.trim() ?? "", memo: search.get("memo") ?? "" });
-  const type = (change: Partial<typeof typed>): void => {
-    setTyped({ ...typed, ...change });
+  const [input, setInput] = useState((): Input => {
+    const to = search.get("to")?.trim() ?? "";
+    const memoFor = isAddressOf(to, undefined) ? to.toLowerCase() : undefined;
+    return { to, memo: search.get("memo") ?? "", memoFor };
+  });
+  const typed = fieldsOf(input);
+  const type = (change: Partial<Input>): void => {
+    const next = { ...input, ...change };
+    setInput(next);
     // A reload must neither bring back the recipient of an earlier link, nor lose the memo.
-    setSearch({ ...Object.fromEntries(new URLSearchParams(location.search)), ...change }, { replace: true });
+    setSearch(
+      { ...Object.fromEntries(new URLSearchParams(location.search)), ...fieldsOf(next) },
+      { replace: true },
+    );
+  };
+  const choose = ({ address, memo }: Payee): void => {
+    const isTyped = input.memoFor === undefined && readMemo(input.memo) !== "";
+    type(isTyped ? { to: address } : { to: address, memo, memoFor: address });
   };
   const to = chainName(network);
   const recipient = typed.to.toLowerCase();
@@ -109,7 +131,7 @@ export function SendForm({ assets, scanner, gate }: Props) {
           account={you}
           place={PLACE}
           entered={{ address: recipient, memo }}
-          choose={(payee) => type({ to: payee.address, memo: payee.memo || typed.memo })}
+          choose={choose}
         />
       )}
       <div className="field">
@@ -125,7 +147,7 @@ export function SendForm({ assets, scanner, gate }: Props) {
           spellcheck={false}
           value={typed.memo}
           aria-invalid={flaw !== undefined}
-          onChange={(event) => type({ memo: event.currentTarget.value })}
+          onChange={(event) => type({ memo: event.currentTarget.value, memoFor: undefined })}
         />
         {(flaw || home) && (
           <div className="under">

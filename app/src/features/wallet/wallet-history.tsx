@@ -4,7 +4,9 @@ import { Link } from "wouter-preact";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { nameOf } from "../../chain/describe";
 import { accountSearches } from "../../chain/history";
-import { isSignedBy, movesFor, netOf } from "../../chain/moves";
+import { movesFor, netOf } from "../../chain/moves";
+import { positionNews } from "../../chain/own-part";
+import { payeesOf } from "../../chain/payees";
 import { rich, t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { useApp } from "../../state/hooks";
@@ -12,9 +14,9 @@ import { Icon, type IconName } from "../../ui/marks";
 import { summaryOf } from "../activity/entry";
 import { History } from "../activity/history";
 import { PaidPrice, PaidShop, paymentIn } from "../activity/shop-payment";
+import { useReader } from "../activity/use-reader";
 import { BlockTime } from "../figures/block-time";
-import { usePurchase } from "../payments/purchases";
-import { type Recipient, useRecipients } from "../send/use-recipients";
+import { isSamePayee, type Recipient, useRecipients } from "../send/use-recipients";
 
 /** An account's history as a bank's app shows it: who, when and how much. */
 export default function WalletHistory({ address }: { address: string }) {
@@ -61,33 +63,40 @@ function Line({ of, you, recipients }: { of: Transaction; you: string; recipient
     </li>
   );
   const moves = movesFor(network, events, you);
-  const isOwn = isSignedBy(events, you);
+  const changes = netOf(moves, you);
+  const sums = changes.map((each) => (
+    <b key={each.asset.key} className={each.amount > 0n ? "gain" : undefined}>
+      {withSign(each)}
+    </b>
+  ));
+  const { isOwn, told } = useReader(you)(events);
   const payment = paymentIn(network, events);
-  const purchase = usePurchase(you, payment);
-  // Anybody can pay their own shop through the gateway in another's name.
-  if (payment?.buyer === you && (isOwn || purchase)) {
+  if (isOwn && payment?.buyer === you) {
+    // A payment from another chain takes nothing from the balances here.
     const end = (
       <>
-        <b>−{invoiceAmount(payment)}</b>
+        {changes.some(({ amount }) => amount < 0n) ? sums : <b>{invoiceAmount(payment)}</b>}
         <PaidPrice of={payment} />
       </>
     );
     return row("shop", <PaidShop of={payment} />, end);
   }
-  const hasStory = events.some((event) => isAbout(network, event, you));
-  // Strangers send nothing, or worthless coins, to put an address or a slogan here.
-  if (!isOwn && !hasStory && !code && moves.length === 0) return null;
   const [other, ...more] = new Set(moves.map(({ from, to }) => (to === you ? from : to)));
-  const [change, ...changes] = netOf(moves, you);
+  const hasStory = isOwn
+    ? network.contractAt(other ?? "") || events.some((event) => isAbout(network, event, you))
+    : positionNews(network, events, you).length > 0;
+  const [change] = changes;
+  if (hasStory || !other || !change || more.length > 0 || changes.length > 1)
+    return row(code ? "close" : "trade", summaryOf(of, told));
+  if (payment?.payout === you) return row("shop", <PaidShop of={payment} owner={you} />, sums);
+  const [payee] = isOwn ? payeesOf(network, of, you) : [];
+  const known = recipients.find(
+    (each) => each.name && (payee ? isSamePayee(each, payee) : each.address === other),
+  );
+  // Coins of another chain pass through an account of the transfer module.
   const crosses = events.some(({ type }) => type.endsWith("_packet"));
-  if (other && change && more.length + changes.length === 0 && !hasStory && !network.contractAt(other)) {
-    // Coins of another chain pass through an account of the transfer module.
-    const name = crosses
-      ? t("another chain")
-      : recipients.find(({ address }) => address === other)?.name || nameOf(network, other);
-    return change.amount > 0n
-      ? row("receive", rich("From <bdi>{name}</bdi>", { name }), <b className="gain">{withSign(change)}</b>)
-      : row("send", rich("To <bdi>{name}</bdi>", { name }), <b>{withSign(change)}</b>);
-  }
-  return row(code ? "close" : "trade", summaryOf(network, of, you));
+  const name = crosses ? t("another chain") : (known?.name ?? nameOf(network, other));
+  return change.amount > 0n
+    ? row("receive", rich("From <bdi>{name}</bdi>", { name }), sums)
+    : row("send", rich("To <bdi>{name}</bdi>", { name }), sums);
 }
