@@ -92,7 +92,7 @@ async fn escrow(shared: &Shared, route: &Route) -> Finding {
         let caveat = logs.as_ref().err().or(verdict.caveat.as_ref());
         let caveat = caveat.map(|why| format!(", but {why}")).unwrap_or_default();
         let text = format!("{verdict}{caveat}");
-        if route.danger().is_none() && logs.is_ok() { Ok(text) } else { Err(text) }
+        if route.danger().is_none() { Ok(text) } else { Err(text) }
     });
     finding(format!("route {}", route.domain), found)
 }

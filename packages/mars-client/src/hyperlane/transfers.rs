@@ -118,7 +118,7 @@ fn bytes(event: &Event, attribute: &str) -> Option<HexBinary> {
 fn parse_hash(text: &str) -> Result<HexBinary> {
     let (text, mut hash) = (text.trim(), Word::default());
     hex::decode_to_slice(text.strip_prefix("0x").unwrap_or(text), &mut hash).map_err(|_| {
-        Error::Usage(format!("{text:?} is not a transaction hash or message ID: 64 hexadecimal digits"))
+        Error::Usage(format!("{text:?} is not a transaction hash or message ID: 64 hexadecimal digits; find a return by its message ID"))
     })?;
     Ok(hash.into())
 }

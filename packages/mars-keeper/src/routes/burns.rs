@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::ops::RangeBounds;
 
 use futures_util::future::try_join_all;
 use mars_types::hyperlane::Word;
@@ -20,6 +21,8 @@ pub struct Burns {
     debts: BTreeMap<Word, Debt>,
     /// What [`Burns::refresh`] has dropped, by block, because the newest blocks are read again.
     dropped: BTreeMap<u64, u128>,
+    /// The same for all older blocks.
+    dropped_earlier: u128,
 }
 
 #[derive(Clone, Copy)]
@@ -38,16 +41,21 @@ impl Burns {
         }
     }
 
-    pub fn forget_from(&mut self, block: u64) {
-        self.debts.retain(|_, debt| debt.block < block);
-        self.dropped.retain(|at, _| *at < block);
-        // One entry for all older blocks bounds the memory. At worst, a lagging node has some counted twice.
-        self.dropped = BTreeMap::from([(0, self.uncounted())]);
+    pub fn forget(&mut self, blocks: impl RangeBounds<u64>) {
+        self.debts.retain(|_, debt| !blocks.contains(&debt.block));
+        self.dropped.retain(|block, _| !blocks.contains(block));
+    }
+
+    /// Bounds the memory for dropped burns. If older blocks are read again after all, theirs count twice.
+    pub fn settle_before(&mut self, block: u64) {
+        let newer = self.dropped.split_off(&block);
+        self.dropped_earlier = self.uncounted();
+        self.dropped = newer;
     }
 
     /// The most that the dropped burns are owed. They are not queried again, so only a reload sees their payment.
     pub fn uncounted(&self) -> u128 {
-        self.dropped.values().copied().fold(0, u128::saturating_add)
+        self.dropped.values().copied().fold(self.dropped_earlier, u128::saturating_add)
     }
 
     pub fn has_room(&self) -> bool {

@@ -6,19 +6,19 @@ use std::time::Duration;
 
 use cosmwasm_std::{HexBinary, Uint128, Uint256, from_hex, to_hex};
 use mars_types::hyperlane::{RouteTerms, Word, unpadded};
-use serde::de::Error as _;
+use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer};
-use serde_json::json;
+use serde_json::{Value, json};
 use sha3::{Digest, Keccak256};
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 
 use super::chains::{Block, Burn, Token};
 use super::error::{RequestError, Result, RouteError};
 use super::rpc::Node;
 use crate::web::{Backoff, WebError};
 
-/// Providers limit the cost per second, and logs cost the most. So once a node has throttled them, each request for
-/// logs waits for [`PACE`], until [`PACED_FOR`] has passed.
+/// Providers limit the cost per second. So once a node has throttled the search for burns, each of its requests waits
+/// for [`PACE`], until [`PACED_FOR`] has passed.
 const PACE: Duration = Duration::from_secs(1);
 const PACED_FOR: Duration = Duration::from_secs(3_600);
 /// The blocks whose logs a node must serve in one request.
@@ -40,6 +40,7 @@ pub struct EvmToken<'a> {
     dispatches: Filter,
     /// The last one for logs. It suspends no other request.
     backoff: Cell<Option<Backoff>>,
+    throttled_at: Cell<Option<Instant>>,
 }
 
 impl<'a> EvmToken<'a> {
@@ -49,7 +50,13 @@ impl<'a> EvmToken<'a> {
         node.require_domain(amount(call(node, &router, LOCAL_DOMAIN, None).await?), terms.domain)?;
         let mailbox = hex(unpadded(&call(node, &router, MAILBOX, None).await?));
         let topics = [hex(&Keccak256::digest(DISPATCH)), hex(&router), format!("0x{home:064x}")];
-        Ok(Self { node, router, dispatches: Filter { mailbox, topics }, backoff: Cell::default() })
+        Ok(Self {
+            node,
+            router,
+            dispatches: Filter { mailbox, topics },
+            backoff: Cell::default(),
+            throttled_at: Cell::default(),
+        })
     }
 
     /// Tries the shortest range of logs that a guard needs. It shares its second with no other request.
@@ -58,24 +65,31 @@ impl<'a> EvmToken<'a> {
         sleep(PACE).await;
         let logs = self.burns(head.saturating_sub(MIN_SPAN - 1)..=head).await;
         sleep(PACE).await;
-        logs.map(drop).map_err(|cause| RouteError::ShortLogs { blocks: MIN_SPAN, cause: cause.into() })
+        logs.map(drop).map_err(|cause| match cause.backoff() {
+            Some(_) => cause,
+            None => RouteError::ShortLogs { blocks: MIN_SPAN, cause: cause.into() },
+        })
     }
 
-    async fn respect_backoff(&self) -> Result<()> {
-        let Some(backoff) = self.backoff.get() else { return Ok(()) };
-        if backoff.remaining().is_some() {
-            return Err(self.node.failed(GET_LOGS, WebError::Throttled(backoff).into()));
-        }
-        if backoff.until.elapsed() < PACED_FOR {
+    async fn ask_paced<T: DeserializeOwned>(&self, method: &'static str, params: Value) -> Result<T> {
+        if self.throttled_at.get().is_some_and(|time| time.elapsed() < PACED_FOR) {
             sleep(PACE).await;
         }
-        Ok(())
+        let response = self.node.ask(method, params).await;
+        if response.as_ref().is_err_and(|error| error.backoff().is_some()) {
+            self.throttled_at.set(Some(Instant::now()));
+        }
+        response
     }
 }
 
 impl Token for EvmToken<'_> {
     async fn block(&self, number: Option<u64>) -> Result<Block> {
-        let header: Header = self.node.ask(GET_BLOCK, json!([tag(number), false])).await?;
+        let params = json!([tag(number), false]);
+        let header: Header = match number {
+            None => self.node.ask(GET_BLOCK, params).await?,
+            Some(_) => self.ask_paced(GET_BLOCK, params).await?,
+        };
         let hash =
             header.hash.0.try_into().map_err(|_| self.node.failed(GET_BLOCK, RequestError::Malformed))?;
         Ok(Block { number: header.number.0, time: header.timestamp.0, hash })
@@ -86,12 +100,14 @@ impl Token for EvmToken<'_> {
     }
 
     async fn burns(&self, blocks: RangeInclusive<u64>) -> Result<Vec<Burn>> {
-        self.respect_backoff().await?;
+        if let Some(backoff) = self.backoff.get().filter(|backoff| backoff.remaining().is_some()) {
+            return Err(self.node.failed(GET_LOGS, WebError::Throttled(backoff).into()));
+        }
         let Filter { mailbox, topics } = &self.dispatches;
         let [from, to] = [blocks.start(), blocks.end()].map(|number| tag(Some(*number)));
         let filter = json!([{"address": mailbox, "topics": topics, "fromBlock": from, "toBlock": to}]);
-        let response = self.node.ask::<Vec<Log>>(GET_LOGS, filter).await;
-        let logs = response.inspect_err(|error| self.backoff.set(error.backoff().or(self.backoff.get())))?;
+        let response = self.ask_paced::<Vec<Log>>(GET_LOGS, filter).await;
+        let logs = response.inspect_err(|error| self.backoff.set(error.backoff()))?;
         Ok(logs.iter().filter(|log| self.dispatches.admits(log, &blocks)).filter_map(Log::burn).collect())
     }
 }
@@ -185,8 +201,6 @@ fn tag(block: Option<u64>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::Value;
-
     use super::*;
 
     #[test]

@@ -20,8 +20,7 @@ pub struct History {
     pub burns: Burns,
     /// How far back to search, seconds.
     lookback: u64,
-    /// The newest block that will not be read again. If it is replaced, the search starts over.
-    anchor: Option<Block>,
+    fork: Option<Fork>,
     /// Oldest first; none is empty.
     unread: Vec<Range<u64>>,
     /// For the blocks after the anchor, and for the others, whose logs a node may have pruned.
@@ -29,6 +28,15 @@ pub struct History {
     old_span: Span,
     /// The next round's requests for logs.
     requests: usize,
+}
+
+/// Two blocks by which a round recognizes the fork of the one before.
+#[derive(Clone, Copy)]
+struct Fork {
+    /// While it stands, so does every known burn.
+    head: Block,
+    /// The newest block that will not be read again. If it is replaced, the search starts over.
+    anchor: Block,
 }
 
 /// Blocks per request. It adapts to the node's limits.
@@ -44,7 +52,7 @@ impl History {
         Self {
             burns: Burns::default(),
             lookback,
-            anchor: None,
+            fork: None,
             unread: vec![],
             new_span: span,
             old_span: span,
@@ -57,22 +65,23 @@ impl History {
         self.requests = 1;
     }
 
-    /// Forgets all burns that might not precede `head`, and marks their blocks and the new ones as unread. After an
+    /// Forgets all burns that might not precede `head`, and marks the unsettled and new blocks as unread. After an
     /// error, nothing has changed, and no burn may be counted.
     pub async fn follow(&mut self, token: &impl Token, head: Block) -> Result<()> {
-        // Read first, so that a reorganization between the two reads cannot give old burns an anchor on a new fork.
-        let next_anchor = token.block(Some(head.number.saturating_sub(UNSETTLED_BLOCKS))).await?;
-        let mut from = match self.anchor {
-            Some(anchor) if head.time < anchor.time => return Err(RouteError::FellBack(head.number)),
-            Some(anchor)
-                if anchor.number <= head.number && token.block(Some(anchor.number)).await? == anchor =>
-            {
-                anchor.number.saturating_add(1)
-            }
-            _ => 0,
+        // Read first, so that a reorganization between the reads cannot give old burns an anchor on a new fork.
+        let anchor = token.block(Some(head.number.saturating_sub(UNSETTLED_BLOCKS))).await?;
+        let stands = async |block: Block| -> Result<bool> {
+            Ok(block.number <= head.number && token.block(Some(block.number)).await? == block)
         };
-        self.anchor = Some(next_anchor);
-        self.burns.forget_from(from);
+        let mut from = self.fork.map_or(0, |last| last.anchor.number.saturating_add(1));
+        match self.fork {
+            Some(last) if head.time < last.anchor.time => return Err(RouteError::FellBack(head.number)),
+            Some(last) if stands(last.head).await? => {}
+            Some(last) if stands(last.anchor).await? => self.burns.forget(from..),
+            _ => (self.burns, from) = (Burns::default(), 0),
+        }
+        self.fork = Some(Fork { head, anchor });
+        self.burns.settle_before(from);
         while let Some(adjoining) = self.unread.pop_if(|blocks| blocks.end >= from) {
             from = from.min(adjoining.start);
         }
@@ -125,7 +134,9 @@ impl History {
         if span.was_refused {
             span.blocks = (end - from).div_ceil(2);
         }
-        self.burns.add(found?);
+        let found = found?;
+        self.burns.forget(from..end);
+        self.burns.add(found);
         self.unread.pop();
         self.unread.extend(Some(start..from).filter(|blocks| !blocks.is_empty()));
         Ok(())
@@ -133,8 +144,8 @@ impl History {
 
     /// The span for the newest unread block.
     fn span(&mut self) -> &mut Span {
-        match (self.unread.last(), self.anchor) {
-            (Some(blocks), Some(anchor)) if blocks.end - 1 > anchor.number => &mut self.new_span,
+        match (self.unread.last(), self.fork) {
+            (Some(blocks), Some(fork)) if blocks.end - 1 > fork.anchor.number => &mut self.new_span,
             _ => &mut self.old_span,
         }
     }

@@ -17,16 +17,20 @@ fn honest_traffic_never_shows_a_deficit_but_the_smallest_theft_does() {
         ([0, 40], [DAYS_AHEAD, 0]),
         ([40, 0], [0, DAYS_AHEAD]),
     ];
-    for (seed, (lag, skew)) in (0..100).zip(networks.into_iter().cycle()) {
+    for (seed, (lag, skew)) in (0..200).zip(networks.into_iter().cycle()) {
         let mut bench = Bench::new(seed);
         let world = bench.world();
         (world.is_busy, world.lag, world.skew) = (true, lag, skew);
-        let verdicts: Vec<_> = (0..100).filter_map(|_| bench.round().ok()?).collect();
+        let throttled_round = |round: usize| {
+            bench.world().max_requests = if seed % 2 == 0 { 2 + round % 7 } else { usize::MAX };
+            bench.round().ok()?
+        };
+        let verdicts: Vec<_> = (0..100).filter_map(throttled_round).collect();
         assert!(verdicts.len() > 10, "seed {seed}: only {} verdicts", verdicts.len());
         assert_eq!(verdicts.iter().find(|verdict| verdict.deficit() > 0), None, "seed {seed}");
 
         let world = bench.world();
-        (world.is_busy, world.lag) = (false, [0, 0]);
+        (world.is_busy, world.lag, world.max_requests) = (false, [0, 0], usize::MAX);
         world.mars.totals.returned += 1;
         assert_eq!(bench.verdict().deficit(), 1, "seed {seed}");
     }
@@ -127,8 +131,10 @@ fn a_rate_limit_only_slows_the_search() {
 #[test]
 fn throttling_hides_neither_the_supply_nor_the_burns_that_are_known() {
     let mut bench = Bench::new(0);
-    bench.world().burn(9);
-    bench.world().pass(100);
+    for (amount, seconds) in [(4, 100), (5, 1)] {
+        bench.world().burn(amount);
+        bench.world().pass(seconds);
+    }
     assert_eq!((bench.verdict().caveat, bench.world().requests), (None, 6));
     bench.world().minted += 50;
     for (max_requests, deficit) in [(2, 41), (3, 41), (4, 50), (5, 50)] {
@@ -137,6 +143,8 @@ fn throttling_hides_neither_the_supply_nor_the_burns_that_are_known() {
         assert_eq!(verdict.deficit(), deficit, "{max_requests} requests");
         assert!(verdict.caveat.unwrap().to_string().contains("429"));
     }
+    bench.world().reorganize(50);
+    assert_eq!(bench.verdict().unpaid, Some(4), "but the newer one goes with its fork");
 }
 
 #[test]

@@ -38,7 +38,7 @@ impl Destination {
                 route.terms.name
             ));
         }
-        if let Ok(recipient) = address::parse(&self.address, route.terms.address_bytes)
+        if let Ok(recipient) = address::parse(&self.address, address::EVM_BYTES)
             && recipient.starts_with(&BURN_PREFIX)
         {
             context
@@ -89,6 +89,10 @@ fn explained(RouteResponse { terms, .. }: &RouteResponse, mut refusal: Refusal) 
         refusal.value = address::show(&terms.router);
         Some(format!("that is USDM's own contract on {}, where it would be lost; name a wallet", terms.name))
     } else {
+        // A padded recipient, which could pass for a number.
+        if refusal.value.len() == 2 * terms.router.len() {
+            refusal.value.insert_str(0, "0x");
+        }
         None
     };
     Failure::WouldRefuse { refusal: Box::new(refusal), advice }

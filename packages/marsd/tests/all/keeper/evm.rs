@@ -26,8 +26,8 @@ pub enum Fault {
     Hangs,
     /// Serves the logs of five blocks at once.
     ShortLogs,
-    /// Status 429, for a request for logs within half a second of any other.
-    Throttles,
+    /// Status 429, after so many requests without a break of half a second.
+    Throttles(usize),
 }
 
 struct Chain {
@@ -36,7 +36,8 @@ struct Chain {
     /// The token's messages in hex, all in block 1.
     burns: Vec<String>,
     fault: Mutex<Option<Fault>>,
-    last_request: Mutex<Instant>,
+    /// The times of the requests since the last break.
+    burst: Mutex<Vec<Instant>>,
 }
 
 pub struct Node {
@@ -52,7 +53,7 @@ impl Node {
             supply,
             burns,
             fault: Mutex::default(),
-            last_request: Instant::now().into(),
+            burst: Mutex::default(),
         });
         let (url, runtime) = serve(Router::new().fallback(respond).with_state(chain.clone()));
         Self { url, chain, _runtime: runtime }
@@ -76,17 +77,17 @@ async fn respond(State(chain): State<Arc<Chain>>, request: String) -> Response {
     let fault = *chain.fault.lock().unwrap();
     let request: Value = serde_json::from_str(&request).unwrap();
     let (is_logs, filter) = (request["method"] == "eth_getLogs", &request["params"][0]);
-    let silence = std::mem::replace(&mut *chain.last_request.lock().unwrap(), Instant::now()).elapsed();
+    let burst = chain.count_request();
     match fault {
         Some(Fault::ShortLogs)
             if is_logs && quantity(&filter["toBlock"]) - quantity(&filter["fromBlock"]) >= 5 =>
         {
             json!({"error": {"code": -32_602}})
         }
-        Some(Fault::Throttles) if is_logs && silence < Duration::from_millis(500) => {
+        Some(Fault::Throttles(max)) if burst > max => {
             return (StatusCode::TOO_MANY_REQUESTS, [("retry-after", "2")]).into_response();
         }
-        None | Some(Fault::ShortLogs | Fault::Throttles) => json!({"result": chain.result(&request)}),
+        None | Some(Fault::ShortLogs | Fault::Throttles(_)) => json!({"result": chain.result(&request)}),
         Some(Fault::WrongChain) => json!({"result": word(56_u8)}),
         Some(Fault::EchoesKey) => json!({"error": {"code": -32_001, "message": API_KEY}}),
         Some(Fault::Oversized) => return " ".repeat(5 << 20).into_response(),
@@ -97,6 +98,15 @@ async fn respond(State(chain): State<Arc<Chain>>, request: String) -> Response {
 }
 
 impl Chain {
+    fn count_request(&self) -> usize {
+        let mut burst = self.burst.lock().unwrap();
+        if burst.last().is_some_and(|last| last.elapsed() > Duration::from_millis(500)) {
+            burst.clear();
+        }
+        burst.push(Instant::now());
+        burst.len()
+    }
+
     fn result(&self, request: &Value) -> Value {
         let argument = &request["params"][0];
         match (request["method"].as_str().unwrap(), argument["data"].as_str()) {

@@ -68,10 +68,11 @@ fn delivery(message: &str) -> String {
     format!("tx wasm execute hyperlane {process} --from trader")
 }
 
-fn assert_problem(home: &Home, part: &str) {
+fn assert_problem(home: &Home, part: &str) -> String {
     let checked = text(&home.exits(10, &words("keeper check")).get_output().stdout);
     assert!(checked.lines().any(|line| line.contains("PROBLEM") && line.contains(part)), "{part}: {checked}");
     assert!(!checked.contains(API_KEY), "{checked}");
+    checked
 }
 
 fn await_gauge(keeper: &Service, name: &str, uusdm: u64) -> String {
@@ -97,7 +98,12 @@ fn a_theft_behind_a_withheld_return_pauses_the_route() {
     let node = Node::start(400 * USDM, vec![honest.clone(), withheld]);
     mistakes_are_found(home, &node);
 
-    node.set_fault(Some(Fault::Throttles));
+    // A new keeper's fifth request is for a block, and its sixth for logs.
+    for max in [4, 5] {
+        node.set_fault(Some(Fault::Throttles(max)));
+        await_gauge(&Service::start(home, &words("keeper run guard")), "unpaid", 600 * USDM);
+    }
+    node.set_fault(None);
     let keeper = Service::start(home, &words("keeper run guard"));
     await_gauge(&keeper, "unpaid", 600 * USDM);
     run(home, &delivery(&honest));
@@ -181,12 +187,13 @@ fn mistakes_are_found(home: &Home, node: &Node) {
         (Some(Fault::WrongChain), "serves domain 56, not 1"),
         (Some(Fault::EchoesKey), "JSON-RPC error -32001"),
         (Some(Fault::Oversized), "more than 4194304 bytes"),
-        (Some(Fault::ShortLogs), "must serve the logs of 100 blocks at once"),
-        // The grant is older than the contract.
-        (None, "in the Hyperlane contract"),
     ] {
         node.set_fault(fault);
         assert_problem(home, problem);
     }
+    node.set_fault(Some(Fault::ShortLogs));
+    // The grant is older than the contract.
+    let checked = assert_problem(home, "in the Hyperlane contract");
+    assert!(checked.contains("must serve the logs of 100 blocks at once"), "{checked}");
     run(home, "tx authz grant-pause keeper --from guardian");
 }
