@@ -7,8 +7,6 @@ ${CHAIN}:
   decimals: 6
   # It also becomes the owner of the proxy admin.
   owner: "${TIMELOCK}"
-  # Without a hook of its own, its burns would enter the tree only while the mailbox's hooks lead there.
-  hook: "${TREE}"
   interchainSecurityModule:
     type: staticAggregationIsm
     # All three must agree.

@@ -80,7 +80,10 @@ test("earlier burns lengthen the wait, and a robbed route needs consent", async 
   const route = await remoteRoute(marsChain(), network, 1);
   expect(returnTerms(route, 40_000_000n, 100_000_000n)).toMatchObject({
     arrives: "In 2 days or more",
-    warning: { text: expect.stringContaining("Up to 200 USDM of earlier deposits"), severe: false },
+    warning: {
+      text: expect.stringContaining("Up to 200 USDM of earlier deposits may be waiting"),
+      severe: false,
+    },
   });
   expect(returnTerms(route, 1n, 355_000_000n)).toEqual({
     arrives: "Uncertain",

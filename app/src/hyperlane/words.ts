@@ -74,7 +74,7 @@ export function returnTerms(
   if (risks.length > 0) return { arrives: t("Uncertain"), warning: { text: risks.join(" "), severe: true } };
   if (wait === 0) return { arrives: t("Once a relayer delivers it"), warning: undefined };
   const earlier =
-    ahead > 0n && t("Up to {amount} of earlier deposits are waiting.", { amount: formatUsdm(ahead) });
+    ahead > 0n && t("Up to {amount} of earlier deposits may be waiting.", { amount: formatUsdm(ahead) });
   const limit = t(
     "The daily limit allows {amount} now. The rest follows in installments, and cannot be cancelled.",
     {

@@ -28,7 +28,7 @@ export async function returnCommand(typed: string, recipient: string, options: O
       uncovered > 0n && `The escrow lacks ${usdm(uncovered)}, which may never be paid.`,
       deficit > 0n &&
         `The tokens on ${route.name} exceed the escrow by ${usdm(deficit)}, so the last returns may never be paid.`,
-      wait > 0 && ahead > 0n && `Up to ${usdm(ahead)} of earlier returns are waiting.`,
+      wait > 0 && ahead > 0n && `Up to ${usdm(ahead)} of earlier returns may be waiting.`,
       wait > 0 &&
         `The daily limit allows ${usdm(atOnce)} at once, and the rest over about ${Math.ceil(wait / 3600)} h.`,
     ].filter(Boolean);

@@ -1,12 +1,13 @@
 // Stands in for Hyperlane's validators and relayer on local chains.
 
-import { formatUnits, type Transaction } from "mars-sdk";
+import { formatUnits } from "mars-sdk";
 import { sentMessages } from "mars-sdk/hyperlane";
 import { type Hex, keccak256, pad } from "viem";
 import { treeAbi } from "../abi.ts";
 import { deliver, type End, type Transfer } from "../deliver.ts";
 import { reasonOf } from "../errors.ts";
 import { prefixed } from "../hex.ts";
+import { transactionsWith } from "../mars-search.ts";
 import { hexOf, ofMailbox } from "../solana/addresses.ts";
 import { messagesIn } from "../solana/end.ts";
 import type { LocalEvm } from "./local-evm.ts";
@@ -117,23 +118,10 @@ async function insertionsOnEvm({ client, core }: LocalEvm, after: bigint): Promi
     }));
 }
 
-async function insertionsOnMars(
-  { client: { rpc, network } }: LocalMars,
-  after: bigint,
-): Promise<Insertion[]> {
-  const query = `wasm-mailbox_dispatch._contract_address='${network.address("hyperlane")}' AND tx.height>${after}`;
-  const found: Transaction[] = [];
-  for (let page = 1, total = 1; found.length < total; page++) {
-    const result = await rpc.call<{ txs: Transaction[]; total_count: string }>("tx_search", {
-      query,
-      page: `${page}`,
-      order_by: "asc",
-    });
-    found.push(...result.txs);
-    total = Number(result.total_count);
-  }
+async function insertionsOnMars({ client }: LocalMars, after: bigint): Promise<Insertion[]> {
+  const found = await transactionsWith(client, "mailbox_dispatch", after);
   return found.flatMap(({ hash, height, tx_result }) =>
-    sentMessages(network, tx_result.events).map(({ id }) => ({
+    sentMessages(client.network, tx_result.events).map(({ id }) => ({
       id: prefixed(id),
       hash: prefixed(hash),
       height: BigInt(height),

@@ -96,7 +96,7 @@ const firstTerms = (mars: LocalMars, place: Place, { addresses, threshold }: Tes
 export const warpRouteId = ({ domain }: LocalMars) => `USDM/mars-${domain}`;
 
 function deployToken(mars: LocalMars, { name, registry, core, timelock }: LocalEvm): Promise<Address> {
-  return warp("deploy", mars, registry, "token.yaml", {
+  return warp("deploy", mars, registry, ["token.yaml", "token-hook.yaml"], {
     CHAIN: name,
     TREE: core.merkleTreeHook,
     TIMELOCK: timelock,
@@ -107,7 +107,7 @@ function deployToken(mars: LocalMars, { name, registry, core, timelock }: LocalE
 async function deployOnSolana(mars: LocalMars, solana: LocalSolana): Promise<RouteTerms> {
   const { name, domain, rpc, registry, core, roles, validators } = solana;
   const run = (command: WarpCommand, owner: SolanaAddress, router: SolanaAddress) =>
-    warp<SolanaAddress>(command, mars, registry, "solana-token.yaml", {
+    warp<SolanaAddress>(command, mars, registry, ["solana-token.yaml"], {
       CHAIN: name,
       MAILBOX: core.mailbox,
       METADATA_URI: `${rpc}/usdm.json`,
@@ -129,12 +129,12 @@ async function deployOnSolana(mars: LocalMars, solana: LocalSolana): Promise<Rou
 
 type WarpCommand = "deploy" | "apply";
 
-/** Runs Hyperlane's CLI on a token's template, and returns the token's address. */
+/** Runs Hyperlane's CLI on a token's templates, and returns the token's address. */
 async function warp<Token>(
   command: WarpCommand,
   mars: LocalMars,
   registry: Registry,
-  template: string,
+  templates: string[],
   chainValues: Record<string, string>,
 ): Promise<Token> {
   const { chain_id, apis } = mars.client.network.file;
@@ -157,7 +157,10 @@ async function warp<Token>(
     "chains/mars/metadata.yaml",
     JSON.parse(fillTemplate("mars.json", values)).chains.mars,
   );
-  await registry.write(`${files}-deploy.yaml`, parse(fillTemplate(template, values)));
+  await registry.write(
+    `${files}-deploy.yaml`,
+    parse(templates.map((each) => fillTemplate(each, values)).join("")),
+  );
   await registry.hyperlane("warp", command, "--warp-route-id", warpRouteId(mars));
   const { tokens } = await registry.read<{ tokens: [{ addressOrDenom: Token }] }>(`${files}-config.yaml`);
   return tokens[0].addressOrDenom;

@@ -17,6 +17,7 @@ export const views = [
     "function feeRecipient() view returns (address)",
     "function feeHook() view returns (address)",
     "function hook() view returns (address)",
+    "function destinationGas(uint32 domain) view returns (uint256)",
     "function domains() view returns (uint32[])",
     "function interchainSecurityModule() view returns (address)",
     "function owner() view returns (address)",
@@ -35,6 +36,7 @@ export const views = [
 export const events = [
   ...treeAbi,
   ...parseAbi([
+    "event ProcessId(bytes32 indexed id)",
     "event Upgraded(address indexed implementation)",
     "event Transfer(address indexed from, address indexed to, uint256 value)",
     "event OwnershipTransferred(address indexed previous, address indexed owner)",

@@ -33,6 +33,9 @@ export function isThrottled(error: unknown): boolean {
   return status === 429 || code === 429 || /rate.limit|too many requests/i.test(reasonOf(error));
 }
 
+/** Older versions of Nethermind say so only in the error's data. */
+const isRevert = (error: unknown): boolean => /revert/i.test(`${reasonOf(error)} ${Object(error).data}`);
+
 /** An EVM chain as of one block. Nodes soon forget that block's state, so read it before the history. */
 export class Chain implements EvmProvider {
   readonly head: bigint;
@@ -57,7 +60,7 @@ export class Chain implements EvmProvider {
       try {
         return await this.node.request(call);
       } catch (error) {
-        if (call.method === "eth_call" && /revert/i.test(reasonOf(error))) return "0x";
+        if (call.method === "eth_call" && isRevert(error)) return "0x";
         const seconds = BACKOFF[attempt];
         if (seconds === undefined || !isThrottled(error)) throw error;
         await sleep(seconds * 1000);

@@ -1,17 +1,12 @@
 // Checks of the history. They rest on one rule: if only the pinned code has ever run in a contract, from its
 // constructor on, then its answers and logs tell the whole truth about it.
 
-import { type EvmLog, returnState } from "mars-sdk/hyperlane";
-import type { RouteResponse } from "mars-sdk/schema/hyperlane";
 import { type Address, type Hex, keccak256, toHex, zeroAddress, zeroHash } from "viem";
 import { unreadable } from "./chain.ts";
 import type { Context } from "./context.ts";
 import { eventsOf, type History } from "./history.ts";
 import { isPinnedCode, PARTS, type Part } from "./registry.ts";
 import { demand } from "./report.ts";
-
-/** In uusdm. `sent` and `escrow` are the route's, and `supply` is the token's. */
-export type Totals = { sent: bigint; escrow: bigint; supply: bigint };
 
 export async function checkCode(
   { chain, token }: Context,
@@ -41,51 +36,6 @@ export async function checkCode(
     `The token began with another implementation, ${original}.`,
   );
   return true;
-}
-
-const transfersOf = ({ logs }: History, token: Address, zero: "from" | "to") =>
-  eventsOf(logs, token, "Transfer").filter(({ args }) => args[zero] === zeroAddress);
-
-export function checkSupply(
-  { token, report, usdm }: Context,
-  history: History,
-  { sent, escrow, supply }: Totals,
-): void {
-  const total = (zero: "from" | "to") =>
-    transfersOf(history, token, zero).reduce((sum, { args }) => sum + args.value, 0n);
-  const [minted, burned] = [total("from"), total("to")];
-  const claims = burned > 0n ? ` Its burns of ${usdm(burned)} are valid claims on the escrow.` : "";
-  demand(
-    minted <= sent,
-    `The token has minted ${usdm(minted)}, but Mars has sent it ${usdm(sent)}.${claims}`,
-  );
-  demand(supply <= escrow, `The supply of ${usdm(supply)} exceeds the escrow of ${usdm(escrow)}.`);
-  if (minted - burned !== supply)
-    throw unreadable(
-      `The node's logs add up to ${usdm(minted - burned)}, but the supply is ${usdm(supply)}.`,
-    );
-  if (escrow > supply) {
-    report.ask(
-      `The escrow exceeds the supply by ${usdm(escrow - supply)}. Transfers under way can hide a theft: do they all arrive?`,
-    );
-  }
-}
-
-/** Whether these terms would let the first USDM leave. */
-export const opensRoute = ({ proposed, terms }: Context, current: RouteResponse | undefined): boolean =>
-  proposed &&
-  BigInt(terms.out) > 0n &&
-  (current === undefined || (current.terms.out === "0" && current.returned === "0"));
-
-export async function checkTrial({ chain, token, client, mars }: Context, history: History): Promise<void> {
-  for (const hash of new Set(transfersOf(history, token, "to").map((log) => log.transactionHash))) {
-    const receipt = await chain.ask<{ logs: EvmLog[] } | null>("eth_getTransactionReceipt", hash);
-    if (receipt === null) throw unreadable(`The node lacks the receipt of ${hash}.`);
-    for (const message of await client.returnsIn(receipt.logs)) {
-      if ((await returnState(mars, mars.network, message)).status === "delivered") return;
-    }
-  }
-  demand(false, "No return has arrived from this token. Keep `out` at 0 until one of 0 USDM has.");
 }
 
 const roleId = (name: string) => keccak256(toHex(`${name}_ROLE`));

@@ -24,10 +24,14 @@ export class Report {
   readonly questions: string[] = [];
 
   /** Records whether a claim holds. Returns what `test` found, or undefined if it threw. */
-  async check<T>(name: string, claim: string, test: () => T | Promise<T>): Promise<T | undefined> {
+  async check<T>(
+    name: string,
+    claim: string | ((found: T) => string),
+    test: () => T | Promise<T>,
+  ): Promise<T | undefined> {
     try {
       const found = await test();
-      this.results.push({ name, status: "ok", text: claim });
+      this.results.push({ name, status: "ok", text: typeof claim === "string" ? claim : claim(found) });
       return found;
     } catch (error) {
       this.results.push({ name, status: isMismatch(error) ? "failed" : "unknown", text: reasonOf(error) });

@@ -10,6 +10,11 @@ import { demand, demandEqual } from "./report.ts";
 
 const DAY = 86_400n;
 export const TIMELOCK_DELAY = 7n * DAY;
+/** Replacing stolen signers takes as long as the delay. */
+const MAX_DELAY = 30n * DAY;
+/** As in token.yaml. A hook may charge each return for this gas. */
+const RETURN_GAS = 400_000n;
+const MAX_RETURN_GAS = 10n * RETURN_GAS;
 const MIN_SIGNATURES = 3;
 
 export type Modules = { multisig: Address; limit: Address; pause: Address };
@@ -60,6 +65,10 @@ export async function checkPairing({
     report.ask(
       "The token has no hook of its own. Do you accept that its returns depend on the mailbox's default hook?",
     );
+  const gas = await chain.read(token, "destinationGas", homeDomain);
+  demand(gas <= MAX_RETURN_GAS, `The token's destinationGas is ${gas}, more than ${MAX_RETURN_GAS}.`);
+  if (gas !== RETURN_GAS)
+    report.ask(`The token's destinationGas is ${gas} instead of ${RETURN_GAS}. Do you know why?`);
   // Nothing is sent, so any accounts will do.
   const request = { from: token, recipient: localAddress(mars.network, wordOf(token)), amount: 0n };
   await client.prepareReturn(mars, request, { allowZero: true });
@@ -111,7 +120,7 @@ export async function checkSigners({ chain, report }: Context, { multisig }: Mod
 }
 
 export async function checkLimit(
-  { chain, token, terms, published, report, usdm }: Context,
+  { chain, token, terms, current, published, report, usdm }: Context,
   { limit }: Modules,
 ): Promise<void> {
   demandEqual("The limit's token", await chain.read(limit, "recipient"), token);
@@ -123,7 +132,9 @@ export async function checkLimit(
   const most = withMargin(BigInt(terms.home) / 2n);
   const mints = `The token can mint ${usdm(daily)} a day`;
   demand(daily >= out, `${mints}, less than the route's \`out\` of ${usdm(out)}.`);
-  demand(daily <= most, `${mints}, but a route with this \`home\` needs at most ${usdm(most)}.`);
+  // The DAO must be able to tighten a route without waiting for the token's owner.
+  const inUse = current !== undefined && (current.sent !== "0" || current.terms.out !== "0");
+  demand(inUse || daily <= most, `${mints}, but a route with this \`home\` needs at most ${usdm(most)}.`);
   if (daily > withMargin(out)) report.ask(`${mints}, while \`out\` is ${usdm(out)}. Is that the plan?`);
 }
 
@@ -139,17 +150,17 @@ export async function checkGuardian({ chain, token, report }: Context, { pause }
     report.ask("Minting is paused, so transfers from Mars would wait. Do you know why?");
 }
 
-/** Returns the timelock. */
 export async function checkOwners(
   { chain, token }: Context,
   admin: Address,
   modules: Modules | undefined,
-): Promise<Address> {
+): Promise<{ timelock: Address; days: number }> {
   const timelock = await chain.read(token, "owner");
   const delay = await chain.tryRead(timelock, "getMinDelay");
   demand(delay !== undefined, `The token's owner, ${timelock}, is not a timelock.`);
   demand(delay >= TIMELOCK_DELAY, `The timelock's delay is ${delay} s, less than ${TIMELOCK_DELAY} s.`);
+  demand(delay <= MAX_DELAY, `The timelock's delay is ${delay} s, more than ${MAX_DELAY} s.`);
   demandEqual("The proxy admin's owner", await chain.read(admin, "owner"), timelock);
   if (modules) demandEqual("The mint limit's owner", await chain.read(modules.limit, "owner"), timelock);
-  return timelock;
+  return { timelock, days: Number((10n * delay) / DAY) / 10 };
 }

@@ -2,13 +2,15 @@
 
 import type { Mars } from "mars-sdk";
 import { remoteRoute } from "mars-sdk/hyperlane";
-import type { CosmosMsgOfEmpty } from "mars-sdk/schema/governance";
+import type { CosmosMsgOfEmpty, Status } from "mars-sdk/schema/governance";
 import type { RouteResponse, RouteTerms } from "mars-sdk/schema/hyperlane";
 import { Failure } from "../errors.ts";
 import { demand, type Report } from "./report.ts";
 
 export type Subject = {
   terms: RouteTerms;
+  /** Where the terms come from, in words. */
+  source: string;
   /** Whether the terms have yet to take effect. */
   proposed: boolean;
   /** Whether the DAO lists the contract, once they have. */
@@ -51,7 +53,7 @@ export async function readRoute(mars: Mars, name: string | undefined, domain: nu
       "input",
       `The node's chain has ID ${domain}, but ${terms.name} has domain ${terms.domain}.`,
     );
-  return { terms, proposed: false, registered: await isRegistered(mars) };
+  return { terms, source: "the route in force", proposed: false, registered: await isRegistered(mars) };
 }
 
 /** The contract that a message addresses, and the JSON that it executes there. */
@@ -119,5 +121,40 @@ export async function readProposal(
       `${JSON.stringify(value)} is not a valid \`${field}\` for an EVM route.`,
     );
   }
-  return { terms, proposed, registered };
+  const { routes } = await mars.query(network.query("hyperlane", { routes: {} }));
+  const outdated = whyOutdated(
+    status,
+    terms,
+    routes.find((route) => route.terms.domain === domain),
+  );
+  if (outdated)
+    report.ask(
+      `Proposal ${proposal} ${outdated}. Did you mean to verify a newer one, or the route in force?`,
+    );
+  return { terms, source: `proposal ${proposal} (${status})`, proposed, registered };
+}
+
+export function whyOutdated(
+  status: Status,
+  terms: RouteTerms,
+  route: Pick<RouteResponse, "terms" | "sent"> | undefined,
+): string | undefined {
+  const never = "can no longer take effect, because";
+  if (["vetoed", "cancelled", "defeated", "expired"].includes(status))
+    return `${never} its status is ${status}`;
+  if (route === undefined) return undefined;
+  const changed = (Object.keys(route.terms) as (keyof RouteTerms)[]).filter(
+    (field) => String(terms[field]).toLowerCase() !== String(route.terms[field]).toLowerCase(),
+  );
+  if (status === "executed")
+    return changed.length > 0
+      ? `was executed, but the terms in force differ in ${changed.join(", ")}`
+      : undefined;
+  // The contract's rules for replacing terms.
+  const raises = changed.some((field) => ["tree", "validators", "threshold"].includes(field));
+  const least = route.terms.revision + Number(raises);
+  if (terms.revision < least) return `${never} its revision is ${terms.revision}, less than ${least}`;
+  return route.sent !== "0" && changed.includes("router")
+    ? `${never} the route has used another token`
+    : undefined;
 }

@@ -3,17 +3,18 @@
 
 import { type Mars, showAmount } from "mars-sdk";
 import { type EvmProvider, EvmToken, remoteRoutes } from "mars-sdk/hyperlane";
-import type { RouteResponse } from "mars-sdk/schema/hyperlane";
 import { type Address, zeroAddress } from "viem";
 import { addressOf } from "../hex.ts";
 import { Chain } from "./chain.ts";
 import type { Context } from "./context.ts";
+import { checkControl } from "./contract.ts";
 import { readHistory } from "./history.ts";
-import { checkCode, checkSupply, checkTimelock, checkTrial, opensRoute } from "./past.ts";
+import { checkCode, checkTimelock } from "./past.ts";
 import { type Part, readPublished } from "./registry.ts";
 import { demand, demandEqual, Report } from "./report.ts";
 import * as settings from "./settings.ts";
 import { readProposal, readRoute, routeInForce } from "./subject.ts";
+import { checkSupply } from "./supply.ts";
 
 export type VerifyOptions = {
   /** A proposal's ID, or the name of a route in force. The default is the route to the node's chain. */
@@ -26,17 +27,20 @@ export type VerifyOptions = {
 
 export async function verify(mars: Mars, node: EvmProvider, options: VerifyOptions): Promise<Report> {
   const report = new Report();
-  const source = typeof options.subject === "number" ? `proposal ${options.subject}` : "the route in force";
-  const opened = await report.check(
+  const context = await report.check<Context>(
     "terms",
-    `They are those of ${source} on ${mars.network.file.chain_id}.`,
+    ({ source }) => `They are those of ${source} on ${mars.network.file.chain_id}.`,
     () => open(mars, node, options, report),
   );
-  if (opened === undefined) return report;
-  const { context, current } = opened;
-  const { chain, token, terms, usdm } = context;
+  if (context === undefined) return report;
+  const { chain, token, terms, proposed, current, usdm } = context;
+  await report.check(
+    "control",
+    "The contract on Mars began as the DAO's, still is, and has run only our code.",
+    () => checkControl(mars, report),
+  );
   const proxy = await report.check("proxy", `The token on ${terms.name} is ${token}.`, () =>
-    readProxy(context, current),
+    readProxy(context),
   );
   if (proxy === undefined) return report;
   const parts = await checkSettings(context, proxy);
@@ -46,27 +50,32 @@ export async function verify(mars: Mars, node: EvmProvider, options: VerifyOptio
     `It reaches from each contract's creation to block ${chain.head}.`,
     () => readHistory(chain, [...parts.values()], proxy.witness, options.onProgress),
   );
-  const genuine =
-    history &&
-    (await report.check(
-      "code",
-      `Only the pinned code has ever run in: ${[...parts.keys()].join(", ")}.`,
-      () => checkCode(context, history, parts),
-    ));
-  if (!genuine) return report;
-  await report.check(
+  if (history === undefined) return report;
+  const genuine = await report.check(
+    "code",
+    `Only the pinned code has ever run in: ${[...parts.keys()].join(", ")}.`,
+    () => checkCode(context, history, parts),
+  );
+  const returns = await report.check(
     "supply",
-    "The token has minted no more than Mars has sent, and the escrow covers it.",
+    "By the token's logs, a real transfer or a refill covers every mint and payment.",
     () => checkSupply(context, history, proxy.totals),
   );
   const timelock = parts.get("timelock");
-  if (timelock) {
+  if (genuine && timelock) {
     await report.check("timelock", "It has no outside admin, and nothing is scheduled.", () =>
       checkTimelock(context, history, timelock),
     );
   }
-  if (opensRoute(context, current))
-    await report.check("trial", "A return has arrived on Mars.", () => checkTrial(context, history));
+  const opens = proposed && BigInt(terms.out) > 0n && BigInt(current?.terms.out ?? 0) === 0n;
+  if (returns && opens) {
+    await report.check("trial", "A return has arrived on Mars.", () =>
+      demand(
+        returns.arrived,
+        "No return has arrived from this token. Keep `out` at 0 until one of 0 USDM has.",
+      ),
+    );
+  }
 
   const limits = (["cap", "home", "out", "fee"] as const).map((name) => `${name} ${usdm(terms[name])}`);
   report.ask(`Do you accept ${limits.join(", ")}, and ${terms.fee_recipient} as the fee's recipient?`);
@@ -103,14 +112,10 @@ async function open(mars: Mars, node: EvmProvider, options: VerifyOptions, repor
   });
   const usdm = (amount: bigint | string) =>
     showAmount({ asset: network.asset("USDM"), amount: BigInt(amount) });
-  const context: Context = { ...subject, mars, homeDomain, chain, token, client, published, report, usdm };
-  return { context, current };
+  return { ...subject, mars, current, homeDomain, chain, token, client, published, report, usdm };
 }
 
-async function readProxy(
-  { chain, token, mars, terms, published }: Context,
-  before: RouteResponse | undefined,
-) {
+async function readProxy({ chain, token, mars, terms, current, published }: Context) {
   const [admin, implementation] = [
     await chain.proxySlot(token, "admin"),
     await chain.proxySlot(token, "implementation"),
@@ -119,11 +124,9 @@ async function readProxy(
     admin !== zeroAddress && implementation !== zeroAddress,
     `The router, ${token}, is not a token's proxy.`,
   );
-  // With `returned` from before the head and `sent` from after it, honest traffic cannot look like a theft.
-  const sent = BigInt((await routeInForce(mars, terms))?.sent ?? 0);
   const totals = {
-    sent,
-    escrow: sent - BigInt(before?.returned ?? 0),
+    sent: BigInt((await routeInForce(mars, terms))?.sent ?? 0),
+    returned: BigInt(current?.returned ?? 0),
     supply: await chain.read(token, "totalSupply"),
   };
   const tree = published.merkleTreeHook;
@@ -173,10 +176,10 @@ async function checkSettings(
       settings.checkGuardian(context, modules),
     );
   }
-  const timelock = await report.check(
+  const owner = await report.check<{ timelock: Address; days: number }>(
     "owners",
-    "Every change must wait seven days or more in one timelock.",
+    ({ days }) => `Every change must wait ${days} days in one timelock.`,
     () => settings.checkOwners(context, admin, modules),
   );
-  return timelock ? parts.set("timelock", timelock) : parts;
+  return owner ? parts.set("timelock", owner.timelock) : parts;
 }

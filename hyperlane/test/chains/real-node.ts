@@ -8,6 +8,7 @@ import { addHyperlane } from "../../src/dev/local-mars.ts";
 import { Processes } from "../../src/dev/processes.ts";
 import { prefixed } from "../../src/hex.ts";
 import { findTransaction } from "../../src/mars-end.ts";
+import { verify } from "../../src/verify/verify.ts";
 import { Agent } from "./agent.ts";
 import { followTree, relay, startValidator } from "./agent-requests.ts";
 import { cheatAround, ON_EVM, ON_MARS } from "./forgery.ts";
@@ -45,6 +46,9 @@ export function realNode(home: string, evm: LocalEvm): void {
     );
     assert.equal(await world.balance(), balance + 40n * USDM);
     assert.equal(await route.abroad.token.balance(HOLDER.address), 60n * USDM);
+    const report = await verify(mars.client, evm.client, { registry: evm.registry.folder });
+    assert.equal(report.verdict, "ok", JSON.stringify(report.results));
+    assert.doesNotMatch(report.questions.join(), /could hide/);
 
     await test.test("it serves the requests of Hyperlane's agents, with our settings", async () => {
       const grpc = new URL(mars.client.rpc.address);

@@ -122,8 +122,11 @@ export function thefts(world: World): void {
       (await world.supply(ethereum)) < (await world.state("ethereum")).escrow,
       "the supply alone shows the theft",
     );
+    const verify = () => tool(world, `verify --registry ${ethereum.evm.registry.folder}`);
+    await assert.rejects(verify, /FAILED +supply +Mars has paid 20\d{4}\S* USDM without a burn/);
 
     await recover(forged, stolen);
+    assert.match(await verify(), /Refills cover that/);
     const balance = await world.balance();
     assert.equal((await world.deliver(honest)).unpaid, 100_000n * USDM);
     await world.skip(DAY);

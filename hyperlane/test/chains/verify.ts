@@ -1,12 +1,14 @@
 import assert from "node:assert/strict";
-import { before, describe, it } from "node:test";
-import type { Mars, Query } from "mars-sdk";
+import { after, before, describe, it } from "node:test";
+import { type Mars, NodeError, type Query } from "mars-sdk";
 import type { EvmProvider } from "mars-sdk/hyperlane";
 import type { RouteResponse, RouteTerms } from "mars-sdk/schema/hyperlane";
 import { type Address, concat, keccak256, pad, type RpcLog, toHex, zeroHash } from "viem";
+import type { Transfer } from "../../src/deliver.ts";
 import { ROLES } from "../../src/dev/local-evm.ts";
 import { bare, wordOf } from "../../src/hex.ts";
 import type { Report } from "../../src/verify/report.ts";
+import { routeInForce } from "../../src/verify/subject.ts";
 import { verify } from "../../src/verify/verify.ts";
 import { creationCode } from "../../tools/bundle.ts";
 import { Anvil, DEPLOYER, encode } from "./anvil.ts";
@@ -23,7 +25,7 @@ const passes = async (report: Promise<Report>) => assert.equal(problemsOf(await 
 const finds = async (report: Promise<Report>, reason: RegExp) =>
   assert.match(problemsOf(await report), reason);
 
-type Circumstances = { node?: EvmProvider; more?: object[]; inForce?: Partial<RouteResponse> };
+type Circumstances = { node?: EvmProvider; more?: object[]; inForce?: Partial<RouteResponse>; rpc?: object };
 
 export function verification(world: World): void {
   const { mars } = world;
@@ -45,7 +47,10 @@ export function verification(world: World): void {
   });
 
   /** Verifies a first proposal for the other token. It is imitated, so that it needs no deposit or vote. */
-  function propose(changes: Partial<RouteTerms> = {}, { node, more = [], inForce }: Circumstances = {}) {
+  function propose(
+    changes: Partial<RouteTerms> = {},
+    { node, more = [], inForce, rpc = mars.client.rpc }: Circumstances = {},
+  ) {
     const set_route = { ...terms, router: wordOf(other.token), out: "0", ...changes };
     const messages = [execute(network.address("hyperlane"), { set_route }), ...more];
     const query = async (question: Query<unknown>) => {
@@ -56,7 +61,7 @@ export function verification(world: World): void {
         ? { routes: Object(answer).routes.map((each: object) => ({ ...each, ...inForce })) }
         : answer;
     };
-    return verify({ network, query } as Mars, node ?? evm.client, { subject: 9, registry });
+    return verify({ network, query, rpc } as Mars, node ?? evm.client, { subject: 9, registry });
   }
   const deviate = async (deviation: Deviation) =>
     propose({ router: wordOf((await deployOtherToken(anvil, mars, deviation)).token) });
@@ -94,7 +99,45 @@ export function verification(world: World): void {
     const [, questions = ""] = output.split("A person must still judge:");
     for (const address of [...mars.validators.addresses, ROLES.guardian.address, ROLES.owner.address])
       assert(questions.includes(address), `it does not ask about ${address}`);
-    assert.match(questions, /escrow exceeds the supply by 5 USDM.*Every check passed/s);
+    assert.match(output, /proposal 1 \(executed\).*ok +control.*must wait 7 days.*Every check passed/s);
+    assert.doesNotMatch(questions, /could hide|destinationGas|no hook|Did you mean/);
+  });
+
+  it("only asks about the mint limit when a route in use is tightened", async () => {
+    const report = propose({ ...terms, out: "0", home: `${50_000n * USDM}` });
+    await passes(report);
+    assert.match((await report).questions.join(), /while `out` is 0 USDM/);
+  });
+
+  describe("with a transfer under way", () => {
+    let waiting: Transfer;
+    before(async () => {
+      waiting = await world.send(route, 5n * USDM);
+    });
+    anvil.revertEachTest();
+    after(async () => {
+      await world.deliver(waiting);
+      await world.deliver(await world.burn(route, 5n * USDM));
+    });
+
+    it("fails a forged mint of its size, or says that the Mars node cannot tell", async () => {
+      await passes(propose(terms));
+      await anvil.mint(mars, route.token, DEPLOYER, 5n * USDM);
+      await finds(propose(terms), /^failed supply: .* minted 5 USDM without a transfer/);
+      const rpc = { call: () => Promise.reject(new NodeError("transaction indexing is disabled")) };
+      assert.match(
+        (await propose(terms, { rpc })).questions.join(),
+        /index lacks .* could hide a forged mint/,
+      );
+    });
+
+    it("fails a forged payment of its size, also behind an unpaid burn", async () => {
+      const returned = BigInt((await routeInForce(mars.client, terms))?.returned ?? 0) + 5n * USDM;
+      const robbed = () => propose(terms, { inForce: { returned: `${returned}` } });
+      await finds(robbed(), /^failed supply: Mars has paid 5 USDM without a burn/);
+      await world.burn(route, 5n * USDM);
+      await finds(robbed(), /^failed supply: Mars has paid 5 USDM without a burn/);
+    });
   });
 
   describe("on a chain that each test changes", () => {
@@ -180,6 +223,12 @@ export function verification(world: World): void {
       await passes(propose());
     });
 
+    it("checks the supply despite another build of the timelock", async () => {
+      const { token } = await deployOtherToken(anvil, mars, { tampered: "timelock" });
+      await anvil.mint(mars, token, DEPLOYER, USDM);
+      await finds(propose({ router: wordOf(token) }), /^failed code: .*\nfailed supply: .* minted 1 USDM/);
+    });
+
     for (const tampered of [
       "implementation",
       "proxy admin",
@@ -199,6 +248,7 @@ export function verification(world: World): void {
       ["a scale", { scale: 1000 }, /^failed token: .*scaleNumerator\(\) is 1000/],
       ["a limit per second", { period: 1 }, /^failed mint limit: .* is 1 instead of 86400/],
       ["a short delay", { delay: 7 * DAY - 1 }, /^failed owners: .* 604799 s/],
+      ["an endless delay", { delay: 30 * DAY + 1 }, /^failed owners: .* 2592001 s, more than/],
       ["an admin of the timelock", { timelockAdmin: DEPLOYER }, /^failed timelock: .* without a delay/],
       ["one signer thrice", { signers: [DEPLOYER, DEPLOYER, DEPLOYER] }, /^failed signers: .* twice/],
       ["an optional multisig", { agreeing: 2 }, /^failed modules: .* 2 of 3/],
@@ -215,6 +265,12 @@ export function verification(world: World): void {
         /^failed pairing: .* sends returns/,
       ],
       ["token", "setHook(address)", [evm.timelock], /^failed pairing: The token's hook/],
+      [
+        "token",
+        "setDestinationGas(uint32,uint256)",
+        [mars.domain, 4_000_001],
+        /^failed pairing: .*destinationGas/,
+      ],
       ["token", "setFeeRecipient(address)", [DEPLOYER], /^failed token: .*feeRecipient/],
       ["token", "setInterchainSecurityModule(address)", [evm.timelock], /^failed modules: .* factory/],
       ["token", "transferOwnership(address)", [DEPLOYER], /^failed owners: .* not a timelock/],

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
+import { parse } from "yaml";
 import { fillTemplate } from "../../src/dev/checkout.ts";
 import { claimHome } from "../../src/dev/home.ts";
 import { CHAINS, startEvm } from "../../src/dev/local-evm.ts";
@@ -71,4 +72,11 @@ it("the agents' settings are JSON once the documented variables are filled in", 
     { originDomain: 2, senderAddress: "0x02", destinationDomain: 1, recipientAddress: "0x01" },
     { originDomain: 1, senderAddress: "0x01", destinationDomain: 2, recipientAddress: "0x02" },
   ]);
+});
+
+it("token.yaml needs only the variables of 0.19.0, and token-hook.yaml adds the hook", () => {
+  const names = ["CHAIN", "TIMELOCK", "GUARDIAN", "SIGNERS", "MINT_LIMIT", "MARS_DOMAIN", "MARS_CONTRACT"];
+  const token = fillTemplate("token.yaml", Object.fromEntries(names.map((name) => [name, name])));
+  assert.equal(parse(token).CHAIN.hook, undefined);
+  assert.equal(parse(token + fillTemplate("token-hook.yaml", { TREE: "0x01" })).CHAIN.hook, "0x01");
 });

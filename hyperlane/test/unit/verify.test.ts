@@ -1,13 +1,19 @@
 import assert from "node:assert/strict";
-import { cp, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
+import { isAtLeast } from "mars-sdk";
 import { HyperlaneError } from "mars-sdk/hyperlane";
-import { toHex } from "viem";
+import type { RouteTerms } from "mars-sdk/schema/hyperlane";
+import { toHex, zeroAddress } from "viem";
+import { inCheckout } from "../../src/dev/checkout.ts";
+import { connectEvm } from "../../src/evm.ts";
 import { Chain } from "../../src/verify/chain.ts";
+import { EARLIER_RELEASES } from "../../src/verify/contract.ts";
 import { PINNED, readPublished } from "../../src/verify/registry.ts";
 import { Report } from "../../src/verify/report.ts";
-import { temporaryFolder } from "./fixtures.ts";
+import { whyOutdated } from "../../src/verify/subject.ts";
+import { serve, temporaryFolder } from "./fixtures.ts";
 
 it("verify refuses a node that lags", async () => {
   const behind = (seconds: number) =>
@@ -40,4 +46,39 @@ it("a voter's registry has the pinned validators, unless it lists its own", asyn
   assert.deepEqual(read().validators, [address]);
   await writeFile(file, "threshold: 1\nvalidators: [0x12]");
   assert.throws(read, /no valid validators/);
+});
+
+it("verify recognizes a revert that only the error's data names", async (test) => {
+  const error = { code: -32015, message: "VM execution error", data: "revert" };
+  const result = { number: "0x7", timestamp: toHex(Math.round(Date.now() / 1000)) };
+  const answers = [{ result }, { error }, { error: { ...error, data: "missing trie node" } }];
+  const { url } = await serve(test, (_, response) => response.end(JSON.stringify(answers.shift())));
+  const chain = await Chain.atHead(connectEvm(url));
+  assert.equal(await chain.tryRead(zeroAddress, "paused"), undefined);
+  await assert.rejects(chain.tryRead(zeroAddress, "paused"), /VM execution error/);
+});
+
+it("verify knows the contract of every earlier release", async () => {
+  const { version } = JSON.parse(await readFile(inCheckout("hyperlane/package.json"), "utf8"));
+  const releases = (await readFile(inCheckout("CHANGELOG.md"), "utf8")).match(/(?<=^## )[\d.]+/gm) ?? [];
+  assert.deepEqual(
+    new Set(Object.keys(EARLIER_RELEASES)),
+    new Set(releases.filter((each) => each !== version && isAtLeast(each, "0.19.0"))),
+  );
+});
+
+it("verify says why a proposal is outdated", () => {
+  const terms = { revision: 2, router: "ab", threshold: 3, out: "5" } as RouteTerms;
+  for (const [status, changes, reason] of [
+    ["active", { out: "0" }, /^$/],
+    ["active", { threshold: 4, revision: 3 }, /^$/],
+    ["executed", { router: "AB" }, /^$/],
+    ["executed", { out: "0" }, /in force differ in out$/],
+    ["vetoed", {}, /no longer .* vetoed/],
+    ["ready", { revision: 1 }, /revision is 1, less than 2/],
+    ["ready", { threshold: 4 }, /revision is 2, less than 3/],
+    ["ready", { router: "cd" }, /another token/],
+  ] as const) {
+    assert.match(whyOutdated(status, { ...terms, ...changes }, { terms, sent: "1" }) ?? "", reason);
+  }
 });

@@ -1,0 +1,71 @@
+// Checks the contract on Mars, which the proposer may have deployed. An owner can leave routes and forged payments
+// behind, so the DAO must have been the first. An admin can only migrate, which the chain records.
+
+import { existsSync, readFileSync } from "node:fs";
+import { QueryClientImpl } from "cosmjs-types/cosmwasm/wasm/v1/query";
+import type { Mars } from "mars-sdk";
+import { inCheckout } from "../dev/checkout.ts";
+import { demand, type Report } from "./report.ts";
+
+/** The checksums of mars_hyperlane.wasm before this release. */
+export const EARLIER_RELEASES = {
+  "0.19.0": "e0e424798339201d8d58ab6d8230323ad093e2cb9012090e90239141ef7c5f6b",
+};
+
+/** This release counts both as published and as built in this checkout. */
+const ourChecksums = () => [
+  ...Object.values(EARLIER_RELEASES),
+  ...["docs/reference/checksums.txt", "artifacts/checksums.txt"]
+    .map(inCheckout)
+    .filter(existsSync)
+    .flatMap((file) => /^(\w+) +mars_hyperlane\.wasm/m.exec(readFileSync(file, "utf8"))?.[1] ?? []),
+];
+
+const wasmModule = (mars: Mars) =>
+  new QueryClientImpl({
+    request(service, method, request) {
+      const [path, data] = [`/${service}/${method}`, Buffer.from(request).toString("hex")];
+      return mars.query({ key: path + data, path, data, read: (bytes) => bytes, shownAs: { message: path } });
+    },
+  });
+
+export async function checkControl(mars: Mars, report: Report): Promise<void> {
+  const { network } = mars;
+  const [address, dao, wasm] = [
+    network.address("hyperlane"),
+    network.address("governance"),
+    wasmModule(mars),
+  ];
+  const demandDao = (role: string, holder: unknown) =>
+    demand(holder === dao, `The contract's ${role} ${holder || "nobody"} instead of the DAO, ${dao}.`);
+  // This comes first, or an admin could migrate and resign after the history has been read.
+  demandDao("admin is", (await wasm.ContractInfo({ address })).contractInfo.admin);
+
+  const { entries, pagination } = await wasm.ContractHistory({ address });
+  demand(!pagination?.nextKey.length, `The contract has been migrated ${entries.length} times or more.`);
+  for (const codeId of new Set(entries.map((entry) => entry.codeId))) {
+    const checksum = Buffer.from((await wasm.Code({ codeId })).codeInfo?.dataHash ?? []).toString("hex");
+    demand(
+      ourChecksums().includes(checksum),
+      `The contract has run code ${codeId}, whose checksum ${checksum} is not from this release or an earlier one.`,
+    );
+  }
+
+  const { owner, pending_owner } = await mars.query(network.query("hyperlane", { ownership: {} }));
+  demandDao("owner is", owner);
+  demand(!pending_owner, `The contract's ownership is on offer to ${pending_owner}.`);
+  demandDao("first owner was", JSON.parse(new TextDecoder().decode(entries[0]?.msg)).owner);
+
+  const { guardian } = await mars.query(network.query("hyperlane", { config: {} }));
+  const { guardian: expected } = await mars.query(network.query("governance", { config: {} }));
+  if (!guardian || guardian.sunset <= Date.now() / 1000)
+    return report.ask("The contract has no guardian in office, so a pause takes a vote. Do you accept that?");
+  demand(
+    guardian.address === expected?.address,
+    `The contract's guardian, ${guardian.address}, is not the DAO's.`,
+  );
+  if (guardian.sunset !== expected.sunset)
+    report.ask(
+      `The guardian's sunset is ${guardian.sunset} in the contract, but ${expected.sunset} in the DAO. Is that the plan?`,
+    );
+}
