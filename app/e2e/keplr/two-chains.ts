@@ -116,7 +116,8 @@ async function openInvoice(id: string, validFor: string): Promise<number> {
     `invoice 4.5USDM --merchant 1 --id ${id} --till till --expires ${validFor} --quiet`,
   );
   await page.goto(`${stage.url}/pay?${id}${link.slice(link.indexOf("#"))}`);
-  await pick(page, "You pay", "USDC on Orbit Local");
+  // For an account without fee coins, the app chooses that asset itself, which would close an open picker.
+  if ((await usdm()) > 0n) await pick(page, "You pay", "USDC on Orbit Local");
   await press(page, "Continue with Keplr");
   return parseLink(link)?.invoice.expiry ?? 0;
 }

@@ -61,7 +61,7 @@ function Request({ address, amount, again }: { address: string; amount: bigint; 
     return (
       <>
         <p className="arrived" role="status">
-          <strong>{t("Paid")}</strong> {t("You received {amount}.", { amount: inUsdm(wanted.amount) })}
+          <strong>{t("Received")}</strong> {t("You received {amount}.", { amount: inUsdm(wanted.amount) })}
         </p>
         <button type="button" className="button quiet" onClick={again}>
           {t("New request")}
