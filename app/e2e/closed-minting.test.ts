@@ -120,9 +120,15 @@ test("Portfolio lists an invoice that the gateway paid without change", async ()
   expect(await held()).toBe(before);
   await page.goto(`${stage.url}/portfolio`);
   await sees(page, "You paid 4.5 USDM for invoice cake");
-  // To another device, it looks like a stranger's order in the account's name.
+  // Another device cannot tell who placed the order.
   const elsewhere = (await visit("/portfolio")).page;
+  const row = elsewhere
+    .getByRole("link", { name: /^An order through the gateway paid 4.5 USDM to shop 1$/ })
+    .first();
+  await row.waitFor();
   expect(await elsewhere.locator(".feed").innerText()).not.toContain("cake");
+  await row.click();
+  await sees(elsewhere, "paid 4.5 USDM for invoice cake");
 });
 
 test("Portfolio shows USDC from the other chain until it arrives", async () => {

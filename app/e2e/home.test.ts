@@ -175,10 +175,19 @@ test("a name belongs to one memo, a filled-in memo to one address, and a typed m
   await press(page, /^My exchange/);
   await sees(page, "had a different memo (MINE)");
   expect(await memo.inputValue()).toBe("TYPED");
+  await page.reload();
+  await page.locator("#recipient").fill(await stage().chain.addressOf("trader"));
+  expect(await memo.inputValue()).toBe("TYPED");
+  await page.goto(`${stage().url}/send?memo=LINK`);
+  await press(page, /^My exchange/);
+  expect(await memo.inputValue()).toBe("MINE");
 
+  await give(exchange, "3USDM");
+  await marsd(`tx token send ${await stage().chain.addressOf("minter")} 3USDM --from guardian --yes`);
   await page.goto(stage().url);
   await sees(page, "To My exchange");
   expect(await page.getByText("To My exchange").count()).toBe(1);
+  await sees(page, `From …${exchange.slice(-5)}`);
 });
 
 test("a request that appears during an outage reports what arrived meanwhile", async () => {
@@ -210,5 +219,15 @@ test("a buyer sees what they spent and a shop's owner their income, despite tran
   for (let sent = 0; sent < 5; sent++)
     await marsd(`tx wasm execute usdm ${JSON.stringify({ transfer })} --from minter --yes`);
   const owner = await stage().open("/", { wallet: { account: "staker" }, width: 360 });
-  await sees(owner, /Bakery.*\+4\.50 USDM/);
+  await sees(owner, /Bakery.*Invoice bun.*\+4\.50 USDM/);
+  await owner.getByRole("link", { name: /Invoice bun/ }).click();
+  await sees(owner, "paid 4.5 USDM for invoice bun of shop no. 1");
+
+  await marsd("tx payments refund 1 bun 2USDM --from staker --yes");
+  await marsd(
+    `tx trade 6USDC USDM --recipient ${await stage().chain.addressOf("trader")} --from minter --yes`,
+  );
+  await buyer.reload();
+  await sees(buyer, /minted 6 USDM for 6 USDC.*\+6\.00 USDM/);
+  await sees(buyer, /Shop 1 refunded 2 USDM.*\+2\.00 USDM/);
 });

@@ -3,6 +3,7 @@ import { fromHex, toBase64 } from "mars-sdk/wire";
 import { useState } from "preact/compat";
 import { useParams } from "wouter-preact";
 import { explain } from "../actions/explain";
+import { describe } from "../chain/describe";
 import { lastBlockOf, paidListing } from "../chain/listings";
 import { blockTime } from "../chain/past";
 import { useReader } from "../features/activity/use-reader";
@@ -42,10 +43,13 @@ export default function Page() {
 }
 
 function Told({ found }: { found: Found }) {
+  const { network } = useApp();
   const now = useNow();
   const you = useAccount()?.address;
   const { hash, height, time, tx_result: result } = found;
-  const { told } = useReader(you)(result.events);
+  const { isOwn, told } = useReader(you)(result.events);
+  // Of another's transaction, `told` may be only the reader's part.
+  const rest = isOwn ? [] : describe(network, result.events).filter((each) => !told.includes(each));
   const refusal = result.code ? findRefusal(result.log) : undefined;
   const isPaid = usedItsSequence(result);
   const lastBlock = lastBlockOf(found);
@@ -70,6 +74,11 @@ function Told({ found }: { found: Found }) {
         )}
         {told.slice(1).map((sentence) => (
           <p key={sentence}>{sentence}.</p>
+        ))}
+        {rest.map((sentence) => (
+          <p key={sentence} className="dim">
+            {sentence}.
+          </p>
         ))}
         {result.code > 0 && (
           <p className="note bad">

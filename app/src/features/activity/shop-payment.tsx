@@ -2,7 +2,7 @@
 
 import { type Event, findEvents, type Network } from "mars-sdk";
 import { formatLocal } from "../../actions/invoice-details";
-import { buyerOf } from "../../actions/pay-invoice";
+import { buyerOf, invoiceName } from "../../actions/pay-invoice";
 import { nameWarning } from "../../actions/shop-name";
 import { t } from "../../i18n";
 import { useApp, useLoad } from "../../state/hooks";
@@ -25,16 +25,24 @@ export function paymentIn(network: Network, events: Event[]): Payment | undefine
   };
 }
 
-/** With `owner`, only that account's shop is named: a stranger's can pay out to anybody, under any slogan. */
-export function PaidShop({ of: { merchant }, owner }: { of: Payment; owner?: string | undefined }) {
+/** With `owner`, only that account's shop and invoice are named: a stranger's shop can pay out to anybody. */
+export function PaidShop({ of: { merchant, id }, owner }: { of: Payment; owner?: string | undefined }) {
   const { live, network } = useApp();
   const read = () => live.query(network.query("payments", { merchant: { merchant } }));
   const shop = useLoad(["shop", merchant], read).value;
+  const isOwned = owner !== undefined && shop?.details.owner === owner;
   // A list has no room for the warning that the invoice gave.
-  return shop && (!owner || shop.details.owner === owner) && !nameWarning(shop.details.name) ? (
-    <ShopName shop={shop} />
-  ) : (
-    t("Shop {merchant}", { merchant })
+  const name =
+    shop && (!owner || isOwned) && !nameWarning(shop.details.name) ? (
+      <ShopName shop={shop} />
+    ) : (
+      t("Shop {merchant}", { merchant })
+    );
+  return (
+    <>
+      {name}
+      {isOwned && ` · ${t("Invoice {id}", { id: invoiceName(id) })}`}
+    </>
   );
 }
 

@@ -23,7 +23,6 @@ const read = (sender: string, ...events: Event[]): string =>
   });
 
 test.each([
-  emitted("gateway_order", { owner: ME, denom: "uusdc", recipient: "mars1outbox" }),
   emitted("basket_claimed", { owner: ME, usdm: "500000000" }),
   emitted("grant", { account: ME }),
   emitted("airdrop", { account: ME, campaign: "refund.example" }),
@@ -42,4 +41,60 @@ test("a keeper's transaction tells only of your claim, and only the protocol can
     "You got 2 XMS for 1 USDM from the queue",
   );
   expect(read("mars1keeper", settled({ _contract_address: "mars1fake" }))).toBe("Unlisted: ");
+});
+
+const sent = (from: string, amount: string, to = ME) =>
+  event("wasm", { _contract_address: "mars1usdm", from, to, amount });
+const PAYMENT = { merchant: "1", invoice: "refund.example", usdm: "2000000", net: "2000000" };
+
+test("an order in your name is listed without its text, and you got only what reached you", () => {
+  const order = (said: Record<string, string>) =>
+    emitted("gateway_order", { owner: ME, recipient: ME, denom: "uusdc", ...said });
+  const payment = emitted("payment", { ...PAYMENT, payer: "mars1gateway", refund_to: ME });
+  const paid = "An order through the gateway paid 2 USDM to shop 1";
+  const change = event("transfer", {
+    sender: "mars1gateway",
+    recipient: ME,
+    amount: "1000000uusdc",
+    msg_index: "0",
+  });
+  expect(read("mars1other", payment, order({ amount: "0" }))).toBe(paid);
+  expect(read("mars1other", payment, order({ amount: "1000000" }), change)).toBe(
+    `${paid},You got 1 USDC through the gateway`,
+  );
+  expect(read("mars1other", order({ recipient: "mars1outbox" }))).toBe(
+    "An order through the gateway sent 500 USDC to another chain",
+  );
+  expect(read("mars1other", order({ denom: "refund.example" }))).toBe(
+    "You got unlisted coins through the gateway",
+  );
+  expect(read("mars1other", order({ owner: "mars1ana" }))).toMatch(/^Unlisted/);
+  expect(read("mars1other", order({ _contract_address: "mars1fake" }))).toBe("Unlisted: ");
+});
+
+test.each([
+  ["refund", PAYMENT, "Shop 1 refunded 2 USDM"],
+  ["payment", { ...PAYMENT, payer: "mars1other" }, "…other paid 2 USDM to shop 1"],
+  ["vested", { account: ME }, "You received 2 XMS from vesting"],
+  [
+    "route_returned",
+    { recipient: ME, unpaid: "1000000" },
+    "You got an installment of 2 USDM from another chain, with 1 USDM to follow",
+  ],
+])("the event %s is told only if the protocol paid you its amount", (name, said, sentence) => {
+  const by = (_contract_address: string) => emitted(name, { amount: "2000000", ...said, _contract_address });
+  const from = "mars1treasury";
+  expect(read("mars1other", by(from), sent(from, "2000000"))).toBe(sentence);
+  expect(read("mars1other", by(from), sent(from, "2000000", "mars1ana"))).toMatch(/^Unlisted/);
+  expect(read("mars1other", by(from), sent(from, "1"))).toBe(
+    "The treasury contract sent 0.000001 USDM to you",
+  );
+  expect(read("mars1other", by("mars1fake"), sent("mars1fake", "2000000"))).toBe("…1fake sent 2 USDM to you");
+});
+
+test("an outbox's refund names what arrived, whatever its event claims", () => {
+  const claim = emitted("outbox_withdrawn", { _contract_address: "mars1box", owner: ME, denom: "sats" });
+  expect(read("mars1other", claim, sent("mars1box", "500000000"))).toBe(
+    "You got back 500 USDM that had not reached another chain",
+  );
 });

@@ -26,7 +26,8 @@ export function useReader(you: string | undefined): (events: Event[]) => Reading
       const sorted = events.toSorted((a, b) => isYours(b) - isYours(a));
       return { isOwn: true, concernsYou: true, told: describe(network, sorted, you) };
     }
-    const part = you ? ownPart(network, events, you) : [];
+    const { stories = [], transfers = [] } = you ? ownPart(network, events, you) : {};
+    const part = [...stories, ...transfers];
     const concernsYou = part.length > 0;
     return { isOwn: false, concernsYou, told: concernsYou ? part : describe(network, events) };
   };

@@ -28,8 +28,8 @@ function recipientProblem(network: Network, typed: string, assets: Asset[]): str
     : problem;
 }
 
-/** A memo that a link or a recipient filled in holds only for the address `memoFor`. A typed one has none. */
-type Input = { to: string; memo: string; memoFor: string | undefined };
+/** A memo that a link or a recipient filled in holds only for the address `memoFor`, if it came with one. */
+type Input = { to: string; memo: string; memoFor: string | undefined; isTyped: boolean };
 
 const fieldsOf = ({ to, memo, memoFor }: Input) => ({
   to,
@@ -50,8 +50,11 @@ export function SendForm({ assets, scanner, gate }: Props) {
   const [search, setSearch] = useSearchParams();
   const [input, setInput] = useState((): Input => {
     const to = search.get("to")?.trim() ?? "";
-    const memoFor = isAddressOf(to, undefined) ? to.toLowerCase() : undefined;
-    return { to, memo: search.get("memo") ?? "", memoFor };
+    const memo = search.get("memo") ?? "";
+    // The history's state survives a reload, and no link can set it.
+    const isTyped = globalThis.history?.state?.typedMemo === memo;
+    const memoFor = !isTyped && isAddressOf(to, undefined) ? to.toLowerCase() : undefined;
+    return { to, memo, memoFor, isTyped };
   });
   const typed = fieldsOf(input);
   const type = (change: Partial<Input>): void => {
@@ -60,12 +63,12 @@ export function SendForm({ assets, scanner, gate }: Props) {
     // A reload must neither bring back the recipient of an earlier link, nor lose the memo.
     setSearch(
       { ...Object.fromEntries(new URLSearchParams(location.search)), ...fieldsOf(next) },
-      { replace: true },
+      { replace: true, state: next.isTyped ? { typedMemo: next.memo } : null },
     );
   };
   const choose = ({ address, memo }: Payee): void => {
-    const isTyped = input.memoFor === undefined && readMemo(input.memo) !== "";
-    type(isTyped ? { to: address } : { to: address, memo, memoFor: address });
+    const keepsMemo = input.isTyped && readMemo(input.memo) !== "";
+    type(keepsMemo ? { to: address } : { to: address, memo, memoFor: address, isTyped: false });
   };
   const to = chainName(network);
   const recipient = typed.to.toLowerCase();
@@ -147,7 +150,7 @@ export function SendForm({ assets, scanner, gate }: Props) {
           spellcheck={false}
           value={typed.memo}
           aria-invalid={flaw !== undefined}
-          onChange={(event) => type({ memo: event.currentTarget.value, memoFor: undefined })}
+          onChange={(event) => type({ memo: event.currentTarget.value, memoFor: undefined, isTyped: true })}
         />
         {(flaw || home) && (
           <div className="under">

@@ -5,7 +5,7 @@ import { invoiceAmount } from "../../actions/pay-invoice";
 import { nameOf } from "../../chain/describe";
 import { accountSearches } from "../../chain/history";
 import { movesFor, netOf } from "../../chain/moves";
-import { positionNews } from "../../chain/own-part";
+import { ownPart } from "../../chain/own-part";
 import { payeesOf } from "../../chain/payees";
 import { rich, t } from "../../i18n";
 import { formatExact } from "../../money/amount";
@@ -81,18 +81,18 @@ function Line({ of, you, recipients }: { of: Transaction; you: string; recipient
     );
     return row("shop", <PaidShop of={payment} />, end);
   }
+  const isIncome = !isOwn && told.length === 1 && changes.some(({ amount }) => amount > 0n);
+  if (isIncome && payment?.payout === you) return row("shop", <PaidShop of={payment} owner={you} />, sums);
   const [other, ...more] = new Set(moves.map(({ from, to }) => (to === you ? from : to)));
   const hasStory = isOwn
     ? network.contractAt(other ?? "") || events.some((event) => isAbout(network, event, you))
-    : positionNews(network, events, you).length > 0;
+    : ownPart(network, events, you).stories.length > 0;
   const [change] = changes;
   if (hasStory || !other || !change || more.length > 0 || changes.length > 1)
-    return row(code ? "close" : "trade", summaryOf(of, told));
-  if (payment?.payout === you) return row("shop", <PaidShop of={payment} owner={you} />, sums);
-  const [payee] = isOwn ? payeesOf(network, of, you) : [];
-  const known = recipients.find(
-    (each) => each.name && (payee ? isSamePayee(each, payee) : each.address === other),
-  );
+    return row(code ? "close" : "trade", summaryOf(of, told), isIncome && sums);
+  // An address with a memo is an exchange's, so money from it may come from any of its customers.
+  const [payee = { address: other, memo: "" }] = isOwn ? payeesOf(network, of, you) : [];
+  const known = recipients.find((each) => each.name && isSamePayee(each, payee));
   // Coins of another chain pass through an account of the transfer module.
   const crosses = events.some(({ type }) => type.endsWith("_packet"));
   const name = crosses ? t("another chain") : (known?.name ?? nameOf(network, other));

@@ -99,6 +99,9 @@ export async function openPasskey(
       if (user === undefined) throw new PasskeyError("unidentified");
       return { outcome, passkey: { ...passkey, doubted: true } };
     }
+    // Money that arrived after the warning does not make this the right account.
+    const last = readPasskey(CURRENT);
+    if (last?.doubted && isSameWallet(last, passkey)) passkey.doubted = true;
   }
   keep(passkey);
   return { outcome: "open" };

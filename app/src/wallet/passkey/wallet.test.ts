@@ -177,6 +177,14 @@ describe("an unexpected account", () => {
     expect((await reopen()).outcome).toBe("changed");
   });
 
+  test("opens once it has money, but does not displace the right one", async () => {
+    answering(OTHER, OTHER, OTHER, OTHER, SECRET, SECRET);
+    app.keep(((await reopen("unused")) as Doubt).passkey);
+    expect(await reopen()).toEqual({ outcome: "open" });
+    expect(await reopen()).toEqual({ outcome: "open" });
+    expect(stored.get("mars.passkey.0102")).toBe(RELEASED);
+  });
+
   test("is noticed after another wallet was open", async () => {
     stored.set("mars.passkey", RELEASED);
     answering(THIRD, THIRD, OTHER, OTHER);

@@ -48,6 +48,7 @@ test.each([
   [words.slice(12).join(" "), /has 24 words, and you entered 12\.$/],
   [`${PHRASE} zoo`, /you entered 25\.$/],
   [numbered.toSpliced(6, 1).join(" "), "you entered 23. Word 7 is missing."],
+  [`Mars 3F9A1C\n${numbered.toSpliced(6, 1).join("\n")}`, "you entered 23. Word 7 is missing."],
   [numbered.with(6, "6. cage").join(" "), "“cage” has the number 6."],
   [numbered.with(6, "77. cage").join(" "), "“cage” has the number 77."],
   [PHRASE.replace("cage", "cake"), "one is wrong or out of order"],

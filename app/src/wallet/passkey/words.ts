@@ -44,7 +44,10 @@ export function entriesOf(text: string): Entry[] {
 /** A short line is a title if the words below it are numbered from 1. */
 function withoutTitle(text: string): string {
   const [, title = "", rest = text] = /^([^\n]*)\n\s*([^\d\n]{0,9}0?1\D.*)/s.exec(text.trim()) ?? [];
-  return entriesOf(title).length < WORDS / 2 && entriesOf(rest).length >= WORDS ? rest : text;
+  const above = entriesOf(title);
+  // A line of recovery words may hold those that are missing below it.
+  const needed = above.every(({ word }) => LIST.has(word)) ? WORDS : WORDS / 2;
+  return above.length < WORDS / 2 && entriesOf(rest).length >= needed ? rest : text;
 }
 
 function flawOf(entries: Entry[]): string | undefined {
