@@ -114,17 +114,19 @@ impl Route {
 
     /// Waits for one verdict, which then counts without a confirmation.
     pub async fn audit_once(&self, watcher: &Watcher) -> Result<Verdict> {
+        let mut outcome = Ok(None);
         let first = async {
             let (mut progress, mut ticks) = (None, ticks(self.interval.min(RETRY_PERIOD)));
-            loop {
+            while outcome
+                .as_ref()
+                .map_or_else(|error: &RouteError| error.backoff().is_some(), Option::is_none)
+            {
                 ticks.tick().await;
-                match self.round(watcher, &mut progress).await {
-                    Ok(None) => {}
-                    outcome => return outcome,
-                }
+                outcome = self.round(watcher, &mut progress).await;
             }
         };
-        let outcome = timeout(PATIENCE, first).await.unwrap_or(Ok(None));
+        // Without a verdict, the last outcome says why.
+        _ = timeout(PATIENCE, first).await;
         let (mut standing, now) = (self.standing.borrow_mut(), clock());
         *standing = Standing::new(Limits { confirmation: 0, ..self.limits }, now);
         standing.note(outcome, now);

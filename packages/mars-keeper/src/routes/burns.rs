@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::ops::RangeBounds;
+use std::ops::{Range, RangeBounds};
 
 use futures_util::future::try_join_all;
 use mars_types::hyperlane::Word;
@@ -32,13 +32,21 @@ struct Debt {
     rest: u128,
     /// The route's `returned` when `rest` was queried. While that is the same, nothing has been paid.
     queried_at: Option<u128>,
+    /// A new burn counts from its second read. Just after a reorganization, a node may serve the old fork's logs, and
+    /// then throttle the read that would correct them.
+    is_confirmed: bool,
 }
 
 impl Burns {
-    pub fn add(&mut self, burns: Vec<Burn>) {
-        for Burn { id, block, amount } in burns.into_iter().filter(|burn| burn.amount > 0) {
-            self.debts.entry(id).or_insert(Debt { block, rest: amount, queried_at: None });
-        }
+    /// Takes in a new read of some blocks. Those from `unsettled` on will be read again.
+    pub fn replace(&mut self, blocks: Range<u64>, burns: Vec<Burn>, unsettled: u64) {
+        let debt = |Burn { id, block, amount }| {
+            let is_confirmed = block < unsettled || self.debts.contains_key(&id);
+            (id, Debt { block, rest: amount, queried_at: None, is_confirmed })
+        };
+        let debts: Vec<_> = burns.into_iter().filter(|burn| burn.amount > 0).map(debt).collect();
+        self.forget(blocks);
+        self.debts.extend(debts);
     }
 
     pub fn forget(&mut self, blocks: impl RangeBounds<u64>) {
@@ -85,7 +93,12 @@ impl Burns {
             *sum = sum.saturating_add(rest);
         }
         self.debts = kept.into_iter().collect();
-        Ok(self.debts.values().map(|debt| debt.rest).fold(0, u128::saturating_add))
+        Ok(self
+            .debts
+            .values()
+            .filter(|debt| debt.is_confirmed)
+            .map(|debt| debt.rest)
+            .fold(0, u128::saturating_add))
     }
 }
 

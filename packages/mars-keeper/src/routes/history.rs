@@ -73,7 +73,7 @@ impl History {
         let stands = async |block: Block| -> Result<bool> {
             Ok(block.number <= head.number && token.block(Some(block.number)).await? == block)
         };
-        let mut from = self.fork.map_or(0, |last| last.anchor.number.saturating_add(1));
+        let mut from = self.unsettled();
         match self.fork {
             Some(last) if head.time < last.anchor.time => return Err(RouteError::FellBack(head.number)),
             Some(last) if stands(last.head).await? => {}
@@ -134,9 +134,7 @@ impl History {
         if span.was_refused {
             span.blocks = (end - from).div_ceil(2);
         }
-        let found = found?;
-        self.burns.forget(from..end);
-        self.burns.add(found);
+        self.burns.replace(from..end, found?, self.unsettled());
         self.unread.pop();
         self.unread.extend(Some(start..from).filter(|blocks| !blocks.is_empty()));
         Ok(())
@@ -144,9 +142,12 @@ impl History {
 
     /// The span for the newest unread block.
     fn span(&mut self) -> &mut Span {
-        match (self.unread.last(), self.fork) {
-            (Some(blocks), Some(fork)) if blocks.end - 1 > fork.anchor.number => &mut self.new_span,
-            _ => &mut self.old_span,
-        }
+        let is_new = self.unread.last().is_some_and(|blocks| blocks.end > self.unsettled());
+        if is_new { &mut self.new_span } else { &mut self.old_span }
+    }
+
+    /// The first block that will be read again.
+    fn unsettled(&self) -> u64 {
+        self.fork.map_or(0, |fork| fork.anchor.number.saturating_add(1))
     }
 }

@@ -63,6 +63,19 @@ fn a_burn_on_an_abandoned_fork_is_forgotten() {
 }
 
 #[test]
+fn one_stale_log_is_no_deficit_even_if_no_read_corrects_it() {
+    let mut bench = Bench::new(0);
+    bench.world().pass(100);
+    let orphan = bench.world().burn(9);
+    assert_eq!(bench.verdict().unpaid, Some(9));
+    bench.world().reorganize(20);
+    bench.world().orphan = Some(orphan);
+    bench.round().unwrap();
+    bench.world().max_requests = 4;
+    assert_eq!(bench.verdict().deficit(), 0);
+}
+
+#[test]
 fn a_restart_reads_the_newest_burns_first_and_stops_at_the_lookback() {
     let mut bench = Bench::new(0);
     bench.audit = Audit::new(3_000, 0);

@@ -49,6 +49,8 @@ pub struct World {
     pub skew: [u64; 2],
     /// The node refuses to search more blocks than this.
     pub max_span: u64,
+    /// A burn of an abandoned fork, which the next logs still show.
+    pub orphan: Option<Burn>,
     /// The node has pruned the logs before this block.
     pub oldest_logs: u64,
     /// The node throttles all requests of a round beyond this number.
@@ -74,6 +76,7 @@ impl World {
             lag: [0; 2],
             skew: [0; 2],
             max_span: u64::MAX,
+            orphan: None,
             oldest_logs: 0,
             max_requests: usize::MAX,
             requests: 0,
@@ -223,7 +226,8 @@ impl Token for RefCell<World> {
         if blocks.end() - blocks.start() >= world.max_span || *blocks.start() < world.oldest_logs {
             return Err(failure(BAD_RANGE));
         }
-        Ok(world.burns.iter().filter(|burn| blocks.contains(&burn.block)).copied().collect())
+        let orphan = world.orphan.take();
+        Ok(world.burns.iter().chain(&orphan).filter(|burn| blocks.contains(&burn.block)).copied().collect())
     }
 }
 
