@@ -87,7 +87,7 @@ export async function readProposal(
     const ours = to === contract;
     const place = `Message ${index + 1}`;
     const opaque = ours
-      ? !(Number.isInteger(json.set_route?.domain) || json.unpause || json.confirm_pause)
+      ? !(Number.isInteger(json.set_route?.domain) || json.unpause || json.confirm_pause || json.refill)
       : "any" in message || "stargate" in message;
     demand(!opaque, `${place} could change the route in a way that this command cannot check.`);
     if (ours && json.set_route) {

@@ -89,17 +89,17 @@ export async function checkSupply(
   const transfers = await eventsOnMars(context, "mars_route_sent");
   const refilled = sum(await eventsOnMars(context, "mars_route_refilled"));
   const unlisted = excess(sent, sum(transfers) + refilled);
-  if (unlisted > 0n)
-    report.ask(
-      `The Mars node's index lacks transfers or refills of ${usdm(unlisted)}, which could hide a forged mint or a repair. Does a node with a full index agree?`,
-    );
   const processed = new Set(
     eventsOf(mints.logs, published.mailbox, "ProcessId").map(({ args }) => bare(args.id)),
   );
   const delivered = sum(transfers.filter(({ message_id }) => processed.has(message_id)));
-  const forgedMints = excess(mints.total, delivered + unlisted);
+  const forgedMints = excess(mints.total, delivered);
 
   const forged = forgedPayments + forgedMints;
+  if (forged > refilled && forged <= refilled + unlisted)
+    throw unreadable(
+      `The Mars node's index lacks transfers or refills of ${usdm(unlisted)}. Use a node with a full index.`,
+    );
   const theft = `Mars has paid ${usdm(forgedPayments)} without a burn, and the token has minted ${usdm(forgedMints)} without a transfer.`;
   demand(forged <= refilled, `${theft} Refills cover ${usdm(refilled)}.`);
   if (forged > 0n) report.ask(`${theft} Refills cover that, but have the keys that signed it been replaced?`);

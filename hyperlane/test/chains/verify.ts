@@ -125,10 +125,7 @@ export function verification(world: World): void {
       await anvil.mint(mars, route.token, DEPLOYER, 5n * USDM);
       await finds(propose(terms), /^failed supply: .* minted 5 USDM without a transfer/);
       const rpc = { call: () => Promise.reject(new NodeError("transaction indexing is disabled")) };
-      assert.match(
-        (await propose(terms, { rpc })).questions.join(),
-        /index lacks .* could hide a forged mint/,
-      );
+      await finds(propose(terms, { rpc }), /^unknown supply: .* index lacks/);
     });
 
     it("fails a forged payment of its size, also behind an unpaid burn", async () => {
