@@ -231,3 +231,16 @@ test("a buyer sees what they spent and a shop's owner their income, despite tran
   await sees(buyer, /minted 6 USDM for 6 USDC.*\+6\.00 USDM/);
   await sees(buyer, /Shop 1 refunded 2 USDM.*\+2\.00 USDM/);
 });
+
+test("the history lists what somebody took under an allowance", async () => {
+  const [owner, spender] = await Promise.all(["minter", "trader"].map((key) => stage().chain.addressOf(key)));
+  const amount = "7000000";
+  await marsd("tx token from-coins 7USDM --from minter --yes");
+  for (const [key, message] of [
+    ["minter", { increase_allowance: { spender, amount } }],
+    ["trader", { transfer_from: { owner, recipient: spender, amount } }],
+  ] as const)
+    await marsd(`tx wasm execute usdm ${JSON.stringify(message)} --from ${key} --yes`);
+  const page = await stage().open("/", { wallet: { account: "minter" }, width: 360 });
+  await sees(page, /To ….*−7\.00 USDM/);
+});

@@ -34,11 +34,12 @@ function switchName(name = ""): string {
 }
 
 const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
-  mars_gateway_order: (s, { who, sum }) =>
-    t("{who} got {amount} through the gateway", {
-      who: who(s.owner),
-      amount: sum(`native:${s.denom}`, s.amount),
-    }),
+  mars_gateway_order: (s, { who, sum }) => {
+    const amount = sum(`native:${s.denom}`, s.amount);
+    return s.recipient === s.owner
+      ? t("{who} got {amount} through the gateway", { who: who(s.owner), amount })
+      : t("An order through the gateway sent {amount} to another chain", { amount });
+  },
   mars_outbox_withdrawn: (s, { who, sum }) =>
     t("{who} got back {amount} that had not reached another chain", {
       who: who(s.owner),

@@ -47,6 +47,8 @@ export const incomingSearches = (address: string): string[] =>
 /** Find what an account sent, the tokens and coins that it received, its orders, and what happened to its loans. */
 export const accountSearches = (network: Network, address: string): string[] => [
   `message.sender='${address}'`,
+  // Others can spend its tokens under an allowance.
+  `wasm.from='${address}'`,
   ...incomingSearches(address),
   ...(network.has("gateway")
     ? [

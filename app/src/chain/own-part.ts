@@ -92,13 +92,17 @@ export function ownPart(network: Network, events: Event[], you: string): Part {
   const held = events.filter((event) => attributesOf(event)[HOLDERS[event.type] ?? ""] === you);
   const positions = describe(network, held, you);
   const part: Part = { stories: [...orders, ...positions], transfers: [] };
+  // The contracts whose payments those stories already tell.
+  const tellers = [
+    ...held.flatMap((event) => network.contractAt(attributesOf(event)._contract_address ?? "") ?? []),
+    ...(orders.length > 0 ? ["gateway"] : []),
+  ];
   for (const [at, event] of events.entries()) {
     for (const move of movesFor(network, [event], you)) {
       const payout = ofPayout(network, move, events.slice(0, at), you);
-      const isTold =
-        positions.length > 0 || (orders.length > 0 && network.contractAt(move.from ?? "") === "gateway");
       if (payout) part.stories.push(payout);
-      else if (!isTold) part.transfers.push(ofTransfer(network, move, you));
+      else if (!tellers.includes(network.contractAt(move.from ?? "") ?? ""))
+        part.transfers.push(ofTransfer(network, move, you));
     }
   }
   return part;

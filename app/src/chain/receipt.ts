@@ -5,6 +5,8 @@ export type Parties = {
   sender: string | undefined;
   /** Everybody who received something, other than the sender and the protocol's contracts. */
   recipients: string[];
+  /** Whether they are on another chain, where anybody can imitate an address of this one. */
+  isAbroad: boolean;
   /** The numbers of the shops that were paid. */
   shops: number[];
   fee: AssetAmount[];
@@ -38,6 +40,7 @@ export function partiesOf(network: Network, events: Event[]): Parties {
     sender,
     shops: [...new Set(payments.map(({ merchant }) => Number(merchant)))],
     recipients: [...new Set(abroad.length > 0 ? abroad : others)],
+    isAbroad: abroad.length > 0,
     fee: [...fee.matchAll(/(\d+)([^,]+)/g)].map(([, amount = 0, denom = ""]) => ({
       asset: network.assetOfCoin(denom),
       amount: BigInt(amount),

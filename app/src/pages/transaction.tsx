@@ -49,7 +49,8 @@ function Told({ found }: { found: Found }) {
   const { hash, height, time, tx_result: result } = found;
   const { isOwn, told } = useReader(you)(result.events);
   // Of another's transaction, `told` may be only the reader's part.
-  const rest = isOwn ? [] : describe(network, result.events).filter((each) => !told.includes(each));
+  const isTold = describe(network, result.events, you).map((each) => isOwn || told.includes(each));
+  const rest = describe(network, result.events).filter((each, at) => !isTold[at] && !told.includes(each));
   const refusal = result.code ? findRefusal(result.log) : undefined;
   const isPaid = usedItsSequence(result);
   const lastBlock = lastBlockOf(found);

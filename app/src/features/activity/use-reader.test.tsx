@@ -47,6 +47,18 @@ const sent = (from: string, amount: string, to = ME) =>
   event("wasm", { _contract_address: "mars1usdm", from, to, amount });
 const PAYMENT = { merchant: "1", invoice: "refund.example", usdm: "2000000", net: "2000000" };
 
+test("a story hides only the payments of its own contract", () => {
+  const settled = emitted("claim_settled", { owner: ME, paid: "2000000", burned: "1000000" });
+  const moves = [
+    sent("mars1treasury", "1"),
+    sent(ME, "9000000", "mars1other"),
+    sent("mars1other", "3000000"),
+  ];
+  expect(read("mars1other", settled, ...moves)).toBe(
+    "You got 2 XMS for 1 USDM from the queue,You sent 9 USDM to …other,…other sent 3 USDM to you",
+  );
+});
+
 test("an order in your name is listed without its text, and you got only what reached you", () => {
   const order = (said: Record<string, string>) =>
     emitted("gateway_order", { owner: ME, recipient: ME, denom: "uusdc", ...said });
@@ -68,7 +80,9 @@ test("an order in your name is listed without its text, and you got only what re
   expect(read("mars1other", order({ denom: "refund.example" }))).toBe(
     "You got unlisted coins through the gateway",
   );
-  expect(read("mars1other", order({ owner: "mars1ana" }))).toMatch(/^Unlisted/);
+  expect(read("mars1other", order({ owner: "mars1ana", recipient: "mars1outbox" }))).toBe(
+    "Unlisted: An order through the gateway sent 500 USDC to another chain",
+  );
   expect(read("mars1other", order({ _contract_address: "mars1fake" }))).toBe("Unlisted: ");
 });
 

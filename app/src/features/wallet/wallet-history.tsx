@@ -89,7 +89,7 @@ function Line({ of, you, recipients }: { of: Transaction; you: string; recipient
     : ownPart(network, events, you).stories.length > 0;
   const [change] = changes;
   if (hasStory || !other || !change || more.length > 0 || changes.length > 1)
-    return row(code ? "close" : "trade", summaryOf(of, told), isIncome && sums);
+    return row(code ? "close" : "trade", summaryOf(of, told), !isOwn && sums);
   // An address with a memo is an exchange's, so money from it may come from any of its customers.
   const [payee = { address: other, memo: "" }] = isOwn ? payeesOf(network, of, you) : [];
   const known = recipients.find((each) => each.name && isSamePayee(each, payee));
