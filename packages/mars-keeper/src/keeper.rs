@@ -209,6 +209,11 @@ impl Keeper {
 /// Gets a verdict on every route for the guard of a single run, and returns the failures.
 async fn audit_routes(shared: &Shared) -> Vec<(Job, Result<Planned>)> {
     let verdicts = join_all(shared.routes.iter().map(|route| route.audit_once(&shared.watcher))).await;
+    for (route, verdict) in shared.routes.iter().zip(&verdicts) {
+        if let Some(why) = verdict.as_ref().ok().and_then(|verdict| verdict.caveat.as_ref()) {
+            shared.watcher.log(&format!("route {}: a theft could go unnoticed: {why}", route.domain));
+        }
+    }
     verdicts.into_iter().filter_map(|verdict| Some((Job::Guard, Err(verdict.err()?)))).collect()
 }
 

@@ -32,16 +32,16 @@ struct Debt {
     rest: u128,
     /// The route's `returned` when `rest` was queried. While that is the same, nothing has been paid.
     queried_at: Option<u128>,
-    /// A new burn counts from its second read. Just after a reorganization, a node may serve the old fork's logs, and
-    /// then throttle the read that would correct them.
+    /// Just after a reorganization, a node may serve the old fork's logs, and then throttle the read that would
+    /// correct them.
     is_confirmed: bool,
 }
 
 impl Burns {
-    /// Takes in a new read of some blocks. Those from `unsettled` on will be read again.
-    pub fn replace(&mut self, blocks: Range<u64>, burns: Vec<Burn>, unsettled: u64) {
+    /// Takes in a new read of some blocks. A burn in a `replaced` block counts only from its second read.
+    pub fn replace(&mut self, blocks: Range<u64>, burns: Vec<Burn>, replaced: Range<u64>) {
         let debt = |Burn { id, block, amount }| {
-            let is_confirmed = block < unsettled || self.debts.contains_key(&id);
+            let is_confirmed = !replaced.contains(&block) || self.debts.contains_key(&id);
             (id, Debt { block, rest: amount, queried_at: None, is_confirmed })
         };
         let debts: Vec<_> = burns.into_iter().filter(|burn| burn.amount > 0).map(debt).collect();

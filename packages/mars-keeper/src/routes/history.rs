@@ -21,6 +21,8 @@ pub struct History {
     /// How far back to search, seconds.
     lookback: u64,
     fork: Option<Fork>,
+    /// The end of the blocks that the last reorganization may have replaced.
+    replaced_until: u64,
     /// Oldest first; none is empty.
     unread: Vec<Range<u64>>,
     /// For the blocks after the anchor, and for the others, whose logs a node may have pruned.
@@ -53,6 +55,7 @@ impl History {
             burns: Burns::default(),
             lookback,
             fork: None,
+            replaced_until: 0,
             unread: vec![],
             new_span: span,
             old_span: span,
@@ -77,7 +80,10 @@ impl History {
         match self.fork {
             Some(last) if head.time < last.anchor.time => return Err(RouteError::FellBack(head.number)),
             Some(last) if stands(last.head).await? => {}
-            Some(last) if stands(last.anchor).await? => self.burns.forget(from..),
+            Some(last) if stands(last.anchor).await? => {
+                self.burns.forget(from..);
+                self.replaced_until = last.head.number.saturating_add(1);
+            }
             _ => (self.burns, from) = (Burns::default(), 0),
         }
         self.fork = Some(Fork { head, anchor });
@@ -134,7 +140,7 @@ impl History {
         if span.was_refused {
             span.blocks = (end - from).div_ceil(2);
         }
-        self.burns.replace(from..end, found?, self.unsettled());
+        self.burns.replace(from..end, found?, self.unsettled()..self.replaced_until);
         self.unread.pop();
         self.unread.extend(Some(start..from).filter(|blocks| !blocks.is_empty()));
         Ok(())

@@ -63,6 +63,16 @@ fn a_burn_on_an_abandoned_fork_is_forgotten() {
 }
 
 #[test]
+fn one_read_of_a_burn_is_enough_without_a_reorganization() {
+    let mut bench = Bench::new(0);
+    bench.world().pass(100);
+    bench.world().burn(9);
+    bench.round().unwrap();
+    bench.world().max_requests = 4;
+    assert_eq!(bench.verdict().unpaid, Some(9));
+}
+
+#[test]
 fn one_stale_log_is_no_deficit_even_if_no_read_corrects_it() {
     let mut bench = Bench::new(0);
     bench.world().pass(100);
