@@ -3,6 +3,7 @@
 import { findEvents, lacksIndex } from "mars-sdk";
 import { returnState } from "mars-sdk/hyperlane";
 import { type RpcLog, toHex, zeroAddress } from "viem";
+import { Failure } from "../errors.ts";
 import { bare } from "../hex.ts";
 import { transactionsWith } from "../mars-search.ts";
 import { unreadable } from "./chain.ts";
@@ -96,10 +97,12 @@ export async function checkSupply(
   const forgedMints = excess(mints.total, delivered);
 
   const forged = forgedPayments + forgedMints;
-  if (forged > refilled && forged <= refilled + unlisted)
-    throw unreadable(
-      `The Mars node's index lacks transfers or refills of ${usdm(unlisted)}. Use a node with a full index.`,
-    );
+  if (forged > refilled && unlisted > 0n) {
+    const gap = `The Mars node's index lacks transfers or refills of ${usdm(unlisted)}.`;
+    const least = excess(forged, refilled + unlisted);
+    demand(least === 0n, `At least ${usdm(least)} has been forged and not refilled. ${gap}`);
+    throw new Failure("unreadable", `${gap} Use a Mars node with a full index.`);
+  }
   const theft = `Mars has paid ${usdm(forgedPayments)} without a burn, and the token has minted ${usdm(forgedMints)} without a transfer.`;
   demand(forged <= refilled, `${theft} Refills cover ${usdm(refilled)}.`);
   if (forged > 0n) report.ask(`${theft} Refills cover that, but have the keys that signed it been replaced?`);
