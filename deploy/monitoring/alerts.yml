@@ -1,5 +1,5 @@
 # Prometheus alert rules for keepers and watchers that are scraped as the job mars-keeper.
-# docs/operate/keeper.md says what to do about each kind of alert. keep_firing_for needs Prometheus 2.42.
+# docs/operate/alerts.md says what to do about each kind of alert. keep_firing_for needs Prometheus 2.42.
 groups:
   - name: mars-keeper
     rules:

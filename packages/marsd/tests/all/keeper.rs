@@ -17,7 +17,7 @@ use crate::start::Running;
 
 const RULES: &str = include_str!("../../../../deploy/monitoring/alerts.yml");
 const DASHBOARD: &str = include_str!("../../../../deploy/monitoring/dashboard.json");
-const MANUAL: &str = include_str!("../../../../docs/operate/keeper.md");
+const MANUAL: &str = include_str!("../../../../docs/operate/alerts.md");
 
 fn words(command: &str) -> Vec<&str> {
     command.split(' ').collect()
@@ -107,7 +107,7 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
     }
     for kind in RULES.split("{kind=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
         assert!(kinds(&exported).contains(&kind) || is_elsewhere(kind), "{kind}");
-        assert!(MANUAL.contains(&format!("`{kind}`")), "{kind}");
+        assert!(MANUAL.contains(&format!("### `{kind}`\n")), "{kind}");
     }
 }
 
