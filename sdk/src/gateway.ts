@@ -127,7 +127,24 @@ export function gatewayOrder(
   return { receiver, memo: JSON.stringify({ dest_callback: { address: receiver }, mars } satisfies Memo) };
 }
 
-/** Places an order on the gateway's own chain. Throws `RangeError` if the order is malformed. */
+/**
+ * Places an order on the gateway's own chain. Throws `RangeError` if the order is malformed.
+ *
+ * @example
+ * ```ts
+ * import { gatewayCall, quoteGateway } from "mars-sdk";
+ *
+ * declare const forward: { receiver: string; channel: string }; // towards the chain that issues USDC
+ *
+ * // Cashes out, and sends the USDC home in the same transaction.
+ * const { network } = mars;
+ * const { asset: pay, amount } = network.amount("100 USDM");
+ * const { best } = await quoteGateway(mars, network, { pay, amount, get: network.asset("USDC"), maxLoss: 100n });
+ * if (!best) throw new Error("There is no way to get USDC.");
+ * const order = { action: best.action, owner: me.address, forward };
+ * await me.send((deadline) => [gatewayCall(network, best.pays, { ...order, deadline })]);
+ * ```
+ */
 export function gatewayCall(network: Network, { asset, amount }: AssetAmount, order: Order): Call {
   const denom = "native" in asset.id ? asset.id.native : asset.coin;
   if (denom === undefined)

@@ -27,7 +27,10 @@ import { exit, mint, NoRoute, redemption, redemptionDeal, toleranceOf, type Way 
 import { type Backing, queryBacking } from "./value/backing.js";
 import { queryReserveLimits, type ReserveLimits } from "./value/reserve.js";
 
-/** An amount with its asset, or as text: `"12.5 USDM"`. */
+/**
+ * An amount with its asset, in base units, or as text: `"12.5 USDM"`. Text with commas or excess decimals is
+ * rejected.
+ */
 export type Amount = AssetAmount | string;
 
 /** The current input and output of a trade, and the messages that execute it. */
@@ -63,7 +66,26 @@ export type TradeOptions = QuoteOptions & {
   way?: Way;
 };
 
-/** Reads a Mars deployment and prepares messages for it. A quote that a contract rejects throws `Refused`. */
+/**
+ * Reads a Mars deployment and prepares messages for it. A quote that a contract rejects throws `Refused`.
+ *
+ * A request times out after eight seconds and is tried four times, rotating through the network file's RPC
+ * endpoints. Nodes need neither batch support nor a transaction index. Quotes come from the node, so check
+ * `quote.gets` if you don't run that node yourself.
+ *
+ * In the package's other examples, `mars` is a `Mars` and `me` is a `Sender`.
+ *
+ * @example
+ * ```ts
+ * import { Mars, type NetworkFile, showAmount } from "mars-sdk";
+ *
+ * declare const file: NetworkFile; // the JSON that `marsd deploy` writes
+ * declare const address: string;
+ *
+ * const mars = new Mars(file);
+ * console.log(showAmount(await mars.balance(address, "USDM")));
+ * ```
+ */
 export class Mars {
   readonly network: Network;
   readonly rpc: Rpc;
@@ -73,6 +95,14 @@ export class Mars {
     this.rpc = new Rpc(this.network.rpcs, { chainId: file.chain_id });
   }
 
+  /**
+   * Runs a query. The message and its response have the types of the contract's schema.
+   *
+   * @example
+   * ```ts
+   * const { assets } = await mars.query(mars.network.query("treasury", { assets: {} }));
+   * ```
+   */
   async query<T>(query: Query<T>): Promise<T> {
     return (await runQuery(this.rpc, query)).value;
   }
@@ -82,12 +112,23 @@ export class Mars {
     return nextTime(this.rpc, this.network);
   }
 
+  /** An account's balance of an asset. For USDM and XMS, it is the sum of tokens and coins. */
   async balance(address: string, symbol: string): Promise<AssetAmount> {
     const asset = this.network.asset(symbol);
     return { asset, amount: await this.query(balance(address, asset)) };
   }
 
-  /** The most that an account can spend: its balance, less a reserve for fees unless another coin can pay them. */
+  /**
+   * The most that an account can spend: its balance less a reserve for about ten fees, or all of it if another
+   * coin pays them.
+   *
+   * @example
+   * ```ts
+   * declare const recipient: string;
+   *
+   * await me.send(mars.transfer(recipient, await mars.max(me.address, "USDM")));
+   * ```
+   */
   async max(address: string, symbol: string): Promise<AssetAmount> {
     const [{ asset, amount }, coins, prices] = await Promise.all([
       this.balance(address, symbol),
@@ -99,7 +140,12 @@ export class Mars {
     return { asset, amount: amount > reserve ? amount - reserve : 0n };
   }
 
-  /** What backs USDM, at the last reported prices. */
+  /**
+   * What backs USDM, at the last reported prices.
+   *
+   * The treasury's own `solvency` counts an asset as 0 while its price is late or paused, so do not show that to
+   * holders.
+   */
   async backing(): Promise<Backing> {
     // Assets and supply from different blocks could be a large exit apart.
     const { height } = await runQuery(this.rpc, this.network.query("treasury", { assets: {} }));
@@ -118,6 +164,24 @@ export class Mars {
    * Sells an amount for the asset `symbol` in the way that pays most: a swap, a mint, an exit or a redemption. An exit
    * can pay other assets too. It skips a way that loses more than `maxLoss`, and throws `PoorPrice` if all do. The
    * default is 5%, or 1% for a swap while the treasury refuses or an exit's prices are in doubt, unless `way` names it.
+   *
+   * The result has its `way`, its `loss` in basis points, `warnings` to show your user, and `paysValue` and
+   * `getsValue` in µUSD. A limit cannot bind a loss that is unknown, so also check for the warning `unpriced`.
+   *
+   * @example
+   * ```ts
+   * import { PoorPrice, showAmount } from "mars-sdk";
+   *
+   * try {
+   *   const quote = await mars.trade("400000 USDM", "USDC", { maxLoss: 100n }); // 1%
+   *   if (quote.warnings.includes("unpriced")) throw new Error("The loss is unknown.");
+   *   console.log(`${quote.way} pays ${quote.gets.map(showAmount).join(" and ")}`);
+   *   await me.send(quote);
+   * } catch (error) {
+   *   if (!(error instanceof PoorPrice)) throw error;
+   *   if (error.fits) console.log(`The treasury still takes ${showAmount(error.fits)}.`);
+   * }
+   * ```
    */
   async trade(
     amount: Amount,
@@ -141,7 +205,18 @@ export class Mars {
     return { ...quote, ...comparison };
   }
 
-  /** Mints USDM with an asset that the treasury accepts. */
+  /**
+   * Mints USDM with an asset that the treasury accepts. Without `maxLoss`, it accepts any loss.
+   *
+   * @example
+   * ```ts
+   * import { findEvents } from "mars-sdk";
+   *
+   * const { events } = await me.send(await mars.mint("100 USDC", { maxLoss: 100n }));
+   * const [minted] = findEvents(events, mars.network.address("treasury"), "mars_mint");
+   * console.log(`minted ${minted?.usdm} uusdm`);
+   * ```
+   */
   async mint(amount: Amount, options: QuoteOptions = {}): Promise<AppraisedQuote> {
     const sale = this.sale(amount, options);
     return acceptAlone(this, this.network, await mint(this, this.network, sale), sale.maxLoss);
@@ -151,6 +226,11 @@ export class Mars {
    * Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. The values and the loss
    * are then those of the part that is paid now or, if there is none, of the whole at today's redemption price.
    * Nothing limits the price of a queued claim, so with `maxLoss` the whole amount must be paid now.
+   *
+   * @example
+   * ```ts
+   * await me.send(await mars.redeem("5 USDM", { maxLoss: 100n }));
+   * ```
    */
   async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<AppraisedQuote> {
     const { queue = false } = options;
@@ -164,13 +244,34 @@ export class Mars {
     return { ...(await acceptAlone(this, this.network, part, sale.maxLoss)), ...offer, otherAssets: false };
   }
 
-  /** Exchanges USDM for a share of the treasury's assets. */
+  /**
+   * Exchanges USDM for a share of the treasury's assets. Without `maxLoss`, it accepts any loss.
+   *
+   * @example
+   * ```ts
+   * import { showAmount } from "mars-sdk";
+   *
+   * const quote = await mars.exit("1000 USDM", { maxLoss: 100n });
+   * console.log(quote.gets.map(showAmount)); // one amount for each asset
+   * await me.send(quote);
+   * ```
+   */
   async exit(usdm: Amount, options: QuoteOptions = {}): Promise<AppraisedQuote> {
     const sale = this.sale(usdm, options, "USDM");
     return acceptAlone(this, this.network, await exit(this, this.network, sale), sale.maxLoss);
   }
 
-  /** Sells an exact amount for the asset `symbol`, by the best route through the pools. */
+  /**
+   * Sells an exact amount for the asset `symbol`, by the best route through the pools.
+   *
+   * Without `maxLoss`, it accepts any loss.
+   *
+   * @example
+   * ```ts
+   * // Loses at most 1% as quoted, and fails in its block if the price has slipped by another 0.3%.
+   * await me.send(await mars.swap("40 USDM", "XMS", { maxLoss: 100n, tolerance: 30n }));
+   * ```
+   */
   async swap(amount: Amount, symbol: string, options: QuoteOptions = {}): Promise<AppraisedQuote> {
     return quoteSwap(this, this.network, { ...this.sale(amount, options), get: this.network.asset(symbol) });
   }
@@ -178,6 +279,15 @@ export class Mars {
   /**
    * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
    * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
+   *
+   * @example
+   * ```ts
+   * declare const link: string;
+   *
+   * const quote = await mars.payInvoice(link, { with: "USDC", maxLoss: 100n });
+   * console.log(quote.details?.description); // verified against the merchant's till keys
+   * await me.send(quote);
+   * ```
    */
   async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<AppraisedQuote> {
     const { network } = this;
@@ -204,7 +314,16 @@ export class Mars {
     };
   }
 
-  /** Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost. */
+  /**
+   * Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost.
+   *
+   * @example
+   * ```ts
+   * declare const recipient: string;
+   *
+   * await me.send(mars.transfer(recipient, "5 USDM"), { memo: "1001" });
+   * ```
+   */
   transfer(recipient: string, amount: Amount): Message[] {
     const loss = lossAt(this.network, recipient);
     if (loss !== undefined) throw new RangeError(loss);

@@ -112,7 +112,27 @@ export const tidyDetails = (details: InvoiceDetails, usdm: string): InvoiceDetai
 const signedText = (unsigned: Unsigned, lines: string) =>
   `mars-details-1\n${invoiceText(unsigned)}\n${lines}`;
 
-/** Signs an invoice with its details, if any. These add `._d` to its id, so keep the invoice that is returned. */
+/**
+ * Signs an invoice with its details, if any. These add `._d` to its id, so keep the invoice that is returned.
+ *
+ * Throws `CheckoutError`, with a `reason`, if the id or the details cannot be used.
+ *
+ * @example
+ * ```ts
+ * import { issueInvoice, localPrice, usdmOf } from "mars-sdk";
+ *
+ * declare const tillKey: string; // from `newKey`; the merchant registers its `publicKey`
+ *
+ * const price = localPrice("85,50", { currency: "MXN", value: "17.1" }); // or: await fetchRate(url, "MXN")
+ * const { link, invoice } = await issueInvoice("https://app.example/", tillKey, {
+ *   chainId: mars.network.file.chain_id,
+ *   contract: mars.network.address("payments"),
+ *   invoice: { merchant: 1, id: "tacos", usdm: `${usdmOf(price)}`, expiry: (await mars.now()) + 900 },
+ *   details: { price, description: "3 tacos", returnUrl: "https://cafe.example/thanks" },
+ * });
+ * console.log(link, invoice.id); // watch for a payment of "tacos._d"
+ * ```
+ */
 export async function issueInvoice(
   page: string,
   key: TillKey,

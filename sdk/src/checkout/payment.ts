@@ -236,6 +236,21 @@ export async function gatewayPaymentWays(
  * What to send to the gateway to pay an invoice: USDM, which has no `way`, or a coin that mints or buys it. Throws
  * `Refused` if the payment would fail now, `PoorPrice` beyond `maxLoss`, and `CheckoutError` if the link's details
  * were tampered with.
+ *
+ * `pays` is the amount to transfer, `change` goes to the order's owner, and `details` are verified.
+ *
+ * @example
+ * ```ts
+ * import { gatewayOrder, quoteGatewayPayment, type SignedInvoice } from "mars-sdk";
+ *
+ * declare const signed: SignedInvoice; // from `parseLink`
+ *
+ * const { network } = mars;
+ * const usdc = network.asset("USDC");
+ * const { pays, action } = await quoteGatewayPayment(mars, network, signed, usdc, { maxLoss: 100n });
+ * // On the other chain, transfer exactly `pays` to this receiver, with this memo.
+ * const { receiver, memo } = gatewayOrder(network, { action, deadline: signed.invoice.expiry, owner: me.address });
+ * ```
  */
 export async function quoteGatewayPayment(
   chain: Querier,

@@ -24,7 +24,18 @@ const THOUSANDS_PER_DOLLAR =
 /** The ISO 4217 codes in which a shop can price. */
 export const currencyCodes = (): string[] => CURRENCIES.flatMap(({ codes }) => codes.split(" ")).sort();
 
-/** Reads an amount as the users of the rate's currency type it. Throws `CheckoutError`, also for an old rate. */
+/**
+ * Reads an amount as the users of the rate's currency type it. Throws `CheckoutError`, also for an old rate.
+ *
+ * A rate's `value` is always a plain decimal, so pass a typed rate through `parseRate`.
+ *
+ * @example
+ * ```ts
+ * import { localPrice, parseRate, usdmOf } from "mars-sdk";
+ *
+ * usdmOf(localPrice("85,50", { currency: "MXN", value: parseRate("17,1") })); // 5_000_000n
+ * ```
+ */
 export const localPrice = (typed: string, rate: Rate, now?: number): LocalPrice =>
   priceAt(rate, now, (notation) => readNumber(typed, notation));
 

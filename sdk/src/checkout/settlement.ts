@@ -38,6 +38,19 @@ type VerifyOptions = {
 /**
  * Whether a payment to the invoice's merchant paid this invoice, and not another with its id. If the contract recorded
  * no key, it counts unless the node has its transaction and that shows another invoice.
+ *
+ * @example
+ * ```ts
+ * import { parseLink, verifyPayment } from "mars-sdk";
+ *
+ * async function isPaid(link: string): Promise<boolean> {
+ *   const signed = parseLink(link);
+ *   if (!signed) throw new Error("This is not a payment link.");
+ *   const { merchant, id } = signed.invoice;
+ *   const { payment } = await mars.query(mars.network.query("payments", { invoice: { merchant, id } }));
+ *   return payment != null && (await verifyPayment(mars.rpc, payment, signed));
+ * }
+ * ```
  */
 export async function verifyPayment(
   rpc: Rpc,

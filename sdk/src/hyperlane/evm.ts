@@ -78,7 +78,30 @@ export class EvmToken {
     return numberOf(await this.read(await this.mailbox(), "delivered(bytes32)", id)) === 1n;
   }
 
-  /** The transaction that burns tokens for a return. Show `returnOutlook` before it is signed. */
+  /**
+   * The transaction that burns tokens for a return. Show `returnOutlook` before it is signed.
+   *
+   * A burn that would miss the route's tree, or a return to a contract or a module account, throws
+   * `HyperlaneError`, whose `code` names the cause. To check the recipient in a form, use
+   * `checkReturnRecipient`.
+   *
+   * @example
+   * ```ts
+   * import { type EvmProvider, EvmToken, remoteRoute, returnOutlook } from "mars-sdk/hyperlane";
+   *
+   * declare const provider: EvmProvider; // such as a browser wallet
+   * declare const from: string; // 0x…
+   *
+   * const amount = 10_000_000n;
+   * const route = await remoteRoute(mars, mars.network, "ethereum");
+   * const token = new EvmToken(provider, mars.network, route);
+   * const { paused, deficit, wait } = returnOutlook(route, amount, await token.supply());
+   * if (paused || deficit > 0n || wait > 0) throw new Error("It may not be paid at once.");
+   *
+   * const burn = await token.prepareReturn(mars, { from, recipient: me.address, amount });
+   * await provider.request({ method: "eth_sendTransaction", params: [burn] });
+   * ```
+   */
   async prepareReturn(
     querier: Querier,
     { from, recipient, amount }: ReturnRequest,

@@ -115,7 +115,21 @@ export function returnOutlook({ home, escrow }: RemoteRoute, amount: bigint, sup
 
 export type ReturnState = { status: "waiting" | "partial" | "delivered"; paid: bigint; unpaid: bigint };
 
-/** How much of a return this chain has paid. */
+/**
+ * How much of a return this chain has paid. A large one can arrive in installments.
+ *
+ * @example
+ * ```ts
+ * import { type EvmLog, type EvmToken, returnState } from "mars-sdk/hyperlane";
+ *
+ * declare const token: EvmToken;
+ * declare const receipt: { logs: EvmLog[] }; // of the burn
+ *
+ * for (const message of await token.returnsIn(receipt.logs)) {
+ *   const { status, paid, unpaid } = await returnState(mars, mars.network, message);
+ * }
+ * ```
+ */
 export async function returnState(
   querier: Querier,
   network: Network,

@@ -34,7 +34,7 @@ const limitOf = ({ capacity, level }: TokenBucket, paused: boolean): RouteLimit 
   paused,
 });
 
-/** All routes. A network without the contract has none. */
+/** All routes, with their fees, limits and pauses. A network without the contract has none. */
 export async function remoteRoutes(querier: Querier, network: Network): Promise<RemoteRoute[]> {
   if (!network.has("hyperlane")) return [];
   const [{ denom, domain: homeDomain }, { routes }] = await Promise.all([

@@ -57,7 +57,25 @@ export function simulateSend(
   });
 }
 
-/** Quotes a transfer, which can never be refunded. It takes coins, into which `Sender` converts cw20 USDM. */
+/**
+ * Quotes a transfer, which can never be refunded. It takes coins, into which `Sender` converts cw20 USDM.
+ *
+ * A wrong checksum or an unknown chain throws `HyperlaneError`, whose `code` names the cause. An outbound limit
+ * or pause throws `Refused`. To check an address in a form, use `parseRemoteAddress`.
+ *
+ * @example
+ * ```ts
+ * import { type EvmToken, quoteSend, sentMessages } from "mars-sdk/hyperlane";
+ *
+ * declare const recipient: string; // 0x…
+ * declare const token: EvmToken;
+ *
+ * const quote = await quoteSend(mars, mars.network, { chain: "ethereum", recipient, amount: "25 USDM" });
+ * const { events } = await me.send(quote);
+ * // Ask again until it has arrived.
+ * for (const { id } of sentMessages(mars.network, events)) console.log(await token.delivered(id));
+ * ```
+ */
 export async function quoteSend(
   querier: Querier,
   network: Network,

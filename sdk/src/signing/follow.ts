@@ -96,6 +96,15 @@ export async function submit(rpc: Rpc, pending: Pending, mayRaise: boolean): Pro
  * `TransactionFailed`, with `NotSent` if it expired or was replaced, or with `OutcomeUnknown` on `signal`.
  * A refusal without a fee settles nothing, because anybody can send the bytes again once its cause is gone.
  * The result can have a hash from `replaces`. Any other version ends in `OutcomeUnknown`, with its `lookalike`.
+ *
+ * @example
+ * ```ts
+ * import { follow, type Pending } from "mars-sdk/signing";
+ *
+ * declare const pending: Pending; // saved by `onSigned`, or taken from `OutcomeUnknown`
+ *
+ * const { hash, height } = await follow(mars.rpc, pending);
+ * ```
  */
 export const follow = (rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> =>
   track(rpc, () => pending, signal);

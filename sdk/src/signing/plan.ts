@@ -48,6 +48,19 @@ const MAX_GAS = 25_000_000;
 /**
  * Simulates the calls and chooses the fee, on a state no older than the block `since`. Needs no key, so it also serves
  * to show the fee in advance.
+ *
+ * If you show that fee, pass the plan's `gasPrices` to `send` as `maxGasPrices`. The first signature then offers
+ * no higher price than your user has seen.
+ *
+ * @example
+ * ```ts
+ * import { showAmount } from "mars-sdk";
+ * import { plan } from "mars-sdk/signing";
+ *
+ * const quote = await mars.mint("100 USDC", { maxLoss: 100n });
+ * const { fee, gasPrices } = await plan(mars, me.address, quote.calls);
+ * if (confirm(`Pay a fee of ${showAmount(fee)}?`)) await me.send(quote, { maxGasPrices: gasPrices });
+ * ```
  */
 export async function plan(
   { network, rpc }: Chain,

@@ -57,7 +57,20 @@ export class Sender {
     this.address = address;
   }
 
-  /** A sender for the signer's first account. */
+  /**
+   * A sender for the signer's first account.
+   *
+   * @example
+   * ```ts
+   * import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
+   * import { Sender } from "mars-sdk/signing";
+   *
+   * declare const mnemonic: string;
+   *
+   * const prefix = mars.network.file.bech32_prefix;
+   * const me = await Sender.of(mars, await DirectSecp256k1HdWallet.fromMnemonic(mnemonic, { prefix }));
+   * ```
+   */
   static async of(chain: Chain, signer: OfflineSigner): Promise<Sender> {
     const [account] = await signer.getAccounts();
     if (account === undefined) throw new RangeError("The signer has no account.");
@@ -67,6 +80,34 @@ export class Sender {
   /**
    * Simulates, signs, broadcasts, and waits for the block. After `OutcomeUnknown` the transaction may have gone
    * through. After any other error it certainly has not.
+   *
+   * It converts between tokens and coins as needed. A quote's deadline is ten minutes after `send` begins.
+   *
+   * The fee is paid in the first accepted fee denom with a sufficient balance. USDM comes first if the network
+   * file has `"convert": true`. The gas price is chosen as in `marsd`. The gas limit is 1.4 times the simulated
+   * gas, or more for a call that may close an epoch or pay queued claims. The result has the `fee` that was
+   * paid.
+   *
+   * If the gas price rises while the transaction waits, `onOutbid` gets a higher `fee` and a function `accept`,
+   * which signs and broadcasts a replacement. Without that option, the transaction waits at its first fee. If a
+   * crowded mempool refuses the transaction, `send` keeps trying, and calls `onOutbid` after five seconds.
+   * Without that option, it throws `NotSent`.
+   *
+   * A transaction expires 1,000 blocks after its simulation, which is about 17 minutes with one-second blocks.
+   * By default, `send` gives up earlier, with `OutcomeUnknown`. A transaction does not expire while the chain is
+   * halted, or if the wallet removes its timeout height.
+   *
+   * @example
+   * ```ts
+   * const { hash, fee } = await me.send(await mars.exit("100 USDM", { maxLoss: 100n }), {
+   *   // Called for each version, so this keeps the latest for `follow`.
+   *   onSigned: (pending) => localStorage.setItem("pending", JSON.stringify(pending)),
+   *   // Pays a fee of up to 2 USDM while blocks are full.
+   *   async onOutbid({ fee, accept }) {
+   *     if (fee.denom === "uusdm" && fee.amount <= 2_000_000n) await accept();
+   *   },
+   * });
+   * ```
    */
   send(what: Calls | { calls: Calls }, options: SendOptions = {}): Promise<Included> {
     const sent = this.queue.then(() => this.sendNow("calls" in what ? what.calls : what, options));

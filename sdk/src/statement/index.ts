@@ -118,7 +118,18 @@ function totalsOf(rows: StatementRow[]): Statement["totals"] {
   };
 }
 
-/** Reads a statement through a `Mars`. It needs no key and no past block. Throws `InvalidPeriod`. */
+/**
+ * Reads a statement through a `Mars`. It needs no key and no past block. Throws `InvalidPeriod`.
+ *
+ * @example
+ * ```ts
+ * import { readStatement, statementFile } from "mars-sdk";
+ *
+ * const statement = await readStatement(mars, { merchant: 1, period: "2026-01", timeZone: "Asia/Tokyo" });
+ * if (statement.status !== "closed") console.warn("This statement can still change.");
+ * const { name, text } = statementFile(statement, "csv");
+ * ```
+ */
 export async function readStatement(
   { rpc, network }: { rpc: Rpc; network: Network },
   { merchant, period, timeZone = "UTC", sales = {} }: StatementRequest,

@@ -80,6 +80,25 @@ async function waysFor(chain: Querier, network: Network, { pay, get }: TradeRequ
  * The treasury's way comes first if it forfeits nothing, and trails by at most the tolerance and 0.5%.
  * Show its `warnings` and `forfeits`.
  * An order spends all that it is sent, so with `exact: "get"` its output may fall short by the tolerance.
+ *
+ * @example
+ * ```ts
+ * import { gatewayOrder, quoteGateway } from "mars-sdk";
+ *
+ * declare const addressAbroad: string;
+ *
+ * const { network } = mars;
+ * const { asset: pay, amount } = network.amount("100 USDC");
+ * const { best } = await quoteGateway(mars, network, { pay, amount, get: network.asset("USDM"), maxLoss: 100n });
+ * if (!best) throw new Error("There is no way to get USDM.");
+ * // On the other chain, put both into a MsgTransfer of 100 USDC.
+ * const { receiver, memo } = gatewayOrder(network, {
+ *   action: best.action,
+ *   deadline: (await mars.now()) + 1_800,
+ *   owner: me.address,
+ *   forward: { receiver: addressAbroad },
+ * });
+ * ```
  */
 export async function quoteGateway(
   chain: Querier,

@@ -42,7 +42,22 @@ export type AppraisedComparison = {
   unavailable: Unavailable[];
 };
 
-/** Quotes every way that applies to a pair of assets. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`. */
+/**
+ * Quotes every way that applies to a pair of assets. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`.
+ *
+ * It suits a form, because it returns every way with what it pays or why it is unavailable.
+ *
+ * @example
+ * ```ts
+ * import { quoteTrade, showAmount } from "mars-sdk";
+ *
+ * const { network } = mars;
+ * const { asset: pay, amount } = network.amount("100 USDC");
+ * const { quotes, unavailable } = await quoteTrade(mars, network, { pay, amount, get: network.asset("USDM") });
+ * for (const { way, gets, warnings } of quotes) console.log(way, gets.map(showAmount), warnings);
+ * for (const { way, refusal } of unavailable) console.log(way, refusal?.message);
+ * ```
+ */
 export async function quoteTrade(
   chain: Querier,
   network: Network,

@@ -29,7 +29,10 @@ export const collateralTerms = (
   { level }: CollateralEntry,
 ): CollateralTerms | undefined => levels[["stable", "gold", "layer_one"].indexOf(level)];
 
-/** For a late loan, pass its `due` as the debt. Anyone can then liquidate it, whatever its health. */
+/**
+ * Values a loan at the last reported prices. For a late loan, pass its `due` as the debt. Anyone can then
+ * liquidate it, whatever its health.
+ */
 export function loanHealth(prices: LastPrices, asset: Asset, terms: CollateralTerms, loan: Loan): LoanHealth {
   const price = prices.get(asset.key);
   const [collateral, debt, line] = [BigInt(loan.collateral), BigInt(loan.debt), BigInt(terms.line)];
