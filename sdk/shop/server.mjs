@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // A small shop that is paid in USDM. It signs invoices, waits for their payments, and notifies a webhook. Its books are
-// in a folder, so after a crash it continues where it stopped. docs/guides/shop.md shows how to run it.
+// in a folder, so after a crash it continues where it stopped. docs/guides/shop.md shows how to run it,
+// and the README in this folder is its reference.
 
 import { once } from "node:events";
 import { createServer } from "node:http";

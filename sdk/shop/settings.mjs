@@ -1,4 +1,4 @@
-// The command line. docs/reference/shop-server.md describes each option.
+// The command line. The README in this folder describes each option.
 
 import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
@@ -27,7 +27,8 @@ export const USAGE = `Issues invoices for a web shop, follows their payments and
 usage: mars-shop [--merchant N] [--folder PATH] [--network FILE] [--port N] [--page URL]
                  [--payout ADDRESS] [--rate-source URL] [--webhook URL] [--notify-expired]
 
-Without --merchant, it prints the command that registers one. See docs/reference/shop-server.md.`;
+Without --merchant, it prints the command that registers one.
+See shop/README.md in the package mars-sdk (sdk/ in a checkout or a release archive).`;
 
 /** @type {(flag: string, text: string, min: number, max: number) => number} */
 function wholeNumber(flag, text, min, max) {
