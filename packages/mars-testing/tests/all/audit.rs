@@ -88,8 +88,9 @@ fn sources(folder: &str) -> BTreeMap<PathBuf, String> {
 }
 
 fn contracts() -> Vec<String> {
-    let entries = fs::read_dir(root().join("contracts")).unwrap();
-    entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect()
+    let entries = fs::read_dir(root().join("contracts")).unwrap().map(Result::unwrap);
+    let folders = entries.filter(|entry| entry.path().is_dir());
+    folders.map(|entry| entry.file_name().into_string().unwrap()).collect()
 }
 
 /// The dependencies in the diagram of docs/contribute/architecture.md, including indirect ones.
@@ -221,7 +222,7 @@ fn cited_rules(source: &str) -> BTreeSet<String> {
 
 #[test]
 fn every_cited_rule_is_documented() {
-    let page = read("docs/contribute/rules.md");
+    let page = read("contracts/RULES.md");
     for source in files("contracts", "rs").iter().chain(&files("packages", "rs")) {
         for rule in cited_rules(&fs::read_to_string(source).unwrap()) {
             assert!(page.contains(&format!("\n| {rule} | ")), "{}: {rule}", source.display());
