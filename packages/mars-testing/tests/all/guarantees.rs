@@ -1,5 +1,41 @@
-//! Searches for violations of the guarantees G1 to G11 and of the table of losses, in both stages of
-//! `deploy/mainnet.toml`, with dishonest parties and accidents. See docs/contribute/testing.md.
+//! This simulator searches for violations of the guarantees G1 to G11 and of the table of losses, which are in
+//! `docs/protocol/guarantees.md`. It deploys `deploy/mainnet.toml` with its real periods and
+//! five feeders, runs the genesis event, and uses the keeper's own guard. At any time, the DAO may start
+//! stage 2 with the real proposal template. In each scenario, some feeders, the guardian or the DAO's
+//! majority may be dishonest; users always are. The chain also halts, feeders go offline, prices jump,
+//! USDC loses its peg, and coins are frozen.
+//!
+//! `law.rs` splits the guarantees into laws. Each is checked only while the parties that it trusts are
+//! honest, and a run fails if it never reaches a law. Write a new law from the guarantee's words,
+//! without the contract's constants or formulas.
+//!
+//! G11 is checked after every step. `cartel.rs` aims a search of its own at it, with a twentieth as many
+//! steps. There the guardian, all feeders, traders and a light majority act together, without a guard: they
+//! move and pause the XMS pool, drag prices down, redeem and exit. Two tests show that this search breaks
+//! G11 once the limits are removed.
+//!
+//! A theft can obey every rule, so `thefts.rs` also measures gains. It ends the scenario's accidents and
+//! pauses, plays one strategy until the keeper would raise an alert, and values the attacker's USDC, BTC,
+//! USDM and XMS at true prices. The limit is read from the manual's table of losses, and a run prints the
+//! greatest gain for each row. `ci/rust --test testing worst_cases --no-capture` plays the thefts at full
+//! size.
+//!
+//! ```text
+//! MARS_SIMULATION_STEPS=1000000 cargo simulate guarantees_always_hold -- --nocapture
+//! ```
+//!
+//! `MARS_SIMULATION_LAW=G4` checks only the laws with that prefix. Add a failing sequence to
+//! `guarantees/regressions.txt`, below a line such as `# G4: what went wrong.` Sequences refer to
+//! choices by number, so check them when you change an action's choices.
+//!
+//! The search has limits:
+//!
+//! - Feeders do not report during a long wait, and nobody arbitrages the pools.
+//! - A frozen coin can still be transferred on this chain.
+//! - Thefts follow seven fixed strategies, with random choices. Only the cartel's moves are combined with
+//!   each other and with accidents.
+//! - Proposals come from a list of 25 messages, and G7 is tried on eleven kinds of message.
+//! - It has no bridge, no USDM as a bank coin, and no chain governance.
 
 mod cartel;
 mod dao;

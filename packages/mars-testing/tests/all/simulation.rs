@@ -1,7 +1,38 @@
-//! Simulates random sequences of all messages by users, keepers, the guardian, the DAO and
-//! attackers, while time passes and prices move. After every step all invariants must hold, and a
-//! rejected call must have a code and change nothing. docs/contribute/testing.md explains long runs
-//! and what to do with failures.
+//! The simulator sends random sequences of every contract message, within the whole protocol, from
+//! users, keepers, feeders, the guardian, the DAO and an attacker. Meanwhile, prices move, pools are
+//! manipulated for hours or arbitraged, collateral crashes, loans mature and the chain halts. One actor
+//! tries to exploit these events, and keeps only profitable attempts.
+//!
+//! After every step, the simulator checks that:
+//!
+//! - a rejected call has an error code and changes nothing, and no unauthorized call succeeds;
+//! - a call's result, events and balances match its simulation;
+//! - all contract `invariants` hold, balances sum to the supply, and donations do not affect
+//!   accounting;
+//! - minting stays within the cap, and no user call causes a treasury loss;
+//! - an exit pays at most $1 per USDM and does not dilute the remaining holders;
+//! - an exit pays the same fraction of every asset that is not skipped, priced or not;
+//! - all user-owned USDM can exit at once, except as much as positions back;
+//! - trades in an XMS pool do not reduce coverage, unless the treasury still holds a closed position
+//!   there;
+//! - a liquidation at the oracle price costs the borrower at most the repayment plus the bonus, and a
+//!   fully collateralized loan causes no loss to lenders;
+//! - bridge round trips and timeouts do not use up other users' limits;
+//! - no round trip through a pool is profitable, and final decisions never change.
+//!
+//! Finally, every user withdraws their funds. `simulation/profit.rs` adds an attacker with a billion of
+//! every asset, who must never gain anything except earned rewards.
+//!
+//! CI uses a fixed seed. The job `standard` runs the regressions and 2,000 steps on a chain with bank
+//! coins, the gateway and delegators. `long-tests` adds the attacker, and 17,000 steps with cw20 tokens.
+//! A longer run uses every core, with consecutive seeds:
+//!
+//! ```text
+//! MARS_SIMULATION_STEPS=1000000 MARS_SIMULATION_SEED=1 cargo simulate invariants_always_hold -- --nocapture
+//! ```
+//!
+//! The simulator shrinks a failure to a short sequence. Add it to `simulation/regressions.txt`, below a
+//! line that describes the bug. Regressions run first.
 
 pub mod action;
 mod blocking;
