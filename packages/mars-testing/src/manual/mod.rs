@@ -167,6 +167,10 @@ impl World {
                 *role == Role::Delegator || self.mars.app.contract_data(&self.mars.who(*role)).is_err()
             });
         }
+        // The accounts of these roles also happen to lend and to have vesting XMS.
+        if senders.contains(&Role::Holder) {
+            senders.retain(|role| ![Role::Staker, Role::ClaimOwner].contains(role));
+        }
         if senders.contains(&Role::Staker) {
             senders.remove(&Role::Proposer);
         }

@@ -470,6 +470,13 @@ fn assert_as_expected(entries: &[Entry]) {
             assert!(entry.pauses.contains_key(&Switch { contract, name }), "{name} does not stop {entry:?}");
         }
     }
+    for entry in entries {
+        let may = |role: Role| entry.senders.contains(&role);
+        let knows_stakes = matches!(entry.contract, Contract::Staking | Contract::Governance);
+        assert!(knows_stakes || !may(Role::Staker), "a stake does not matter to {entry:?}");
+        let knows_claims = entry.contract == Contract::Treasury;
+        assert!(knows_claims || !may(Role::ClaimOwner), "a queued claim does not matter to {entry:?}");
+    }
     let never_stopped = NEVER_STOPPED
         .iter()
         .flat_map(|(contract, messages)| messages.iter().map(|message| entry(*contract, message)));
