@@ -84,6 +84,23 @@ pub struct Burn {
 }
 
 impl Burn {
+    /// What the token of a route dispatches when it burns `amount`. `contract` is the Hyperlane contract.
+    pub fn new(route: RouteTerms, nonce: u32, contract: &Word, recipient: &Word, amount: u128) -> Self {
+        let message = [
+            [3].as_slice(),
+            &nonce.to_be_bytes(),
+            &route.domain.to_be_bytes(),
+            &route.router,
+            &MARS.to_be_bytes(),
+            contract,
+            recipient,
+            &[0; 16],
+            &amount.to_be_bytes(),
+        ]
+        .concat();
+        Self { origin: route.domain, tree: route.tree, message }
+    }
+
     pub fn id(&self) -> HexBinary {
         keccak(&[&self.message]).into()
     }
@@ -144,22 +161,10 @@ impl Mars {
         self.pay_hyperlane(who, amount + self.hyperlane_route(domain).terms.fee.u128(), &send)
     }
 
-    /// What the token of a route dispatches when it burns `amount` for an account on this chain.
+    /// A burn of `amount` for an account on this chain.
     pub fn burn_abroad(&self, origin: u32, nonce: u32, recipient: impl Who, amount: u128) -> Burn {
-        let RouteTerms { router, tree, .. } = self.hyperlane_route(origin).terms;
-        let message = [
-            [3].as_slice(),
-            &nonce.to_be_bytes(),
-            &origin.to_be_bytes(),
-            &router,
-            &MARS.to_be_bytes(),
-            &self.word(&self.hyperlane),
-            &self.word(&recipient.address()),
-            &[0; 16],
-            &amount.to_be_bytes(),
-        ]
-        .concat();
-        Burn { origin, tree, message }
+        let (contract, recipient) = (self.word(&self.hyperlane), self.word(&recipient.address()));
+        Burn::new(self.hyperlane_route(origin).terms, nonce, &contract, &recipient, amount)
     }
 
     pub fn announcement(&self, validator: Validator, location: &str) -> ExecuteMsg {

@@ -1,20 +1,14 @@
-//! A Hyperlane route. The job `hyperlane` measures deliveries, which need the signatures of another chain.
+//! A Hyperlane route, on the terms that the manual proposes.
 
 use std::path::Path;
 
-use cosmwasm_std::HexBinary;
+use mars_node::address;
+use mars_testing::hyperlane::{Burn, ETHEREUM, MARS, VALIDATORS, evm_address, terms};
 use mars_types::Contract;
 use mars_types::hyperlane::{ExecuteMsg, InstantiateMsg, RouteTerms, padded};
 
 use crate::economy::*;
 use crate::stage::{Action, Step};
-
-const ETHEREUM: u32 = 1;
-const FEE: u128 = 1_000_000;
-
-fn address(byte: u8) -> HexBinary {
-    padded(&[byte; 20]).unwrap().into()
-}
 
 impl Economy {
     /// The coins must be open.
@@ -23,40 +17,36 @@ impl Economy {
         let msg = InstantiateMsg {
             owner: self.0.at("owner").into(),
             guardian: None,
-            domain: 7_001,
+            domain: MARS,
             denom: "uusdm".into(),
         };
         self.0.instantiate("hyperlane", code, &msg).await;
-        let terms = RouteTerms {
-            domain: ETHEREUM,
-            revision: 1,
-            name: "ethereum".into(),
-            router: address(1),
-            address_bytes: 20,
-            tree: address(2),
-            validators: (1..=5).map(|byte| [byte; 20].into()).collect(),
-            threshold: 3,
-            cap: (500 * THOUSAND).into(),
-            out: (50 * THOUSAND).into(),
-            home: (100 * THOUSAND).into(),
-            fee: FEE.into(),
-            fee_recipient: self.0.at("keeper").into(),
-        };
-        self.by("owner", "hyperlane", &ExecuteMsg::SetRoute(terms)).await;
+        self.by("owner", "hyperlane", &ExecuteMsg::SetRoute(self.route())).await;
+    }
+
+    fn route(&self) -> RouteTerms {
+        RouteTerms { name: "ethereum".into(), fee_recipient: self.0.at("keeper").into(), ..terms(ETHEREUM) }
     }
 
     pub fn route_actions(&self) -> Vec<Action> {
-        let paying =
-            |msg: &ExecuteMsg| vec![self.0.call("minter", "hyperlane", msg, &[("uusdm", THOUSAND + FEE)])];
+        let route = self.route();
+        let funds = [("uusdm", THOUSAND + route.fee.u128())];
+        let paying = |msg: &ExecuteMsg| vec![self.0.call("minter", "hyperlane", msg, &funds)];
         let send = ExecuteMsg::TransferRemote {
             dest_domain: ETHEREUM,
-            recipient: address(3),
+            recipient: evm_address(3),
             amount: THOUSAND.into(),
         };
+        let sent = [Step::Send("minter", paying(&send))];
+        let word = |name: &str| padded(&address::decode_with_any_prefix(self.0.at(name)).unwrap().1).unwrap();
+        let signers = &VALIDATORS[..usize::from(route.threshold)];
+        let deliver = Burn::new(route, 0, &word("hyperlane"), &word("minter"), THOUSAND).signed_by(signers);
+        let delivery = vec![self.0.call("keeper", "hyperlane", &deliver, &[])];
         vec![
             Action::of("hyperlane: send", "minter", paying(&send)),
+            Action::of("hyperlane: deliver a return", "keeper", delivery).after(sent.clone()),
             Action::of("hyperlane: refill", "minter", paying(&ExecuteMsg::Refill { domain: ETHEREUM }))
-                .after([Step::Send("minter", paying(&send))]),
+                .after(sent),
         ]
     }
 }
