@@ -30,7 +30,7 @@ const SCENARIOS: [(&str, &str); 28] = scenarios![
     "slow", "sold-10", "sold-50", "at-once", "margin", "nervous", "leave", "empty",
     "halved", "both-30", "both-50", "iron", "attack", "silent", "late", "volatile-calm", "volatile", "winter",
 ];
-/// The scenarios that the README's claims rest on, and how often they and the others are run.
+/// The scenarios that the main claims rest on, and how often they and the others are run.
 const HEADLINES: [&str; 4] = ["month", "sold-30", "2022-05-luna", "2020-03"];
 const HEADLINE_RUNS: u64 = 20;
 const OTHER_RUNS: u64 = 1;

@@ -21,10 +21,10 @@ struct Cli {
     command: Option<Command>,
     #[command(flatten)]
     options: Options,
-    /// Fail if the figures in docs/protocol/stability.md or the README are outdated
+    /// Fail if the figures in docs/protocol/stability.md are outdated
     #[arg(long, conflicts_with = "update")]
     check: bool,
-    /// Write the figures in docs/protocol/stability.md and the README
+    /// Write the figures in docs/protocol/stability.md
     #[arg(long)]
     update: bool,
     /// Run only these built-in scenarios, such as month,sold-30 [default: all]

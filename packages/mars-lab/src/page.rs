@@ -1,5 +1,5 @@
-//! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, the README's
-//! excerpt, and all figures as JSON, which the web app reads.
+//! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, and all
+//! figures as JSON, which the web app reads.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,9 +17,6 @@ const PLOTS: [&str; 3] = ["sold-30", "2022-05-luna", "iron"];
 /// Scenarios in the page's tables of backing and of rivals. Its table of prices has all of them.
 const BACKING_SCENARIOS: [&str; 5] = ["month", "2020-03", "2021-11-bear", "late", "winter"];
 const RIVAL_SCENARIOS: [&str; 5] = ["month", "sold-30", "2022-05-luna", "2023-03-usdc-stage-1", "at-once"];
-const README: &str = "README.md";
-const README_SCENARIOS: [&str; 6] =
-    ["2022-05-luna", "2020-03", "2023-03-usdc", "2023-03-usdc-stage-1", "sold-50", "at-once"];
 const BEGIN: &str = "<!-- written by scripts/lab --update -->\n";
 const END: &str = "<!-- end -->\n";
 
@@ -36,7 +33,7 @@ pub fn write(lab: &Lab, check: bool) -> Result<String, Error> {
 /// # Errors
 /// If `check` is set and a file differs: [`Error::Outdated`].
 pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result<String, Error> {
-    let (page, readme) = (Page::read(PAGE)?, Page::read(README)?);
+    let page = Page::read(PAGE)?;
     let records = lab.records(scenarios)?;
     let measured: Vec<Results> = scenarios.iter().map(|scenario| Results::of(scenario, &records)).collect();
 
@@ -55,7 +52,6 @@ pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result
     let mut files: Vec<(PathBuf, String)> = vec![
         (json, serde_json::to_string_pretty(&all).unwrap_or_default() + "\n"),
         (PAGE.into(), page.with(&tables)),
-        (README.into(), readme.with(&report::price_ranges(&excerpt(&README_SCENARIOS)))),
     ];
     for NamedScenario { name, scenario } in scenarios.iter().filter(|of| PLOTS.contains(&of.name.as_str())) {
         let plot = plot::draw(&scenario.title, &first_seed(&records, name));

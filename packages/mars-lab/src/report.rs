@@ -78,20 +78,6 @@ fn label(Results { title, stage, unlimited, .. }: &Results) -> Vec<String> {
     vec![title.clone(), format!("{}{}", u8::from(*stage), if *unlimited { ", unlimited" } else { "" })]
 }
 
-/// The range of USDM's price in each scenario, and what `trade` got, for the README.
-pub(crate) fn price_ranges(all: &[Results]) -> String {
-    let row = |results: &Results| {
-        let Results { usual, keeper, .. } = results;
-        let highest = usual.highest.max(keeper.highest);
-        let prices = [Some(usual.lowest), Some(keeper.lowest), Some(highest), usual.trade_got];
-        label(results).into_iter().chain(prices.map(price_or_none)).collect()
-    };
-    markdown(
-        &["Scenario", "Stage", "Lowest", "Lowest with a keeper", "Highest", "`trade` got"],
-        all.iter().map(row),
-    )
-}
-
 /// Each column twice: with the usual arbitrageurs, and with the keeper.
 fn of_usdm(all: &[Results], columns: &[Column]) -> String {
     let mut head = vec!["scenario", "stage", "runs"];

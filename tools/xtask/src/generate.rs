@@ -8,7 +8,7 @@ use clap::{Args, ValueEnum};
 use crate::checksums::{self, Files};
 use crate::process::Run;
 use crate::workspace::{Workspace, write};
-use crate::{prebuilt, wasm};
+use crate::{figures, prebuilt, wasm};
 
 /// Regenerate the generated files; CI fails if one is outdated, and names its PART
 #[derive(Args)]
@@ -35,9 +35,11 @@ enum Part {
     Trace,
     /// docs/reference/gas/actions.md, and our side of peers.md
     Gas,
+    /// The figures in README.md, from the tables of the manual
+    Figures,
     /// docs/reference/checksums.txt and prebuilt/
     Checksums,
-    /// The output of the commands in the manual, except on pages that are long or have their own job
+    /// The output of the commands in the manual, except in parts that are long or have their own job
     Story,
 }
 
@@ -71,6 +73,7 @@ impl Generate {
                 let mode = if self.check { "--check" } else { "--update" };
                 workspace.script("scripts/bench").args(["gas", "--part", "actions", mode]).run()
             }
+            Part::Figures => figures::generate(workspace, self.check),
             Part::Checksums => self.checksums(workspace),
             Part::Story => {
                 workspace.marsd()?;

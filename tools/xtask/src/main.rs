@@ -5,6 +5,7 @@ mod archive;
 mod checksums;
 mod dist;
 mod dist_node;
+mod figures;
 mod generate;
 mod glibc;
 mod prebuilt;
