@@ -1,4 +1,4 @@
-# Local chains that need nothing but Docker; see docs/operate/wasmd.md. They use the same ports, so run one at a time:
+# Local chains that need nothing but Docker; see docs/operate/local-chains.md. They use the same ports, so run one at a time:
 #
 #   docker compose up --wait                        an empty wasmd chain
 #   docker compose --profile protocol up --wait     wasmd with the protocol, prices and the web app

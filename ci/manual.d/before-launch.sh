@@ -1,3 +1,3 @@
-# The practice chain before the launch.
+# The guides' chain before the launch.
 # shellcheck shell=bash
 start_protocol before-launch

@@ -1,3 +1,3 @@
-# The practice chain of docs/guides/setup.md.
+# The guides' chain of docs/guides/setup.md.
 # shellcheck shell=bash
 start_protocol local

@@ -43,7 +43,7 @@ func TestTheRulesAreThoseOfTheLastPlan(t *testing.T) {
 		t.Fatalf("wrote %s: compare it with the previous plan's, and commit it", file)
 	}
 	require.NoError(t, err)
-	require.Equal(t, string(frozen), rules, "consensus has changed, which needs a new plan (docs/operate/node.md)")
+	require.Equal(t, string(frozen), rules, "consensus has changed, which needs a new plan (docs/operate/chain-governance.md)")
 }
 
 func TestThePlanWeightsChangesOnlyAminoSignaturesAndForeignTypes(t *testing.T) {

@@ -1,4 +1,4 @@
-// The running testnet of docs/operate/testnet.md. Its network file has only the address of nginx.
+// The running testnet of docs/operate/mars-chain.md. Its network file has only the address of nginx.
 
 import { readFile } from "node:fs/promises";
 import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";

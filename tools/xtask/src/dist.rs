@@ -50,6 +50,9 @@ impl Dist {
             "LICENSE.singlepass",
             "README.md",
             "SECURITY.md",
+            "contracts/RULES.md",
+            "contracts/bridge/README.md",
+            "packages/mars-lab/README.md",
             "sdk/package.json",
             "sdk/README.md",
         ] {

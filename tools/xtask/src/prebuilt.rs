@@ -1,4 +1,4 @@
-//! The built contracts in `prebuilt/` (decision 18 in docs/contribute/decisions.md).
+//! The built contracts in `prebuilt/` (docs/contribute/architecture.md#decision-18).
 
 use std::path::{Path, PathBuf};
 

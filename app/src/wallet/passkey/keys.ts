@@ -1,4 +1,4 @@
-// From a passkey's secret to its accounts. docs/reference/passkey-wallet.md fixes this derivation for ever.
+// From a passkey's secret to its accounts. docs/operate/host-the-app.md fixes this derivation for ever.
 
 import { Bip39 } from "@cosmjs/crypto";
 import type { OfflineDirectSigner } from "@cosmjs/proto-signing";

@@ -59,7 +59,7 @@ fn the_guardian_can_veto_it_during_the_timelock() {
 }
 
 /// New code can do anything, so only the vote and the timelock protect against it
-/// (decision 13 in docs/contribute/decisions.md).
+/// (docs/protocol/security.md#decision-13).
 #[test]
 fn new_code_waits_seven_days_and_can_be_queued_while_the_control_ratio_is_low() {
     let mut mars = dao();

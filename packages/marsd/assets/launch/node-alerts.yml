@@ -1,4 +1,4 @@
-# Prometheus alert rules for nodes that are scraped as the job mars-node; see docs/operate/testnet.md.
+# Prometheus alert rules for nodes that are scraped as the job mars-node; see docs/operate/mars-chain.md.
 # A node omits a metric until it first sets it, so some rules look for the absence of a healthy value.
 groups:
   - name: mars-node

@@ -1,5 +1,5 @@
 //! What release 0.1.0 offers under other names or with other signatures than 0.15.0. The program of 0.15.0
-//! covers the rest, and docs/operate/upgrade.md lists what the two releases cannot share.
+//! covers the rest, and docs/operate/upgrade-older.md lists what the two releases cannot share.
 
 mod contracts;
 mod node;

@@ -1,4 +1,4 @@
-//! The MarsDAO upgrades the chains of earlier releases, as `docs/operate/upgrade.md` describes.
+//! The MarsDAO upgrades the chains of earlier releases, as `docs/operate/upgrade-older.md` describes.
 
 use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
