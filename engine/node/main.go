@@ -3,6 +3,14 @@
 // It runs wasmd's app with the rules of the package consensus. This package has what each node may decide for itself:
 // its mempool, how it fills and when it executes a block, the gas price and estimates. engine/build sets the address
 // prefix, the home folder and the version when it links the program.
+//
+//   - queue.go, bids.go, replacement.go, relayers.go: which transactions wait in the mempool, and in which order
+//   - auction.go, execution.go: filling a block in a trial run, and executing a proposal during the votes
+//   - price.go: the recommended gas price
+//   - estimate.go, simulate_gov.go: gas estimates, and simulating a proposal's messages
+//   - requests.go, queries.go, simulations.go, embedded_tx.go: serving requests without disturbing a block
+//   - verified.go, database.go: verifying a signature only once, and tuning the database
+//   - main.go, commands.go, settings.go, genesis.go: the command line and the default settings
 package main
 
 import (

@@ -1,5 +1,8 @@
 // Keplr without its windows. The key ring, permissions, validation, signing and provider are its published code. Ours
 // are the wiring between them, a user who approves whatever can be approved, and a key in place of a Ledger.
+//
+// The packages come from different releases of Keplr, which `overrides` in package.json reconciles; those of the
+// signing screen are the oldest.
 
 import "./loopback";
 

@@ -1,5 +1,15 @@
 // Package consensus has the rules that the Mars chain adds to wasmd's. All nodes must apply them alike, so a change to
 // what this package accepts, charges or stores needs a new upgrade plan. Nothing here depends on a node's settings.
+//
+//   - fees.go: which coins may pay a fee
+//   - weight.go, json.go, limits.go: a transaction's weight, the limits of a transaction and of a block, and the
+//     disabled messages
+//   - contracts.go: the same limits for the messages that a contract sends
+//   - transfers.go, packets.go: which incoming IBC transfers are refunded
+//   - signing.go: what an Amino signature covers
+//   - grants.go: how many expired grants a block deletes
+//   - upgrades.go, takeover.go, rewards.go: the upgrade plans, and their changes to the state
+//   - toolchain.go: the version of Go, whose standard library decides some results
 package consensus
 
 import (
