@@ -141,6 +141,7 @@ export function gatewayOrder(
  * const { asset: pay, amount } = network.amount("100 USDM");
  * const { best } = await quoteGateway(mars, network, { pay, amount, get: network.asset("USDC"), maxLoss: 100n });
  * if (!best) throw new Error("There is no way to get USDC.");
+ * if (best.warnings.includes("unpriced")) throw new Error("The loss is unknown.");
  * const order = { action: best.action, owner: me.address, forward };
  * await me.send((deadline) => [gatewayCall(network, best.pays, { ...order, deadline })]);
  * ```

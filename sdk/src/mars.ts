@@ -57,7 +57,10 @@ export type AppraisedQuote = TradeQuote & Appraisal & Pick<Quote, "details">;
 export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
   tolerance?: bigint;
-  /** The largest `loss` to accept, in basis points; beyond it, the quote throws `PoorPrice`. Only `trade` has a default. */
+  /**
+   * The largest `loss` to accept, in basis points; beyond it, the quote throws `PoorPrice`. Only `trade` has a default.
+   * It cannot bind a loss that is unknown, so also check the quote's `warnings` for `unpriced`.
+   */
   maxLoss?: bigint;
 };
 
@@ -69,7 +72,7 @@ export type TradeOptions = QuoteOptions & {
 /**
  * Reads a Mars deployment and prepares messages for it. A quote that a contract rejects throws `Refused`.
  *
- * A request times out after eight seconds and is tried four times, rotating through the network file's RPC
+ * A query times out after eight seconds and is tried at least four times, rotating through the network file's RPC
  * endpoints. Nodes need neither batch support nor a transaction index. Quotes come from the node, so check
  * `quote.gets` if you don't run that node yourself.
  *
@@ -173,12 +176,13 @@ export class Mars {
    * import { PoorPrice, showAmount } from "mars-sdk";
    *
    * try {
-   *   const quote = await mars.trade("400000 USDM", "USDC", { maxLoss: 100n }); // 1%
+   *   const quote = await mars.trade("1000 USDC", "USDM", { maxLoss: 100n }); // 1%
    *   if (quote.warnings.includes("unpriced")) throw new Error("The loss is unknown.");
    *   console.log(`${quote.way} pays ${quote.gets.map(showAmount).join(" and ")}`);
    *   await me.send(quote);
    * } catch (error) {
    *   if (!(error instanceof PoorPrice)) throw error;
+   *   console.log("Nothing was sent, because the price is poor.");
    *   if (error.fits) console.log(`The treasury still takes ${showAmount(error.fits)}.`);
    * }
    * ```
@@ -280,11 +284,15 @@ export class Mars {
    * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
    * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
    *
+   * The link decides how much is paid, and to whom. `maxLoss` limits only the loss on the conversion, so check
+   * `maxPaid` too.
+   *
    * @example
    * ```ts
    * declare const link: string;
    *
    * const quote = await mars.payInvoice(link, { with: "USDC", maxLoss: 100n });
+   * if (quote.maxPaid.amount > 20_000_000n) throw new Error("This can cost more than 20 USDC.");
    * console.log(quote.details?.description); // verified against the merchant's till keys
    * await me.send(quote);
    * ```

@@ -248,7 +248,7 @@ export async function gatewayPaymentWays(
  * const { network } = mars;
  * const usdc = network.asset("USDC");
  * const { pays, action } = await quoteGatewayPayment(mars, network, signed, usdc, { maxLoss: 100n });
- * // On the other chain, transfer exactly `pays` to this receiver, with this memo.
+ * // On the chain that issues USDC, transfer exactly `pays` to this receiver, with this memo.
  * const { receiver, memo } = gatewayOrder(network, { action, deadline: signed.invoice.expiry, owner: me.address });
  * ```
  */

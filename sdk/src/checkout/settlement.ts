@@ -39,12 +39,15 @@ type VerifyOptions = {
  * Whether a payment to the invoice's merchant paid this invoice, and not another with its id. If the contract recorded
  * no key, it counts unless the node has its transaction and that shows another invoice.
  *
+ * Pass the link that you issued and stored, never one that the buyer hands back: that could be any paid invoice,
+ * even another merchant's. If you did not keep the link, use `settles`.
+ *
  * @example
  * ```ts
  * import { parseLink, verifyPayment } from "mars-sdk";
  *
- * async function isPaid(link: string): Promise<boolean> {
- *   const signed = parseLink(link);
+ * async function isPaid(storedLink: string): Promise<boolean> {
+ *   const signed = parseLink(storedLink);
  *   if (!signed) throw new Error("This is not a payment link.");
  *   const { merchant, id } = signed.invoice;
  *   const { payment } = await mars.query(mars.network.query("payments", { invoice: { merchant, id } }));

@@ -92,7 +92,7 @@ export class EvmToken {
    * declare const provider: EvmProvider; // such as a browser wallet
    * declare const from: string; // 0x…
    *
-   * const amount = 10_000_000n;
+   * const amount = 10_000_000n; // 10 USDM
    * const route = await remoteRoute(mars, mars.network, "ethereum");
    * const token = new EvmToken(provider, mars.network, route);
    * const { paused, deficit, wait } = returnOutlook(route, amount, await token.supply());

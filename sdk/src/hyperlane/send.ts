@@ -72,7 +72,7 @@ export function simulateSend(
  *
  * const quote = await quoteSend(mars, mars.network, { chain: "ethereum", recipient, amount: "25 USDM" });
  * const { events } = await me.send(quote);
- * // Ask again until it has arrived.
+ * // Poll `delivered` until it is true. Sending again would pay twice.
  * for (const { id } of sentMessages(mars.network, events)) console.log(await token.delivered(id));
  * ```
  */

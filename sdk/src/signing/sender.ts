@@ -99,10 +99,12 @@ export class Sender {
    *
    * @example
    * ```ts
+   * declare const paymentId: string; // your own, and different for each payment
+   *
    * const { hash, fee } = await me.send(await mars.exit("100 USDM", { maxLoss: 100n }), {
-   *   // Called for each version, so this keeps the latest for `follow`.
-   *   onSigned: (pending) => localStorage.setItem("pending", JSON.stringify(pending)),
-   *   // Pays a fee of up to 2 USDM while blocks are full.
+   *   // Called for each version, so this keeps the latest. After a crash, `follow` it instead of sending again.
+   *   onSigned: (pending) => localStorage.setItem(paymentId, JSON.stringify(pending)),
+   *   // Raises the fee to at most 2 USDM while blocks are full. To limit the first fee, throw in `onPlanned`.
    *   async onOutbid({ fee, accept }) {
    *     if (fee.denom === "uusdm" && fee.amount <= 2_000_000n) await accept();
    *   },

@@ -91,7 +91,8 @@ async function waysFor(chain: Querier, network: Network, { pay, get }: TradeRequ
  * const { asset: pay, amount } = network.amount("100 USDC");
  * const { best } = await quoteGateway(mars, network, { pay, amount, get: network.asset("USDM"), maxLoss: 100n });
  * if (!best) throw new Error("There is no way to get USDM.");
- * // On the other chain, put both into a MsgTransfer of 100 USDC.
+ * if (best.warnings.includes("unpriced")) throw new Error("The loss is unknown.");
+ * // On the chain that issues USDC, put both into a MsgTransfer of 100 USDC.
  * const { receiver, memo } = gatewayOrder(network, {
  *   action: best.action,
  *   deadline: (await mars.now()) + 1_800,
