@@ -4,6 +4,7 @@
 // its mempool, how it fills and when it executes a block, the gas price and estimates. engine/build sets the address
 // prefix, the home folder and the version when it links the program.
 //
+//   - app.go: building the app, and the order of a transaction's checks, which is consensus
 //   - queue.go, bids.go, replacement.go, relayers.go: which transactions wait in the mempool, and in which order
 //   - auction.go, execution.go: filling a block in a trial run, and executing a proposal during the votes
 //   - price.go: the recommended gas price
