@@ -37,7 +37,7 @@ impl Registry {
     }
 
     /// Whether the message can move external assets out of the treasury or out of its control. Migrations are
-    /// not included (decision 13 in docs/contribute/decisions.md).
+    /// not included (docs/protocol/security.md#decision-13).
     pub fn moves_assets(&self, message: &CosmosMsg) -> bool {
         let message = &*self.normalize(message);
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, .. }) = message else {
