@@ -20,7 +20,7 @@ struct Figure {
 
 const FIGURES: [Figure; 4] = [
     Figure {
-        label: "USDM's lowest price when 30% of it is sold at once, simulated",
+        label: "USDM's lowest price when holders of 30% want to leave at once, simulated",
         page: "docs/protocol/stability.md",
         cell: ("| 30 % want to leave at once | 1 |", "lowest"),
         unit: ("$", ""),
