@@ -3,6 +3,8 @@ import { gzipSync } from "node:zlib";
 
 import { defineConfig, type Plugin, type Rolldown } from "vite";
 
+import { noTopLevelAwait, preloads } from "./tools/startup.ts";
+
 /** `npm run dev` shows the chain of the network file that MARS_NETWORK names. */
 const network = (): Plugin => ({
   name: "network",
@@ -30,8 +32,8 @@ const packed = (): Plugin => ({
 const SOURCES = /app\/src\//;
 /** Left to themselves, these modules of the package land among the forms, which the overview would then load. */
 const SHARED = /sdk\/dist\/(balance|lists|pools|calls|trade\/loss|value\/(prices|backing))\./;
-/** It runs while the rest waits for the catalog, so it needs a file of its own. */
-const HEAD_START = /app\/src\/head-start\.ts$/;
+/** These run while the rest waits for the catalog, so they need a file of their own. */
+const HEAD_START = /app\/src\/(head-start|i18n\/catalog)\.ts$|vite\/preload-helper/;
 /** The shell and the overview. Their common code is one file, and other pages add nothing to it. */
 const FIRST_PAGES = /app\/src\/main\.tsx$/;
 /** Likewise for the trade page, whose form most other pages use too. */
@@ -55,7 +57,7 @@ function isUsedBy(
 }
 
 export default defineConfig({
-  plugins: [network(), packed()],
+  plugins: [network(), preloads(), noTopLevelAwait(), packed()],
   // The package ../sdk has its own copies.
   resolve: {
     dedupe: [
@@ -87,7 +89,6 @@ export default defineConfig({
                   ? "first"
                   : null,
               test: (id) => SOURCES.test(id) || SHARED.test(id),
-              minShareCount: 2,
             },
             {
               name: (id, graph) => (isUsedBy(TRADE_PAGE, id, graph) ? "forms" : null),

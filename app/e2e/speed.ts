@@ -25,7 +25,7 @@ beforeAll(async () => {
   await stage.chain.writeNetwork({ ...file, mars: { ...file.mars, convert: true } });
   // A new block would repeat queries, and the more often the slower the machine is.
   await stage.chain.dev("setAutomine", { on: true });
-  // Into the launch, whose notice arrives late.
+  // Into the launch.
   await stage.chain.advance(60);
   await marsd("tx treasury mint 200USDC --from minter --yes");
   await marsd("keys add till");

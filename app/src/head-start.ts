@@ -18,12 +18,10 @@ export const networkFile = fetch("/network.json").then(async (response) => {
   return (await response.json()) as NetworkFile;
 });
 
-/** An invoice shows no price until its signature is checked. */
-const loadForInvoice = () => [import("./pages/pay"), import("@cosmjs/crypto")];
+// A browser asks the node for permission before its first call, which takes a round trip. The app reports failures.
+networkFile
+  .then((file) => (language === "en" ? null : latestBlock(new Rpc(new Network(file).rpcs))))
+  .catch(() => {});
 
-// Whoever needs one of these reports its failure.
-void Promise.allSettled([
-  // A browser asks the node for permission before its first call, which takes a round trip.
-  networkFile.then((file) => (language === "en" ? null : latestBlock(new Rpc(new Network(file).rpcs)))),
-  ...(location.hash.startsWith("#pay=") ? loadForInvoice() : []),
-]);
+const invoiceScripts = document.querySelector<HTMLTemplateElement>("#invoice-scripts");
+if (invoiceScripts && location.hash.startsWith("#pay=")) document.head.append(invoiceScripts.content);

@@ -11,22 +11,9 @@ import {
 } from "preact/compat";
 
 import { localizeDollars } from "../money/amount";
+import { catalog } from "./catalog";
 import { dateLocale, language } from "./language";
 
-const CATALOGS = import.meta.glob<string>("./catalogs/*.json", {
-  eager: true,
-  import: "default",
-  query: "?url",
-});
-const address = CATALOGS[`./catalogs/${language}.json`];
-
-// If the catalog cannot be loaded, English is better than an empty page.
-const catalog: Record<string, string> =
-  address === undefined
-    ? {}
-    : await fetch(address)
-        .then((response) => response.json())
-        .catch(() => ({}));
 const compiled = new Map<string, IntlMessageFormat>();
 
 /** Translates a text that comes from data, which tools/texts.ts has to list. */
