@@ -133,6 +133,24 @@ test("membership shows what is worn, and what one can get", () => {
   expect(textOf(<Membership />, { answers: { membership: older }, now: NOW, address: YOU })).toBe(text);
 });
 
+test("a drop says whether it is given, and that a new token misses a funded reward", () => {
+  const shown = (terms: object, reward?: object) => {
+    const details = { class: "item", name: "Towel", text: "", supply: 100, end: NOW + DAY, ...terms };
+    const membership = { drops_without_art: { drops: [{ drop: 1, details, minted: 20, reward }] } };
+    return textOf(<Membership />, { answers: { membership }, now: NOW });
+  };
+  expect(shown({})).toMatch(/Given by the MarsDAO · 80 left .* has not yet decided who can mint it/);
+  expect(shown({ list: { root: "00", start: 0 } })).toContain("Only for accounts on the allowlist.");
+
+  const sale = { open: { limit: 1, start: 0 } };
+  const reward = { each: "5000000", until: NOW };
+  expect(shown(sale, reward)).toMatch(
+    /Free .* can collect 5 XMS each .* A new token does not get this reward/,
+  );
+  expect(shown(sale, { ...reward, until: NOW - 1 })).toContain("The reward of 5 XMS has ended.");
+  expect(shown({ ...sale, supply: 20 }, reward)).not.toContain("A new token");
+});
+
 const link = (id: string) =>
   `#pay=1&n=mars-test-1&c=mars1payments&m=1&i=${id}&u=12500000&x=${NOW + 600}&s=${"A".repeat(86)}`;
 const shop = { merchant: { merchant: 1, details: { name: "Mars Cafe", payout: "mars1cafe" } } };

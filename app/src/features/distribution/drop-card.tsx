@@ -1,4 +1,4 @@
-import type { DropResponse } from "mars-sdk/schema/membership";
+import type { DropResponse, RewardRound } from "mars-sdk/schema/membership";
 import { useState } from "preact/compat";
 
 import { findListed, type Listed } from "../../actions/drop-list";
@@ -23,7 +23,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
   const { network } = useApp();
   const now = useNow();
   const account = useAccount()?.address;
-  const { details, minted } = drop;
+  const { details, minted, reward } = drop;
   const { name, text, supply, end, list, open } = details;
   const art = useArt(drop.drop);
   const [listed, setListed] = useState<Listed>();
@@ -41,16 +41,23 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
     <li>
       <img src={art && artOf(art, minted)} alt="" width="240" height="240" />
       <h3>{name}</h3>
-      <p className="dim">{text}</p>
       <p>
-        {price ? formatAmount(price) : t("Free")} ·{" "}
+        <b>{price ? formatAmount(price) : open ? t("Free") : t("Given by the MarsDAO")}</b> ·{" "}
         {running
           ? t("{count} left until {date}", { count: formatCount(left), date: formatDate(end, now) })
           : left > 0
             ? t("Ended")
             : t("Sold out")}
       </p>
-      {running && onlyListed && <p className="dim">{t("Only for accounts on the allowlist.")}</p>}
+      <p className="dim">{text}</p>
+      {reward && <Reward round={reward} running={running} />}
+      {running && onlyListed && (
+        <p className="dim">
+          {list
+            ? t("Only for accounts on the allowlist.")
+            : t("The MarsDAO has not yet decided who can mint it.")}
+        </p>
+      )}
       {running && !onlyListed && refusal && <p className="dim">{explain(refusal, now).problem}</p>}
       {running && !onlyListed && (
         <ActionButton
@@ -72,6 +79,23 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
         <OnList root={list.root} drop={drop.drop} account={account} found={setListed} />
       )}
     </li>
+  );
+}
+
+/** A drop's latest reward, which only the tokens that existed at its funding get. */
+function Reward({ round: { each, until }, running }: { round: RewardRound; running: boolean }) {
+  const now = useNow();
+  const amount = formatAmount({ asset: useApp().network.asset("XMS"), amount: BigInt(each) });
+  return (
+    <p>
+      {now <= until
+        ? t("Earlier tokens can collect {amount} each until {date}.", {
+            amount,
+            date: formatDate(until, now),
+          })
+        : t("The reward of {amount} has ended.", { amount })}{" "}
+      {running && <b>{t("A new token does not get this reward.")}</b>}
+    </p>
   );
 }
 
