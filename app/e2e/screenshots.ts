@@ -111,11 +111,11 @@ const SHOTS: Shot[] = [
   { name: "what-if", path: "/what-if", ready: "What if everybody sells?" },
   { name: "airdrops", path: "/airdrops", ready: "There is no airdrop yet." },
   { name: "vesting", path: "/vesting", ready: "You have no vesting XMS" },
-  { name: "activity", path: "/activity", ready: "created proposal 1" },
+  { name: "activity", path: "/activity", ready: "You minted 12,000 USDM" },
   {
     name: "transaction",
     path: "/activity",
-    ready: "created proposal 1",
+    ready: "You minted 12,000 USDM",
     open: async (page, say) => {
       await page.getByRole("link", { name: /12[,.]000 USDM/ }).click();
       await sees(page, say("Fee paid"));

@@ -9,14 +9,14 @@ test("searches merge without gaps, and nothing is downloaded twice while the pag
     tx_search({ query = "", page, per_page }) {
       const [name, after = 0] = query.split(" AND tx.height>");
       const all = down(tip).filter(
-        (height) => (height % 7 === 0) === (name === "rare") && height > Number(after),
+        (height) => (height % 7 === 0) === (name === "wasm.to='rare'") && height > Number(after),
       );
       const txs = all.splice((Number(page) - 1) * Number(per_page), Number(per_page));
       downloaded += txs.length;
       return { txs: txs.map((height) => ({ height, hash: height, tx_result: { code: 0 } })) };
     },
   });
-  const feed = new Feed(live, ["rare", "common"]);
+  const feed = new Feed(live, ["wasm.to='rare'", "wasm.to='common'"]);
   const read = async (count: number) => {
     live.block = { height: tip, time: 0 };
     downloaded = 0;
@@ -40,7 +40,8 @@ test("unwanted transactions do not count, and a flood of them is not read to its
       return { txs: heights.map((height) => ({ height, hash: height, tx_result: { code: 0 } })) };
     },
   });
-  const below = (top: number) => new Feed(live, ["all"]).read(2, ({ height }) => Number(height) < top);
+  const below = (top: number) =>
+    new Feed(live, ["wasm.to='you'"]).read(2, ({ height }) => Number(height) < top);
   expect(await below(5)).toEqual({ transactions: [], more: true });
   expect(pages).toBe(2);
   expect((await below(986)).transactions.map(({ height }) => height)).toEqual([985, 984]);

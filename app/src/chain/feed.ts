@@ -3,13 +3,14 @@
 import type { Transaction } from "mars-sdk";
 import { searchTransactions } from "./history";
 import type { Live } from "./live";
+import type { NarrowSearch } from "./search";
 
 const PAGE = 10;
 /** How many transactions are examined at most for each one that is wanted. */
 const EXAMINED = 10;
 
-type Search = {
-  query: string;
+type Cursor = {
+  query: NarrowSearch;
   pages: number;
   newest: number;
   /** The search has been read down to this height; 0 once it is exhausted. */
@@ -19,12 +20,12 @@ type Search = {
 /** Downloads older transactions only as they are needed, and from then on only new ones. */
 export class Feed {
   private readonly live: Live;
-  private readonly searches: Search[];
+  private readonly searches: Cursor[];
   private readonly found = new Map<string, Transaction>();
   private readonly after: number;
 
   /** It leaves out the blocks up to `after`. */
-  constructor(live: Live, queries: string[], after = 0) {
+  constructor(live: Live, queries: NarrowSearch[], after = 0) {
     this.after = after;
     this.live = live;
     this.searches = queries.map((query) => ({
@@ -55,7 +56,7 @@ export class Feed {
     }
   }
 
-  private async older(search: Search): Promise<void> {
+  private async older(search: Cursor): Promise<void> {
     const page = search.pages + 1;
     const heights = await this.fetch(search.query, this.after, page);
     search.pages = page;
@@ -63,15 +64,15 @@ export class Feed {
     search.oldest = heights.length < PAGE ? 0 : Math.min(...heights);
   }
 
-  private async newer(search: Search): Promise<void> {
+  private async newer(search: Cursor): Promise<void> {
     const heights = await this.fetch(search.query, search.newest, 1);
     search.newest = Math.max(search.newest, ...heights);
     // A full page may leave a gap below it, so the search continues from there.
     if (heights.length === PAGE) Object.assign(search, { pages: 1, oldest: Math.min(...heights) });
   }
 
-  private async fetch(query: string, after: number, page: number): Promise<number[]> {
-    const bounded = after > 0 ? `${query} AND tx.height>${after}` : query;
+  private async fetch(query: NarrowSearch, after: number, page: number): Promise<number[]> {
+    const bounded: NarrowSearch = after > 0 ? `${query} AND tx.height>${after}` : query;
     const transactions = await searchTransactions(this.live, bounded, page, PAGE);
     for (const transaction of transactions) this.found.set(transaction.hash, transaction);
     return transactions.map(({ height }) => Number(height));

@@ -14,14 +14,14 @@ const executedIn = (block: number) =>
     block_results: () => ({ txs_results: [paid, copy.tx_result] }),
     tx_search({ query = "" }) {
       const limit = query.split(`tx.signature='${btoa("signature")}' AND tx.height<=`)[1];
-      return { txs: query === "mine" || block <= Number(limit) ? [copy] : [] };
+      return { txs: query === "wasm.to='you'" || block <= Number(limit) ? [copy] : [] };
     },
   });
 
 test.each([1, 417, 899, 900])("a copy does not hide the success in block %i", async (block) => {
   const live = executedIn(block);
   expect(await paidListing(live, copy)).toMatchObject({ height: `${block}`, tx_result: paid });
-  expect(await searchTransactions(live, "mine")).toMatchObject([{ height: "900", tx_result: paid }]);
+  expect(await searchTransactions(live, "wasm.to='you'")).toMatchObject([{ height: "900", tx_result: paid }]);
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { type Transaction, type TxResult, usedItsSequence } from "mars-sdk";
 import { decodeFields, decodeNumber, fromBase64, toBase64 } from "mars-sdk/wire";
 
 import type { Live } from "./live";
+import { searchIndex } from "./search";
 
 /** `tx` has the signed bytes, in base64. */
 type Listing = Transaction & { tx?: string };
@@ -43,13 +44,12 @@ async function inBlock({ rpc }: Live, listed: Listing, height: string): Promise<
 }
 
 /** The index still has the original's events under their own height, but only a search can reveal it. */
-async function heightOfEvents({ rpc }: Live, { tx = "", height }: Listing): Promise<string> {
+async function heightOfEvents(live: Live, { tx = "", height }: Listing): Promise<string> {
   const signature = decodeFields(fromBase64(tx)).get(SIGNATURES)?.[0] ?? new Uint8Array();
   let [before, by] = [0, Number(height)];
   // The first search covers all earlier blocks, so it is the only one if there is no original.
   for (let probe = by - 1; probe > before; probe = Math.floor((before + by) / 2)) {
-    const query = `tx.signature='${toBase64(signature)}' AND tx.height<=${probe}`;
-    const { txs } = await rpc.call<{ txs: unknown[] }>("tx_search", { query, prove: false });
+    const txs = await searchIndex(live, `tx.signature='${toBase64(signature)}' AND tx.height<=${probe}`);
     if (txs.length > 0) by = probe;
     else before = probe;
   }

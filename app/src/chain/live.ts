@@ -8,12 +8,15 @@ export type Answer<T> = {
   /** Why there is no newer value. The last one stays. */
   error?: string;
   /** The node cannot give the value at all, so it is not asked again. */
-  lasting?: true;
+  lasting?: true | undefined;
   /** The block that the value is of. */
   height?: number;
 };
 export type Block = { height: number; time: number };
 export type Connection = "connecting" | "live" | "stalled" | "lost" | "wrong chain";
+
+/** A failure that polling would only repeat. */
+export class LastingError extends Error {}
 
 /** How often the node is asked for its newest block, and again for what it did not have; milliseconds. */
 const POLL = 3_000;
@@ -53,6 +56,8 @@ export class Live {
   isRemote = false;
   /** Above 0 while the figures on screen are from before a sleep. */
   waking = 0;
+  /** Searches that took the node too long. They get another attempt only once something has happened. */
+  readonly abandoned = new Set<string>();
   private askControls: boolean;
   private seenAt = 0;
   /** When everything was last read, by this device's clock and by the chain's; milliseconds. */
@@ -96,6 +101,7 @@ export class Live {
 
   /** Updates everything now, as after a transaction. */
   refresh(): void {
+    this.abandoned.clear();
     this.settledAt = Date.now() + SETTLING;
     void this.status.refetch();
     void this.cache.invalidateQueries({ queryKey: ["state"] });
@@ -108,6 +114,7 @@ export class Live {
       return this.cache.invalidateQueries({ predicate: ({ meta }) => meta?.repeats === true });
     }
     this.waking++;
+    this.abandoned.clear();
     await this.cache.invalidateQueries();
     this.waking--;
     await this.status.refetch();
@@ -169,7 +176,12 @@ export class Live {
         try {
           return await ask(last);
         } catch (error) {
-          if (!lacksIndex(error)) return { ...last, error: (error as Error).message };
+          if (!lacksIndex(error))
+            return {
+              ...last,
+              error: (error as Error).message,
+              lasting: error instanceof LastingError || undefined,
+            };
           return {
             error: t("This node does not index transactions, so their history cannot be shown."),
             lasting: true,

@@ -2,6 +2,7 @@ import type { Event, Transaction } from "mars-sdk";
 import { toHex } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
+import { connectTo } from "../test/node";
 import type { Live } from "./live";
 import { fateOf, orderOf, type Packet, refusalOf, sentPackets } from "./packets";
 
@@ -23,14 +24,12 @@ const transaction = (...events: Event[]): Transaction => ({
 
 /** A chain whose index finds a transaction by the first event in the query. */
 const indexed = (found: Record<string, Transaction>) =>
-  ({
-    rpc: {
-      batched: async (_: string, { query }: { query: string }) => {
-        const key = Object.keys(found).find((each) => query.includes(`${each}.`));
-        return { txs: key === undefined ? [] : [found[key]], total_count: "1" };
-      },
+  connectTo({
+    tx_search({ query = "" }) {
+      const key = Object.keys(found).find((each) => query.includes(`${each}.`));
+      return { txs: key === undefined ? [] : [found[key]] };
     },
-  }) as unknown as Live;
+  });
 
 const told = (type: string, message = "1") =>
   event(type, {
@@ -115,7 +114,7 @@ test("a rejection has its reason, and is a refund only once the sending chain kn
 });
 
 test("one chain's index is enough, and none is an error", async () => {
-  const broken = { rpc: { batched: () => Promise.reject(new Error("no index")) } } as unknown as Live;
+  const broken = connectTo({ tx_search: () => Promise.reject(new Error("no index")) });
   expect(await stageOf(broken, answering({ result: "AQ==" }))).toBe("arrived");
   expect(await stageOf(broken, indexed({}))).toBe("sent");
   await expect(stageOf(broken, broken)).rejects.toThrow("no index");

@@ -16,6 +16,7 @@ import { Feed } from "./feed";
 import { searchTransactions } from "./history";
 import type { Live } from "./live";
 import { isSignedBy } from "./moves";
+import type { NarrowSearch, PacketReport } from "./search";
 
 /** A transfer that left a chain. */
 export type Packet = {
@@ -110,10 +111,11 @@ export async function sentPackets(
   // The index finds only what is in one event, and that of the packet does not name the sender. These are events that
   // strangers cannot cause, so that they cannot push the account's own transfers off the page.
   const queries = new Set(
-    channels.map(({ here }) =>
-      here.port === TRANSFER_PORT
-        ? `ibc_transfer.sender='${account}'`
-        : `wasm-mars_bridge_out.sender='${account}' AND wasm-mars_bridge_out._contract_address='${here.port.replace("wasm.", "")}'`,
+    channels.map(
+      ({ here }): NarrowSearch =>
+        here.port === TRANSFER_PORT
+          ? `ibc_transfer.sender='${account}'`
+          : `wasm-mars_bridge_out.sender='${account}' AND wasm-mars_bridge_out._contract_address='${here.port.replace("wasm.", "")}'`,
     ),
   );
   const gateway = network.has("gateway") && network.address("gateway");
@@ -141,9 +143,14 @@ export async function sentPackets(
 }
 
 /** The events of every message that emitted an event of this type for a packet. Relayers can repeat each other. */
-async function reports(live: Live, type: string, side: "src" | "dst", packet: Packet): Promise<Event[]> {
+async function reports(
+  live: Live,
+  type: PacketReport,
+  side: "src" | "dst",
+  packet: Packet,
+): Promise<Event[]> {
   const [key, channel] = [`packet_${side}_channel`, side === "src" ? packet.channel : packet.farChannel];
-  const query = `${type}.${key}='${channel}' AND ${type}.packet_sequence='${packet.sequence}'`;
+  const query: NarrowSearch = `${type}.packet_sequence='${packet.sequence}' AND ${type}.${key}='${channel}'`;
   return (await searchTransactions(live, query, 1, 10)).flatMap(({ tx_result: { events } }) =>
     events
       .filter((event) => event.type === type)

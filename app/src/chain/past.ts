@@ -1,11 +1,13 @@
 // Past blocks and past state, as far as the node has not pruned them.
 
 import { type Query, unlessRefused } from "mars-sdk";
-import { spread } from "./history";
 import type { Block, Live } from "./live";
 
-/** Values at a time in seconds; null where one is unknown. */
+/** Values at a time in seconds; null or missing where one is unknown. */
 export type Point = { time: number; values: (number | null)[] };
+
+/** How many blocks `recentBlocks` looks at in a round. They fit into one request. */
+const PROBES = 9;
 
 const toSeconds = (time = "") => Date.parse(time) / 1000;
 
@@ -33,6 +35,36 @@ export const blockTime = (live: Live, height: number): Promise<number | null> =>
     },
   });
 
+/**
+ * The lower height for a search of the last `seconds`. Every block that is newer than the time `since` is above
+ * `after`, and so are some older ones. `since` is later than asked for if the node refuses the blocks before it.
+ */
+export async function recentBlocks(
+  live: Live,
+  { earliest, latest }: { earliest: Block; latest: Block },
+  seconds: number,
+): Promise<{ after: number; since: number }> {
+  const since = latest.time - seconds;
+  if (earliest.time > since) return { after: earliest.height - 1, since };
+  const depth = ({ height }: { height: number }): number => latest.height + 1 - height;
+  let inside = latest;
+  let outside: { height: number; time: number | null } = earliest;
+  // Chains halt and change their pace, so the height cannot be calculated. With depths that grow by a constant
+  // factor, two rounds narrow a billion blocks down to a quarter of the period.
+  for (let round = 0; round < 2; round++) {
+    const factor = (depth(outside) / depth(inside)) ** (1 / (PROBES + 1));
+    const probes = await Promise.all(
+      Array.from({ length: PROBES }, async (_, at) => {
+        const height = latest.height + 1 - Math.round(depth(inside) * factor ** (at + 1));
+        return { height, time: await blockTime(live, height) };
+      }),
+    );
+    inside = probes.findLast((each): each is Block => each.time !== null && each.time > since) ?? inside;
+    outside = probes.find(({ height }) => height < inside.height) ?? outside;
+  }
+  return { after: outside.height, since: outside.time === null ? inside.time : since };
+}
+
 /** Values at heights as values at times, without those of pruned blocks. */
 export async function dated(
   live: Live,
@@ -48,12 +80,12 @@ export async function dated(
 export const queryPast = <T>(live: Live, query: Query<T>, height: number) =>
   unlessRefused(live.query(query, height));
 
-/** A figure at up to `count` heights, evenly spread over the past for which the node answers `query`. */
+/** Figures at up to `count` heights, evenly spread over the past for which the node answers `query`. */
 export async function sampleState<T>(
   live: Live,
   query: Query<T>,
   count: number,
-  figure: (state: T, height: number) => Promise<number | null>,
+  figures: (state: T, height: number) => Promise<Point["values"]>,
 ): Promise<Point[]> {
   const { earliest, latest } = await keptBlocks(live);
   // Nodes do not say how much state they keep. This finds its start to within a tenth of its length.
@@ -66,7 +98,13 @@ export async function sampleState<T>(
   const rows = spread(latest.height - first + 1, count).map(async (number) => {
     const height = first + number - 1;
     const state = await queryPast(live, query, height);
-    return { height, values: [state === undefined ? null : await figure(state, height)] };
+    return { height, values: state === undefined ? [] : await figures(state, height) };
   });
   return dated(live, await Promise.all(rows));
+}
+
+/** At most `count` of the numbers from 1 to `total`, with the first and the last: 1, 4, 7, 10. */
+export function spread(total: number, count: number): number[] {
+  if (total <= count) return Array.from({ length: total }, (_, at) => at + 1);
+  return Array.from({ length: count }, (_, at) => 1 + Math.round((at * (total - 1)) / (count - 1)));
 }

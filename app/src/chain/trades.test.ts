@@ -24,3 +24,19 @@ test.each([
   const { recent, seconds } = await tradesOf(live, network, { pool: 1, opened: 500 } as PoolResponse);
   expect([recent.length, seconds, recent[0]?.kept.amount]).toEqual([count, period, 25n]);
 });
+
+test.each([2_000, 20_000, 2_000_000])("of %i blocks, the node reads about a day's trades", async (tip) => {
+  let read = 0;
+  const live = connectTo({
+    status: () => statusAt(tip),
+    tx_search({ query = "" }) {
+      // Every twelfth block has a trade, which makes 72 a day.
+      read = Math.ceil((tip - Number(query.split("tx.height>")[1] ?? 0)) / 12);
+      const heights = Array.from({ length: Math.min(read, 100) }, (_, at) => tip - 12 * at);
+      return { txs: heights.map((height) => ({ height, tx_result: { events: [hop("mars1swap")] } })) };
+    },
+  });
+  const { recent, seconds } = await tradesOf(live, network, { pool: 1, opened: 500 } as PoolResponse);
+  expect([recent.length, seconds]).toEqual([72, 86_400]);
+  expect(read).toBeLessThan(90);
+});

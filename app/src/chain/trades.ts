@@ -4,7 +4,7 @@ import { type AssetAmount, type Network, protocolEvents } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { searchTransactions } from "./history";
 import type { Live } from "./live";
-import { blockTime, keptBlocks } from "./past";
+import { blockTime, keptBlocks, recentBlocks } from "./past";
 
 const DAY = 86_400;
 /** The most that a node returns at once. */
@@ -14,9 +14,7 @@ const MAX_TRANSACTIONS = 100;
 export type Trade = { height: number; paid: AssetAmount; got: AssetAmount; kept: AssetAmount };
 
 export type Trades = {
-  /** Newest first. */
-  all: Trade[];
-  /** Every trade of the last `seconds`: a day, or less if the node's history or its response ends sooner. */
+  /** Every trade of the last `seconds`, newest first: a day, or less if the node's history or its response ends sooner. */
   recent: Trade[];
   seconds: number;
 };
@@ -27,11 +25,14 @@ export async function tradesOf(
   { pool, opened }: PoolResponse,
 ): Promise<Trades> {
   const contract = network.address("swap");
-  const query = `wasm-mars_hop._contract_address='${contract}' AND wasm-mars_hop.pool='${pool}'`;
-  const [found, { earliest, latest }] = await Promise.all([
-    searchTransactions(live, query, 1, MAX_TRANSACTIONS),
-    keptBlocks(live),
-  ]);
+  const { earliest, latest } = await keptBlocks(live);
+  const day = await recentBlocks(live, { earliest, latest }, DAY);
+  const found = await searchTransactions(
+    live,
+    `wasm-mars_hop.pool='${pool}' AND wasm-mars_hop._contract_address='${contract}' AND tx.height>${day.after}`,
+    1,
+    MAX_TRANSACTIONS,
+  );
   const all = found.flatMap(({ height, tx_result }) =>
     protocolEvents(tx_result.events)
       .filter(
@@ -53,7 +54,7 @@ export async function tradesOf(
 
   const timeOf = async (height = 0) => (await blockTime(live, height)) ?? 0;
   const since = Math.max(
-    latest.time - DAY,
+    day.since,
     earliest.time > (opened ?? 0) + 1 ? earliest.time : 0,
     found.length === MAX_TRANSACTIONS ? await timeOf(Number(found.at(-1)?.height)) : 0,
   );
@@ -64,5 +65,5 @@ export async function tradesOf(
     if ((await timeOf(all[middle]?.height)) > since) count = middle + 1;
     else end = middle;
   }
-  return { all, recent: all.slice(0, count), seconds: Math.round(latest.time - since) };
+  return { recent: all.slice(0, count), seconds: Math.round(latest.time - since) };
 }

@@ -1,10 +1,10 @@
 import { type ContractName, findEvents } from "mars-sdk";
 import { useAccount, useApp, useLoad } from "./hooks";
 
-/** For each list: its contract, the event of joining it, and the attribute that names the account. */
+/** For each list: its contract, the event of joining it, and the key that names the account. */
 const LISTS = {
-  pool: ["swap", "mars_liquidity_added", "sender"],
-  merchant: ["payments", "mars_merchant", "owner"],
+  pool: ["swap", "mars_liquidity_added", "wasm-mars_liquidity_added.sender"],
+  merchant: ["payments", "mars_merchant", "wasm-mars_merchant.owner"],
 } as const satisfies Record<string, [ContractName, string, string]>;
 
 /**
@@ -14,12 +14,12 @@ const LISTS = {
 export function useOwnIds(list: keyof typeof LISTS): number[] {
   const { live, network } = useApp();
   const you = useAccount()?.address;
-  const [contract, event, role] = LISTS[list];
+  const [contract, event, key] = LISTS[list];
   const load = async () => {
     const { searchTransactions } = await import("../chain/history");
     const found = await searchTransactions(
       live,
-      `wasm-${event}.${role}='${you}' AND wasm-${event}._contract_address='${network.address(contract)}'`,
+      `${key}='${you}' AND wasm-${event}._contract_address='${network.address(contract)}'`,
     );
     const events: Record<string, string>[] = found.flatMap(({ tx_result }) =>
       findEvents(tx_result.events, network.address(contract), event),

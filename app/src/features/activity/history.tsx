@@ -2,6 +2,7 @@ import { attributesOf, type Transaction } from "mars-sdk";
 import { type ReactNode, useState } from "preact/compat";
 import { Feed } from "../../chain/feed";
 import { keptBlocks } from "../../chain/past";
+import type { NarrowSearch } from "../../chain/search";
 import { t } from "../../i18n";
 import { formatTime } from "../../money/time";
 import { useApp, useLoad, useNow } from "../../state/hooks";
@@ -11,8 +12,7 @@ import { useAccountLoad } from "./use-account-load";
 import { useReader } from "./use-reader";
 
 /** How often to look for new transactions, milliseconds. */
-const EVERY = 15_000;
-const ACCOUNT_EVERY = 60_000;
+const EVERY = 60_000;
 
 /** The node's index cannot combine several events, so the contract is looked for here. */
 const involves = (contract: string | undefined, { tx_result }: Transaction) =>
@@ -20,11 +20,11 @@ const involves = (contract: string | undefined, { tx_result }: Transaction) =>
   tx_result.events.some((event) => attributesOf(event)._contract_address === contract);
 
 type Props = {
-  queries: string[];
+  queries: NarrowSearch[];
   pageSize: number;
   contract?: string | undefined;
   /** The list has only what concerns this account. It follows its balances, and otherwise rarely looks. */
-  account?: string | undefined;
+  account: string;
   entry?: (transaction: Transaction) => ReactNode;
 };
 
@@ -37,13 +37,8 @@ export function History({ queries, pageSize, contract, account, entry = inSenten
   const [{ count, before }, set] = useState<{ count: number; before?: Transaction[] }>({ count: pageSize });
   const read = useReader(account);
   const isListed = ({ tx_result: { code, events } }: Transaction) =>
-    !account || Boolean(code) || read(events).concernsYou;
-  const answer = useAccountLoad(
-    account,
-    ["feed", queries, count],
-    () => feed.read(count, isListed),
-    account ? ACCOUNT_EVERY : EVERY,
-  );
+    Boolean(code) || read(events).concernsYou;
+  const answer = useAccountLoad(account, ["feed", queries, count], () => feed.read(count, isListed), EVERY);
   return (
     <>
       <Answer

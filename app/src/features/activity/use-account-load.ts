@@ -7,12 +7,12 @@ const INDEX_LAG = 4_000;
 
 /** Like `useLoad`, and also loads again whenever a balance of the account changes. */
 export function useAccountLoad<T>(
-  address: string | undefined,
+  address: string,
   key: unknown[],
   load: () => Promise<T>,
   every: number,
 ): Answered<T> {
-  const { cache } = useApp().live;
+  const { cache, abandoned } = useApp().live;
   const balances = useBalances(address)
     .value?.map(({ asset, amount }) => amount + asset.key)
     .join();
@@ -22,10 +22,11 @@ export function useAccountLoad<T>(
     const before = last.current;
     last.current = balances;
     if (before === undefined || before === balances) return;
+    abandoned.clear();
     const reload = () => void cache.invalidateQueries({ queryKey: ["loaded", name] });
     reload();
     const timer = setTimeout(reload, INDEX_LAG);
     return () => clearTimeout(timer);
-  }, [balances, cache, name]);
+  }, [balances, cache, abandoned, name]);
   return useLoad(key, load, { every });
 }

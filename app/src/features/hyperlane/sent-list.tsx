@@ -17,9 +17,9 @@ type Props = { route: RemoteRoute; evm: Evm };
 
 async function sentOver({ live, network }: App, { domain }: RemoteRoute, sender: string): Promise<Sent[]> {
   const contract = network.address("hyperlane");
-  const query = Object.entries({ sender, domain, _contract_address: contract })
-    .map(([key, value]) => `wasm-mars_route_sent.${key}='${value}'`)
-    .join(" AND ");
+  const type = "wasm-mars_route_sent";
+  const query =
+    `${type}.sender='${sender}' AND ${type}.domain='${domain}' AND ${type}._contract_address='${contract}'` as const;
   return (await searchTransactions(live, query)).flatMap(({ hash, tx_result }) =>
     findEvents(tx_result.events, contract, "mars_route_sent")
       .filter((event) => event.sender === sender && Number(event.domain) === domain)

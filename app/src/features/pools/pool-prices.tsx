@@ -1,10 +1,10 @@
 import type { AssetAmount } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
-import { spread } from "../../chain/history";
-import { dated } from "../../chain/past";
+import { dated, spread } from "../../chain/past";
 import { tradesOf } from "../../chain/trades";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
+import { formatDuration } from "../../money/time";
 import { useApp, useLoad } from "../../state/hooks";
 import { mapAnswer } from "../figures/answer";
 import { Chart } from "../figures/chart";
@@ -21,7 +21,7 @@ export function PoolPrices({ pool }: { pool: PoolResponse }) {
   // The last price of each block, oldest first.
   const prices = [
     ...new Map(
-      trades.value?.all.toReversed().flatMap(({ height, paid, got }) => {
+      trades.value?.recent.toReversed().flatMap(({ height, paid, got }) => {
         const [bases, quotes] = [base, quote].map((side) =>
           [paid, got].find(({ asset }) => asset.key === side?.key),
         );
@@ -45,12 +45,15 @@ export function PoolPrices({ pool }: { pool: PoolResponse }) {
         name={name}
         series={[{ name, colour: "usdm" }]}
         label={label}
-        empty={
-          prices.length < 2
-            ? t("The chart starts after the second trade.")
-            : t("This node no longer has the blocks of these trades.")
-        }
+        empty={t("There are too few recent trades for a chart.")}
       />
+      {trades.value && (
+        <p className="dim small">
+          {t("Trades older than {duration} are not shown.", {
+            duration: formatDuration(trades.value.seconds),
+          })}
+        </p>
+      )}
     </section>
   );
 }

@@ -1,6 +1,5 @@
 import { type Asset, lastPrice, queryBacking, unlessRefused } from "mars-sdk";
 import { type ComponentProps, useState } from "preact/compat";
-import { sampleEvents } from "../../chain/history";
 import { queryPast, sampleState } from "../../chain/past";
 import { t } from "../../i18n";
 import { numberLocale } from "../../i18n/language";
@@ -13,8 +12,6 @@ import { Chart } from "../figures/chart";
 
 const VIEWS = { price: t("Pool price"), backing: t("Backing"), supply: t("Supply") };
 const POINTS = 20;
-/** Length of an epoch in seconds. Epoch n starts at n times this. */
-const EPOCH = 180;
 
 const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
 
@@ -50,12 +47,14 @@ export function UsdmHistory({ market }: { market: Market | undefined }) {
   );
 }
 
-/** One line, sampled from the node's past states. */
-const StateChart = (props: Omit<ComponentProps<typeof Chart>, "empty" | "series">) => (
+type ChartProps = ComponentProps<typeof Chart>;
+
+/** Samples of the node's past states, by default as one line. */
+const StateChart = (props: Omit<ChartProps, "empty" | "series"> & Partial<Pick<ChartProps, "series">>) => (
   <Chart
-    {...props}
     empty={t("This node does not keep enough history for a chart.")}
     series={[{ name: props.name, colour: "usdm" }]}
+    {...props}
   />
 );
 
@@ -67,10 +66,10 @@ function Price({ pool, quote }: Market) {
   const load = () =>
     sampleState(live, network.query("swap", { pool: { pool } }), POINTS, async (state, height) => {
       const market = usdmMarket(network, [state]);
-      if (!market) return null;
-      if (inCoin) return Number(market.price) / 1e18;
+      if (!market) return [];
+      if (inCoin) return [Number(market.price) / 1e18];
       const price = (await queryPast(live, lastPrice(network, quote), height))?.price;
-      return price ? Number(market.price * price.usd) / 1e36 : null;
+      return price ? [Number(market.price * price.usd) / 1e36] : [];
     });
   const points = useLoad(["peg", pool, inCoin], prices && load);
   return (
@@ -92,7 +91,7 @@ function Backing() {
       const backing = await unlessRefused(
         queryBacking({ query: (query) => live.query(query, height) }, network),
       );
-      return backing?.coverage === undefined ? null : Number(backing.coverage);
+      return backing?.coverage === undefined ? [] : [Number(backing.coverage)];
     }),
   );
   return (
@@ -107,16 +106,15 @@ function Backing() {
 
 function Supply() {
   const { live, network } = useApp();
-  const points = useLoad(["supply"], async () =>
-    (await sampleEvents(live, network.address("treasury"), "mars_epoch", POINTS)).map((row) => ({
-      time: Number(row.epoch) * EPOCH,
-      values: [Number(row.cap_user) / 1e6, Number(row.user_owned) / 1e6],
-    })),
+  const points = useLoad(["supply"], () =>
+    sampleState(live, network.query("treasury", { assets: {} }), POINTS, async (_, height) => {
+      const state = await queryPast(live, network.query("treasury", { solvency: {} }), height);
+      return state ? [Number(state.cap_user) / 1e6, Number(state.user_owned) / 1e6] : [];
+    }),
   );
   return (
-    <Chart
+    <StateChart
       of={points}
-      empty={t("The chart starts once USDM is minted or redeemed in two epochs.")}
       name={t("USDM in circulation, and the supply that XMS supports")}
       series={[
         { name: t("Supported by XMS"), colour: "xms" },
