@@ -32,10 +32,31 @@ test("author and voter see old values, a weak reserve limit and an unreadable ch
   await press(author, "Simulate");
   await press(author, "Propose");
   await sees(author, "You created proposal 1.");
+  await expect.poll(() => author.getByLabel("Title").inputValue()).toBe("");
   const voter = await stage().open("/dao/1", { wallet: null });
   for (const words of expected) await sees(voter, words);
 
   await chain.advance(60);
   await sees(voter, /Rejected: [\d,]+ votes short of the quorum/);
   expect(await voter.locator("main").innerText()).not.toMatch(/→|After this proposal/);
+});
+
+test("a second tab follows a draft, and never writes to it by itself", async () => {
+  const forgotten = await stage().open("/dao/new", { wallet: null });
+  await press(forgotten, "Send assets");
+  await forgotten.getByLabel(/^amount/i).fill("90000");
+  await forgotten.getByLabel(/^asset/i).selectOption("USDC");
+  await sees(forgotten, "90,000 USDC");
+
+  const author = await forgotten.context().newPage();
+  await author.goto(forgotten.url());
+  await author.evaluate('window.written = []; addEventListener("storage", ({ key }) => written.push(key))');
+  await author.getByLabel(/^amount/i).fill("9000.5");
+  await author.getByLabel(/^asset/i).selectOption("BTC");
+  await sees(forgotten, "9,000.5 BTC");
+  expect(await forgotten.getByLabel(/^amount/i).inputValue()).toBe("9000.5");
+  // Events arrive in order, so any write to the draft would come before this one.
+  await press(forgotten, "Theme: auto");
+  await sees(author, "Theme: dark");
+  expect(await author.evaluate("written")).toEqual(["mars.theme"]);
 });

@@ -18,7 +18,7 @@ import type { ChainMessage } from "../proposal/proposal";
 import { isFaulty, type Reading } from "../proposal/read";
 import { kindOf, messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
-import { deviceStore } from "../state/storage";
+import { deviceStore, tabStore } from "../state/storage";
 import { useRelease } from "../state/use-release";
 import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
@@ -55,20 +55,29 @@ export default function Compose() {
   );
   const { title, description, drafts } = stored ?? BLANK;
   const step = useProgress("propose");
+  // Only the draft that was proposed is discarded. Another tab may have begun a new one since.
+  const [sent, setSent] = useStored<string>(tabStore, "sent-draft", (json) => typeof json === "string");
   useEffect(() => {
-    if (step?.stage === "done") store(undefined);
-  }, [step, store]);
-  const write = (part: Partial<Written>) => {
+    if (step?.stage === "done" && JSON.stringify(stored) === sent) store(undefined);
+    const isSending = step && step.stage !== "done" && step.stage !== "failed";
+    setSent(isSending ? (sent ?? JSON.stringify(stored)) : undefined);
+  }, [step, stored, store, sent, setSent]);
+  const edit = (part: (last: Written) => Partial<Written>): void => {
     transactions.clear("propose");
-    store((last) => ({ ...(last ?? BLANK), ...part }));
+    store((last = BLANK) => ({ ...last, ...part(last) }));
   };
-  const setDrafts = (drafts: Draft[]) => write({ drafts });
+  const write = (part: Partial<Written>): void => edit(() => part);
   const messages = drafts.map((draft) => messageOf(network, draft));
   const readings = messages.map(useReader());
-  const add = (draft: Omit<Draft, "id">) =>
-    setDrafts([...drafts, { ...draft, id: (drafts.at(-1)?.id ?? 0) + 1 }]);
-  const change = (id: number, next?: Draft) =>
-    setDrafts(drafts.flatMap((draft) => (draft.id === id ? (next ?? []) : draft)));
+  const add = (draft: Omit<Draft, "id">): void =>
+    edit(({ drafts }) => ({ drafts: [...drafts, { ...draft, id: (drafts.at(-1)?.id ?? 0) + 1 }] }));
+  /** Does nothing if another tab has changed the message since it was `shown`. */
+  const change = (shown: Draft, next?: Draft): void =>
+    edit(({ drafts }) => ({
+      drafts: drafts.flatMap((each) =>
+        JSON.stringify(each) === JSON.stringify(shown) ? (next ?? []) : each,
+      ),
+    }));
 
   return (
     <article className="beside">
@@ -105,7 +114,7 @@ export default function Compose() {
             key={draft.id}
             draft={draft}
             earlier={readings.slice(0, at)}
-            change={(next) => change(draft.id, next)}
+            change={(next) => change(draft, next)}
           />
         ))}
         <div className="chips">

@@ -24,3 +24,20 @@ export function readEntry(text: string, { size }: EntryUnit): bigint | undefined
 
 export const showEntry = (value: bigint, { size }: EntryUnit): string =>
   formatTyped((value * ONE) / size, PLACES);
+
+/** The number in a field of a message, unless it holds something else. */
+export const numberIn = (value: unknown): bigint | undefined =>
+  /^\d+$/.test(String(value)) ? BigInt(String(value)) : undefined;
+
+/** A field's value for a text. What cannot be read goes into the message as typed, which marks it as faulty. */
+export function entryValue(text: string, unit: EntryUnit, integer: boolean): string | number | undefined {
+  const number = readEntry(text, unit);
+  if (number === undefined) return text || undefined;
+  return integer && number <= Number.MAX_SAFE_INTEGER ? Number(number) : String(number);
+}
+
+/** The reverse of `entryValue`. */
+export function entryText(value: unknown, unit: EntryUnit): string {
+  const number = numberIn(value);
+  return number === undefined ? String(value ?? "") : showEntry(number, unit);
+}

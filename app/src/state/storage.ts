@@ -5,6 +5,20 @@ export type Store = Pick<Storage, "getItem" | "setItem" | "removeItem"> & {
   keeps(key: string): boolean;
 };
 
+const watchers = new Set<() => void>();
+
+/** Reports writes from this tab and from others. Returns the function that stops it. */
+export function watchStorage(changed: () => void): () => void {
+  // A page that returns from the back-forward cache has missed the events.
+  const events = ["storage", "pageshow"];
+  watchers.add(changed);
+  for (const event of events) addEventListener(event, changed);
+  return () => {
+    watchers.delete(changed);
+    for (const event of events) removeEventListener(event, changed);
+  };
+}
+
 function guarded(open: () => Storage): Store {
   const unsaved = new Map<string, string | null>();
   const write = (key: string, value: string | null): void => {
@@ -15,6 +29,7 @@ function guarded(open: () => Storage): Store {
     } catch {
       unsaved.set(key, value);
     }
+    for (const changed of watchers) changed();
   };
   return {
     getItem(key) {

@@ -1,7 +1,7 @@
-import { useEffect, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import type { EntryUnit } from "../../proposal/entry";
-import { readEntry, showEntry } from "../../proposal/entry";
+import { entryText, entryValue, numberIn } from "../../proposal/entry";
 
 type Props = {
   id: string;
@@ -12,21 +12,18 @@ type Props = {
   put: (value: unknown) => void;
 };
 
-/** A number with its unit. What cannot be read goes into the message as typed, which marks it as faulty. */
+/** A number with its unit. It always shows `value`, which another tab may change, and writes only on input. */
 export function NumberInput({ id, units, integer, value, put }: Props) {
-  const stored = /^\d+$/.test(String(value)) ? BigInt(String(value)) : undefined;
-  const [name, choose] = useState(units.find(({ size }) => (stored ?? 0n) % size === 0n)?.name);
-  const unit = units.find((each) => each.name === name) ?? units[0];
-  const [text, type] = useState(stored === undefined ? String(value ?? "") : showEntry(stored, unit));
-  const read = (typed: string): unknown => {
-    const number = readEntry(typed, unit);
-    if (number === undefined) return typed || undefined;
-    return integer && number <= Number.MAX_SAFE_INTEGER ? Number(number) : String(number);
+  const stored = numberIn(value);
+  const [typed, setTyped] = useState<{ text: string; size: bigint }>();
+  const chosen = units.find(({ size }) => size === typed?.size);
+  const isOwn = typed && chosen && entryValue(typed.text, chosen, integer) === value;
+  const unit = isOwn ? chosen : (units.find(({ size }) => (stored ?? 0n) % size === 0n) ?? units[0]);
+  const text = isOwn ? typed.text : entryText(value, unit);
+  const enter = (text: string, unit: EntryUnit): void => {
+    setTyped({ text, size: unit.size });
+    put(entryValue(text, unit, integer));
   };
-  // The typed number keeps its digits when its unit changes, for example with the choice of an asset.
-  useEffect(() => {
-    if (text !== "" && read(text) !== value) put(read(text));
-  });
   return (
     <div className="with-unit">
       <input
@@ -35,10 +32,7 @@ export function NumberInput({ id, units, integer, value, put }: Props) {
         autoComplete="off"
         value={text}
         aria-invalid={text !== "" && stored === undefined}
-        onChange={({ currentTarget }) => {
-          type(currentTarget.value);
-          put(read(currentTarget.value));
-        }}
+        onChange={({ currentTarget }) => enter(currentTarget.value, unit)}
       />
       {units.length === 1 ? (
         <span>{unit.name}</span>
@@ -46,7 +40,7 @@ export function NumberInput({ id, units, integer, value, put }: Props) {
         <select
           aria-label={t("Unit")}
           value={unit.name}
-          onChange={({ currentTarget }) => choose(currentTarget.value)}
+          onChange={({ currentTarget }) => enter(text, units[currentTarget.selectedIndex] ?? unit)}
         >
           {units.map((each) => (
             <option key={each.name} value={each.name}>

@@ -7,6 +7,7 @@ import { everPaused } from "../../chain/paused-pools";
 import { humanize } from "../../chain/words";
 import { t } from "../../i18n";
 import { localizeDollars } from "../../money/amount";
+import { entryText, entryValue } from "../../proposal/entry";
 import { isObject, type Json, parseExact } from "../../proposal/json";
 import { parameterAt, parametersWithin } from "../../proposal/parameters";
 import { boundsOf, type Shape } from "../../proposal/shapes";
@@ -58,10 +59,22 @@ function partsOf({ shape, place, value, put }: Props): Props[] | undefined {
     place: { ...place, path: [...place.path, name], beside: values },
     value: values[name],
     put(inner) {
-      const next = { ...values, [name]: inner };
+      const next = keepDigits(shape, place, values, { ...values, [name]: inner });
       put(shape.optional && Object.values(next).every((each) => each === undefined) ? undefined : next);
     },
   }));
+}
+
+/** An amount keeps its digits when another field changes its unit, as the choice of an asset does. */
+function keepDigits({ fields = {} }: Shape, place: Place, before: Json, after: Json): Json {
+  const next = { ...after };
+  for (const [name, field] of Object.entries(fields)) {
+    const path = [...place.path, name];
+    const [from, to] = [before, after].map((beside) => entryUnits(field, { ...place, path, beside })[0]);
+    if (from && to && from.size !== to.size)
+      next[name] = entryValue(entryText(after[name], from), to, field.kind === "integer");
+  }
+  return next;
 }
 
 function matches(props: Props, sought: string[]): boolean {
