@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 
-import { scenarios } from "./scenarios";
+import results from "../../../docs/protocol/stability/results.json";
+import { scenarios, worst } from "./scenarios";
 import { takeTable } from "./table";
 
 test("a table is separated from the text around it", () => {
@@ -29,4 +30,13 @@ test("every scenario of the manual has its results, and each plot a scenario", (
     expect(own, title).toBe(runs[0]?.lowest);
   }
   expect(scenarios.filter((scenario) => scenario.plot !== undefined)).toHaveLength(3);
+});
+
+test("the figure for each risk is the worst of its kind", () => {
+  const lowest = { run: 1, depeg: 1, crash: 1 };
+  for (const { name, stage, usual } of results) {
+    const risk = name.includes("usdc") ? "depeg" : stage === 1 ? "run" : "crash";
+    lowest[risk] = Math.min(lowest[risk], usual.lowest);
+  }
+  expect(worst).toEqual(lowest);
 });

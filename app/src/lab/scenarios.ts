@@ -60,3 +60,16 @@ export const scenarios: Scenario[] = results.map(
     };
   },
 );
+
+function lowestIn(scenario: string): number {
+  const found = results.find(({ name }) => name === scenario);
+  if (found === undefined) throw new Error(`The lab's results have no scenario "${scenario}".`);
+  return found.usual.lowest;
+}
+
+/** The lowest price of USDM for each kind of risk. */
+export const worst: Record<"run" | "depeg" | "crash", number> = {
+  run: lowestIn("at-once"),
+  depeg: lowestIn("2023-03-usdc-stage-1"),
+  crash: lowestIn("winter"),
+};

@@ -1,7 +1,7 @@
 import "../ui/look/what-if.css";
 
 import { rich, t } from "../i18n";
-import { dollars, type Scenario, scenarios } from "../lab/scenarios";
+import { dollars, type Scenario, scenarios, worst } from "../lab/scenarios";
 import { formatDollars } from "../money/amount";
 import { useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
@@ -9,17 +9,26 @@ import { Row } from "../ui/row";
 /** What USDM does when many leave it, as simulated before. */
 export default function WhatIf() {
   useTitle(t("What if"));
-  const worst = Math.min(...scenarios.map((scenario) => scenario.lowest));
   return (
     <>
       <div className="lead">
         <h1>
-          {t("What if everybody sells? In {count} simulations, the lowest price of USDM was {price}", {
-            count: scenarios.length,
-            price: dollars(worst),
+          {t("What if everybody sells? In a simulated run, USDM fell to {price}", {
+            price: dollars(worst.run),
           })}
         </h1>
       </div>
+      <p className="what-if-words">
+        {t(
+          "In that run, holders of 30 % of all USDM wanted to leave at once, and USDC kept its value. A larger sale can push the pool's price lower, but holders can exit to the treasury's assets instead.",
+        )}
+      </p>
+      <p className="what-if-words">
+        {rich(
+          "<b>A depeg of USDC is a separate risk.</b> USDC backs USDM, so in a replay of March 2023, USDM fell with it to {depeg}. With mostly volatile assets in the treasury, a crash took it to {crash}.",
+          { depeg: dollars(worst.depeg), crash: dollars(worst.crash) },
+        )}
+      </p>
       <p className="dim what-if-words">
         {t(
           "Simulated holders, arbitrageurs and attackers trade against this protocol's contracts, and against other stablecoin designs for comparison. They are not real people, and no simulation is a guarantee. Prices are read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller profit.",
