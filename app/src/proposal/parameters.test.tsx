@@ -25,6 +25,13 @@ test("a proposal shows a parameter's label, field name, effect and value", () =>
   expect(shown(execute("payments", { set_fee: { fee: 10 } }))).toContain("Payment fee fee The protocol");
 });
 
+test("a patch is headed by the contract that it changes, unless it cannot be read", () => {
+  const patch = (contract: string) =>
+    shown(execute("governance", { patch_params: { contract, params: { unbonding: 1 } } }));
+  expect(patch("mars1staking")).toMatch(/Change parameters in the staking contract Unbonding/);
+  expect(patch("mars1stranger")).toContain("Raw message in the governance contract");
+});
+
 test("an ignored field cannot pose as a parameter", () => {
   expect(shown(execute("treasury", { poke: { spend_limit: 1 } }))).not.toContain("Daily spending limit");
 });

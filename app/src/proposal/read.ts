@@ -212,8 +212,17 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
     body = parseBytes(atob(encoded));
     return readBody(known, callee, body);
   });
-  return { ...reading, target, call: callOf(known.network, callee, body) };
+  const call = callOf(known.network, callee, body);
+  return { ...reading, target, call, ...(call.patch && !reading.undecoded && asChange(reading, call)) };
 }
+
+/** A patch is headed by the contract that it changes. That governance passes it on is of no concern to a voter. */
+const asChange = ({ rows }: Reading, { contract }: Call): Partial<Reading> => ({
+  title: t("Change parameters"),
+  target: t("the {contract} contract", { contract }),
+  doc: undefined,
+  rows: rows.filter(({ path }) => path?.join(".") !== "patch_params.contract"),
+});
 
 function callOf(network: Network, { contract, address }: Callee, message: unknown): Call {
   const patch = contract === "governance" && at(message, "patch_params");

@@ -17,11 +17,13 @@ export function Tally({ tally, quorum }: { tally: Votes; quorum: string }) {
   });
   return (
     <div className="tally" role="img" aria-label={label}>
-      <i className="for" style={{ width: width(votes) }} />
-      <i className="against" style={{ width: width(against) }} />
-      <em style={{ left: width(mark) }}>
-        <span>{t("{amount} needed", { amount: whole(mark) })}</span>
-      </em>
+      <i className="for" style={{ backgroundSize: width(votes) }} />
+      <i className="against" style={{ backgroundSize: width(against) }} />
+      <em style={{ left: width(mark) }} />
+      {/* Shifted back by the same share of its own width, it stays below the mark and within the scale. */}
+      <span style={{ left: width(mark), translate: `-${width(mark)}` }}>
+        {t("{amount} needed", { amount: whole(mark) })}
+      </span>
     </div>
   );
 }

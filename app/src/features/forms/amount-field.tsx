@@ -1,7 +1,7 @@
 import type { Asset, AssetAmount } from "mars-sdk";
 import { type ComponentProps, type CSSProperties, type ReactNode, useId } from "preact/compat";
 import { t } from "../../i18n";
-import { formatSignificant } from "../../money/amount";
+import { formatSignificant, UNKNOWN } from "../../money/amount";
 import { ownKey } from "../../money/located";
 import { Worth } from "../figures/worth";
 import { AssetPicker } from "./asset-picker";
@@ -13,6 +13,8 @@ type Props = {
   amount: bigint | undefined;
   /** Absent where the amount is only shown. */
   change?: (text: string) => void;
+  /** Stands in for an empty `value`. */
+  blank?: string;
   assets: Asset[];
   asset: Asset | undefined;
   choose: (key: string) => void;
@@ -32,6 +34,7 @@ export function AmountField(props: Props) {
     value,
     amount,
     change,
+    blank = change ? "0" : UNKNOWN,
     assets,
     asset,
     choose,
@@ -58,7 +61,7 @@ export function AmountField(props: Props) {
             id={id}
             inputMode="decimal"
             autoComplete="off"
-            placeholder="0"
+            placeholder={blank}
             value={value}
             aria-invalid={invalid}
             style={length(value)}
@@ -66,7 +69,7 @@ export function AmountField(props: Props) {
           />
         ) : (
           <output id={id} className={value === "" ? "none" : undefined} style={length(value)}>
-            {value || "0"}
+            {value || blank}
           </output>
         )}
         {asset && <AssetPicker label={label} assets={assets} asset={asset} choose={choose} routes={routes} />}

@@ -133,6 +133,7 @@ export function ExchangeForm({
       <AmountField
         label={exchange.payLabel ?? t("You pay")}
         value={it.shown("pay")}
+        blank={it.blank}
         amount={it.side === "pay" ? it.amount : paid}
         change={type("pay")}
         assets={exchange.pays}
@@ -172,6 +173,7 @@ export function ExchangeForm({
         <AmountField
           label={t("You get")}
           value={it.shown("get")}
+          blank={it.blank}
           amount={it.side === "get" ? it.amount : amountOf(outcome?.gets, get)}
           {...(exchange.exactOut && { change: type("get") })}
           assets={exchange.gets}

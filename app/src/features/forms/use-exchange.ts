@@ -6,7 +6,7 @@ import { largestAccepted } from "../../actions/largest";
 import { amountOf, choosePreview, insufficientBalance } from "../../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../../actions/price-limits";
 import { t } from "../../i18n";
-import { formatExact, formatPlain } from "../../money/amount";
+import { formatExact, formatPlain, UNKNOWN } from "../../money/amount";
 import { linkName } from "../../money/located";
 import { formatTyped, parseTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
@@ -99,6 +99,8 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
                 : ""),
         }
       : undefined;
+  const stale = [traded, ...answers].some((answer) => answer.stale);
+  const waiting = quoting || stale || answers.length < previews.length;
   return {
     ...settled,
     ways,
@@ -109,7 +111,9 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
     amount,
     tolerance,
     setTolerance,
-    stale: [traded, ...answers].some((answer) => answer.stale),
+    stale,
+    /** What a field without an amount shows. A quote that is missing is not one of 0. */
+    blank: !asked ? "0" : waiting ? "…" : UNKNOWN,
     /** Why the exchange is impossible; nothing before something is entered. */
     problem:
       text === ""
