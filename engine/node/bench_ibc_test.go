@@ -26,9 +26,11 @@ import (
 // farHeight is that of a made-up chain. Its earlier heights are free for the roots of proofs.
 const farHeight = 1 << 40
 
+var longDenom = strings.Repeat("aa/"+strings.Repeat("a", 40)+"-1/", 11) + "coin"
+
 func (b *bench) ibcLoads() []load {
-	edClient, edHeader := b.lightClient(func(seed []byte) crypto.PrivKey { return ed25519.GenPrivKeyFromSecret(seed) })
-	secpClient, secpHeader := b.lightClient(func(seed []byte) crypto.PrivKey { return secp256k1.GenPrivKeySecp256k1(seed) })
+	edClient, edHeader := b.lightClient(150, func(seed []byte) crypto.PrivKey { return ed25519.GenPrivKeyFromSecret(seed) })
+	secpClient, secpHeader := b.lightClient(150, func(seed []byte) crypto.PrivKey { return secp256k1.GenPrivKeySecp256k1(seed) })
 	b.openChannel(edClient)
 	signer, tomorrow := b.one.String(), uint64(b.now.Add(24*time.Hour).UnixNano())
 	packets := func(count int, denom, amount, memo string, proofDepth int) func() []sdk.Msg {
@@ -39,7 +41,6 @@ func (b *bench) ibcLoads() []load {
 			return b.proven(edClient, packet, proofDepth)
 		})
 	}
-	longDenom := strings.Repeat("aa/"+strings.Repeat("a", 40)+"-1/", 11) + "coin"
 	return []load{
 		{name: "IBC headers", messages: copies(1, must(clienttypes.NewMsgUpdateClient(edClient, edHeader, signer)))},
 		{name: "IBC headers with secp256k1", messages: copies(1, must(clienttypes.NewMsgUpdateClient(secpClient, secpHeader, signer)))},
@@ -61,10 +62,10 @@ func (b *bench) ibcLoads() []load {
 	}
 }
 
-// lightClient creates a client that needs all of 150 validators, and returns a header that they have signed.
-func (b *bench) lightClient(newKey func(seed []byte) crypto.PrivKey) (string, *ibctm.Header) {
+// lightClient creates a client that needs nearly all of its validators, and returns a header that they have signed.
+func (b *bench) lightClient(size int, newKey func(seed []byte) crypto.PrivKey) (string, *ibctm.Header) {
 	keys := map[string]crypto.PrivKey{}
-	set := cmttypes.NewValidatorSet(several(150, func(i int) *cmttypes.Validator {
+	set := cmttypes.NewValidatorSet(several(size, func(i int) *cmttypes.Validator {
 		key := newKey(fmt.Append(nil, i))
 		keys[key.PubKey().Address().String()] = key
 		return cmttypes.NewValidator(key.PubKey(), 1)
@@ -98,15 +99,22 @@ func (b *bench) openChannel(client string) {
 	b.IBCKeeper.ChannelKeeper.SetNextSequenceSend(b.state(), "transfer", "channel-0", 1)
 }
 
-// proven delivers a packet, and gives the client the root of its proof.
+// proven delivers a packet.
 func (b *bench) proven(client string, packet channeltypes.Packet, depth int) sdk.Msg {
+	proof, height := b.prove(client, host.PacketCommitmentKey("transfer", "channel-0", packet.Sequence), channeltypes.CommitPacket(packet), depth)
+	return channeltypes.NewMsgRecvPacket(packet, must(proof.Marshal()), height, b.one.String())
+}
+
+// prove returns the proof of an entry of the made-up chain, and gives the client its root at a new height.
+func (b *bench) prove(client string, key, value []byte, depth int) (commitment.MerkleProof, clienttypes.Height) {
 	var proof commitment.MerkleProof
-	root, path := channeltypes.CommitPacket(packet), slices.Repeat([]*ics23.InnerOp{{Hash: ics23.HashOp_BITCOIN}}, depth)
-	for _, key := range [][]byte{host.PacketCommitmentKey("transfer", "channel-0", packet.Sequence), []byte("ibc")} {
+	root, path := value, slices.Repeat([]*ics23.InnerOp{{Hash: ics23.HashOp_BITCOIN}}, depth)
+	for _, key := range [][]byte{key, []byte("ibc")} {
 		step := &ics23.ExistenceProof{Key: key, Value: root, Leaf: ics23.TendermintSpec.LeafSpec, Path: path}
 		proof.Proofs, root = append(proof.Proofs, &ics23.CommitmentProof{Proof: &ics23.CommitmentProof_Exist{Exist: step}}), must(step.Calculate())
 	}
-	height := clienttypes.NewHeight(1, packet.Sequence)
+	b.serial++
+	height := clienttypes.NewHeight(1, uint64(b.serial))
 	b.IBCKeeper.ClientKeeper.SetClientConsensusState(b.state(), client, height, ibctm.NewConsensusState(b.now, commitment.NewMerkleRoot(root), root))
-	return channeltypes.NewMsgRecvPacket(packet, must(proof.Marshal()), height, b.one.String())
+	return proof, height
 }
