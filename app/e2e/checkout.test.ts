@@ -185,3 +185,27 @@ test("a second request in the same tab replaces the first", async () => {
   await page.evaluate(`location.hash = "${hash}"`);
   await sees(page, `Goes to${second}`);
 });
+
+test("after connecting, the Pay button stays where it appears, and the page keeps the focus", async () => {
+  const marsd = (line: string) => stage().chain.marsd(...line.split(" "));
+  await marsd("tx treasury mint 12345USDC --from minter --yes");
+  await marsd("tx payments open Cafe --till staker --from staker --yes");
+  const link = await marsd("invoice 4.5USDM --merchant 1 --id tea --till staker --quiet");
+  const prepare = async (page: Page) => void (await page.addInitScript('delete localStorage["mars.wallet"]'));
+  const page = await stage().open(`/pay${link.trim().slice(link.indexOf("#"))}`, { width: 360, prepare });
+  await page.getByRole("main").getByRole("button", { name: "Connect wallet" }).click();
+  await sees(page, "Use a passkey");
+  expect(await page.getByText("Create a wallet").count()).toBe(0);
+  const tops = await page.evaluateHandle(() => {
+    const seen = new Set<number>();
+    new MutationObserver(() => {
+      const button = document.querySelector(".payment .act > .button.main");
+      if (button?.textContent?.startsWith("Pay")) seen.add(button.getBoundingClientRect().top);
+    }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    return seen;
+  });
+  await press(page, "Keplr");
+  await sees(page, /Network fee\s*0\.\d/);
+  await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("main");
+  expect(await tops.evaluate((seen) => [...seen])).toHaveLength(1);
+});

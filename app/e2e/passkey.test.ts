@@ -11,6 +11,7 @@ import { press, sees, sign, type } from "./act";
 import { BROWSER_ARGUMENTS, browserPath } from "./browser";
 import { WAIT_LIMIT } from "./limits";
 import { openPhone, phoneStory } from "./phone";
+import { inspectScreen } from "./screen";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -120,6 +121,57 @@ test("the words stay private, and a restored passkey asks for them in each brows
   await opens(page, ADDRESS);
   await sees(page, /could not save your wallet.* need your 24 words again/);
   expect(await uses()).toHaveLength(1);
+});
+
+test("a restored wallet moves its money to a new one, and both still open", async () => {
+  const file = await stage().chain.network();
+  await stage().chain.writeNetwork({ ...file, mars: { ...file.mars, convert: true } });
+  await marsd("tx treasury mint 200USDC --from minter --yes");
+  for (const amount of ["50USDM", "7USDC"])
+    await marsd(`tx bank send ${ADDRESS} ${amount} --from minter --yes`);
+  const { page, uses } = await openPhone(stage(), "/");
+  await page.evaluate(() => void Object.defineProperty(navigator, "userAgent", { value: "iPhone" }));
+  await connect(page, "I lost my passkey");
+  await enterWords(page, PHRASE);
+  await press(page, "Restore this wallet");
+  await opens(page, ADDRESS);
+  await sees(page, /Your lost passkey still works.*may delete its copy.*seven days/);
+  await page.getByRole("link", { name: "Move my money to a new wallet" }).click();
+  await press(page, "Create a wallet");
+  await sees(page, "Show the 24 words");
+  await page.reload();
+  await press(page, "Continue");
+  await press(page, "Show the 24 words");
+  await sees(page, /^24\. /);
+  const words = (await page.locator(".phrase li").allInnerTexts()).map((line) => line.replace(/^\d+\. /, ""));
+  expect(words.join(" ")).not.toBe(PHRASE);
+  await press(page, "I have written them down");
+  await sees(page, "Finish the backup");
+  for (const label of await page.getByRole("main").locator("label").allInnerTexts())
+    await type(page, label, words[Number(label.replace(/\D/g, "")) - 1] ?? "");
+  expect(await page.getByRole("button", { name: "Move my money" }).count()).toBe(0);
+  await press(page, "Finish the backup");
+  const next = await page.locator("main p.address").innerText();
+  await sees(page, "to pay its network fees");
+  await inspectScreen(page, "move");
+  await sign(page, "Move my money");
+  await page.locator(".note.good").waitFor();
+  await sees(page, "There is no balance left to move.");
+  await press(page, "Open the new wallet");
+  await opens(page, next);
+  await press(page, /^Wallet /);
+  for (const held of [/USDM\s*(49\.|50)/, /USDC\s*7/])
+    await page.locator(".balances").getByText(held).waitFor();
+  await page.getByRole("link", { name: "Your old wallet" }).click();
+  await press(page, "Open the old wallet");
+  await opens(page, ADDRESS);
+  expect(await uses()).toHaveLength(2);
+
+  // A new wallet whose passkey has vanished gets nothing more.
+  await hidePasskeys(page);
+  await press(page, "Continue");
+  await sees(page, "The passkey request was canceled");
+  expect(await page.getByText("Send one asset at a time").count()).toBe(0);
 });
 
 test("a retry continues with its passkey, unless the user starts over", async () => {

@@ -88,3 +88,24 @@ test("a new address gets coins on a test chain", async () => {
   await sees(page, "You minted 1 USDM for 1 USDC.");
   expect(await page.getByText("You need a coin for network fees.").count()).toBe(0);
 });
+
+test("a remembered address is offered only once the wallet has confirmed it", async () => {
+  const page = await stage().open("/transfer");
+  const address = page.locator(".address");
+  const old = await address.innerText();
+  await page.addInitScript('window.script = { account: "trader", locked: true }');
+  await page.reload();
+  await sees(page, "Keplr did not confirm your address. Key store locked");
+  await press(page, /^minter/);
+  await sees(page, "Show my address");
+  expect(await address.or(page.getByText("Copy address")).count()).toBe(0);
+  await press(page, "Close");
+  await page.evaluate("window.script.locked = false");
+  await press(page, "Try again");
+  expect(await address.innerText()).not.toBe(old);
+
+  // The wallet changes again, and the page misses the event.
+  await page.evaluate("window.script = {}");
+  await press(page, /^trader/);
+  expect(await page.getByRole("dialog").locator(address).innerText()).toBe(old);
+});

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { LeftBehind } from "../features/move/left-behind";
 import { network } from "../test/network";
 import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
@@ -107,4 +108,28 @@ test("there is no total while a debt is unknown, or its collateral has no price"
   expect(failing("not_found: there is no such loan")).toContain("is worth at least $374.00");
   expect(failing("The node cannot be reached")).toMatch(/^ Portfolio .*Your loans This could not be loaded/);
   expect(shown({ oracle: oracle({}) })).toMatch(/^ Portfolio .*Health unknown/);
+});
+
+test("a move to a new wallet names every position that stays, and those that it could not read", () => {
+  const merchants = [
+    { owner: "mars1you", payout: "mars1other", name: "Kiosk" },
+    { owner: "mars1other", payout: "mars1you", name: "Cafe" },
+    { owner: "mars1other", payout: "mars1other", name: "Bakery" },
+  ].map((details, at) => ({ merchant: at + 1, details }));
+  const more = { payments: { merchants: { merchants } }, membership: { tokens: { tokens: ["1", "2"] } } };
+  const left = (changed: Answers = {}): string =>
+    textOf(<LeftBehind address="mars1you" />, {
+      answers: { ...answers, ...more, ...changed },
+      now: NOW,
+      address: "mars1you",
+    });
+  expect(left()).toMatch(
+    /Staked: 40 XMS.*Pool 2.*Lent until.*-450 USDM.*Not released yet: 12 XMS.*Claim 1.*items: 2.*Shop 1 still belongs.*Shop 2 still pays/,
+  );
+  expect(left()).not.toMatch(/Bakery|could not be read|does not list/);
+  expect(left({ bank: { "ibc/00": 1n } })).toContain("Coins that the app does not list");
+  expect(left({ staking: { staker: new Error("down") } })).toContain("Staking This could not be read");
+  expect(left({ payments: { merchants: { merchants: merchants.slice(2) } } })).toContain(
+    "Shops This could not be read",
+  );
 });

@@ -2,17 +2,18 @@ import "../ui/look/payments.css";
 
 import { allPauses, parseLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { useCallback, useEffect, useState } from "preact/compat";
+import { useEffect } from "preact/compat";
 import { readTillCode } from "../actions/codes";
 import { lossWarning } from "../actions/loss";
 import { hasChanged, type Till, tillOf, tillTag } from "../actions/till";
+import { InstallNotice } from "../features/account/install-notice";
 import { Answer } from "../features/figures/answer";
 import { Charge } from "../features/payments/charge";
 import { HiddenInvoice } from "../features/payments/hidden-invoice";
 import { MerchantPayments } from "../features/payments/merchant-payments";
 import { ShopWarnings } from "../features/payments/shop";
 import { type Asked, TillInvoice } from "../features/payments/till-invoice";
-import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/payments/till-setup";
+import { storeTill, TillSetup, usePublicKey, useStoredTill } from "../features/payments/till-setup";
 import { AddLinkedTill, Tills } from "../features/payments/tills";
 import { useDoubtedCoins, usePauses } from "../features/treasury/pauses";
 import { rich, t } from "../i18n";
@@ -24,11 +25,7 @@ import { useStored } from "../state/use-stored";
 export default function Page() {
   useTitle(t("Till"));
   useClosePace();
-  const [till, set] = useState(storedTill);
-  const open = useCallback((next: Till | undefined) => {
-    storeTill(next);
-    set(next);
-  }, []);
+  const till = useStoredTill();
   const linked = readTillCode(useHref());
   if (linked.problem === undefined) return <AddLinkedTill key={linked.value} publicKey={linked.value} />;
   if (till === undefined) {
@@ -37,14 +34,14 @@ export default function Page() {
         <div className="lead">
           <h1>{t("Get paid in USDM, whatever people pay with")}</h1>
         </div>
-        <TillSetup done={open} />
+        <TillSetup done={storeTill} />
       </>
     );
   }
-  return <Open till={till} store={open} />;
+  return <Open key={till.merchant} till={till} />;
 }
 
-function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
+function Open({ till }: { till: Till }) {
   const { network } = useApp();
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
   const isOwn = ({ link }: Asked) => parseLink(link)?.invoice.merchant === till.merchant;
@@ -74,11 +71,11 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
         ? t("Shop payments are paused, so nobody can pay an invoice now.")
         : undefined;
   useEffect(() => {
-    if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
-  }, [till, merchant.value, store]);
+    if (till.seen === undefined && merchant.value) storeTill(tillOf(merchant.value, till.key));
+  }, [till, merchant.value]);
   const leave = (
     <div className="more">
-      <button type="button" className="plain" onClick={() => store(undefined)}>
+      <button type="button" className="plain" onClick={() => storeTill(undefined)}>
         {t("Use this device for another shop")}
       </button>
     </div>
@@ -121,7 +118,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
                 shop={shop}
                 accept={() => {
                   replace();
-                  store(tillOf(shop, till.key));
+                  storeTill(tillOf(shop, till.key));
                 }}
               />
             ) : asked === undefined ? (
@@ -141,6 +138,13 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
               />
             )}
             <ShopWarnings shop={shop} />
+            {asked === undefined && (
+              <InstallNotice>
+                {t(
+                  "The installed app has its own storage, so the owner must add it as a new till, and remove this one.",
+                )}
+              </InstallNotice>
+            )}
             <p className="dim small">
               {t("This is till {tag}.", { tag: tillTag(publicKey) })}{" "}
               {rich("Payments to shop {merchant} go to <address>{payout}</address>.", {

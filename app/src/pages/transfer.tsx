@@ -7,9 +7,9 @@ import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfe
 import { chainName } from "../chain/name";
 import { type Reach, withNode } from "../chain/reach";
 import { titleCase } from "../chain/words";
+import { AddressCheck } from "../features/account/address-check";
 import Funding from "../features/account/funding";
 import { OnChain, useAddressOn } from "../features/account/other-chains";
-import { PasskeyCheck } from "../features/account/passkey-check";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ManualReturn } from "../features/transfers/manual-return";
@@ -45,9 +45,9 @@ export default function Transfer() {
         <>
           <h1>{t("No other chain is connected yet")}</h1>
           <div className="narrow">
-            <PasskeyCheck>
+            <AddressCheck>
               <Funding isolated />
-            </PasskeyCheck>
+            </AddressCheck>
           </div>
         </>
       }
@@ -153,9 +153,9 @@ function Open({ chain, came, way, file }: Props) {
         </p>
       )}
       {other === undefined || reachable === undefined ? (
-        <PasskeyCheck>
+        <AddressCheck>
           <ManualReturn chain={chain} limits={limits} />
-        </PasskeyCheck>
+        </AddressCheck>
       ) : (
         <Elsewhere file={reachable}>
           <TransferForm

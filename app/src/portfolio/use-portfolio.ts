@@ -17,10 +17,19 @@ const joined = (answers: Answered<Holding[]>[]) =>
 
 /** Everything that belongs to the connected account, in sections that load and fail separately. */
 export function usePortfolio(address: string, abroad: AssetAmount[]): Section[] {
+  const wallet = mapAnswer(useBalances(address), (all) => all.map(spendable));
+  return [
+    { name: t("In your wallet"), holdings: wallet },
+    { name: t("On other chains"), holdings: { value: abroad.map(spendable) } },
+    ...usePositions(address),
+  ];
+}
+
+/** What the connected account has in contracts and with validators. */
+export function usePositions(address: string): Section[] {
   const { network } = useApp();
   const now = useNow();
   const [usdm, xms] = [network.asset("USDM"), network.asset("XMS")];
-  const wallet = mapAnswer(useBalances(address), (all) => all.map(spendable));
   const queued = useAnswer(
     mapQuery(claimsOf(network, address), ({ claims }) =>
       claims.map((claim) => ({
@@ -41,8 +50,6 @@ export function usePortfolio(address: string, abroad: AssetAmount[]): Section[] 
       : [],
   );
   return [
-    { name: t("In your wallet"), holdings: wallet },
-    { name: t("On other chains"), holdings: { value: abroad.map(spendable) } },
     { name: t("Staking"), holdings: joined([...stakes, useDelegated(address)]) },
     { name: t("Liquidity"), holdings: joined([usePools(address)]) },
     { name: t("Lending and loans"), holdings: joined([useLending(address)]) },

@@ -1,7 +1,9 @@
 import { balance } from "mars-sdk";
 import { lazy, useState } from "preact/compat";
 import { Link } from "wouter-preact";
+import { useAddressGate } from "../features/account/address-check";
 import { Backup } from "../features/account/backup";
+import { MoveLink, RestoredRisks } from "../features/account/restored-risks";
 import { ShowToken } from "../features/account/show-token";
 import { TestAccounts } from "../features/account/test-accounts";
 import UnseenTokens from "../features/forms/unseen-tokens";
@@ -11,6 +13,8 @@ import { useAccount, useAnswers, useApp } from "../state/hooks";
 import { CopyButton } from "../ui/copy-button";
 import { AssetMark } from "../ui/marks";
 import { useCheckedBackup } from "../wallet/passkey/backed-up";
+import { currentPasskey } from "../wallet/passkey/store";
+import { relatedWallet } from "../wallet/passkey/succession";
 
 const Restore = lazy(() => import("../features/account/restore"));
 
@@ -22,6 +26,7 @@ export default function YourAccount({ close }: { close: () => void }) {
   const address = account?.address ?? "";
   const balances = useAnswers(network.assets.map((asset) => balance(address, asset)));
   const isChecked = useCheckedBackup(address);
+  const gate = useAddressGate(true);
   const test = account?.wallet === "Test account";
   const [restoring, setRestoring] = useState(false);
   const opened = (): void => {
@@ -53,12 +58,12 @@ export default function YourAccount({ close }: { close: () => void }) {
       <UnseenTokens />
 
       <b>{account?.name}</b>
-      <p className="address">{address}</p>
+      {gate ?? <p className="address">{address}</p>}
       <div className="row">
         <Link href="/send" className="button quiet" onClick={close}>
           {t("Send")}
         </Link>
-        <CopyButton text={address}>{t("Copy address")}</CopyButton>
+        {!gate && <CopyButton text={address}>{t("Copy address")}</CopyButton>}
         <button type="button" className="button quiet" onClick={() => link.disconnect()}>
           {t("Disconnect")}
         </button>
@@ -69,6 +74,17 @@ export default function YourAccount({ close }: { close: () => void }) {
             <p className="note warn">
               {t("Your 24 words have not been checked. Back up your wallet before you share its address.")}
             </p>
+          )}
+          {currentPasskey()?.restored && (
+            <>
+              <RestoredRisks />
+              <MoveLink onClick={close} />
+            </>
+          )}
+          {relatedWallet("predecessor", address) && (
+            <Link href="/move" className="button quiet" onClick={close}>
+              {t("Your old wallet")}
+            </Link>
           )}
           <Backup address={address} className="button quiet" />
           <button type="button" className="plain" onClick={() => setRestoring(true)}>

@@ -104,6 +104,7 @@ export function markupOf(
     },
     transactions: { progress: () => progress, all: () => new Map() },
   } as unknown as App;
+  globalThis.navigator ??= { userAgent: "" } as Navigator;
   Object.assign(globalThis, {
     matchMedia: () => ({ matches: false }),
     location: { search: path.replace(/^[^?]*/, ""), pathname: "/", href: `http://app.test/${hash}` },

@@ -1,6 +1,7 @@
 import { type ReactNode, Suspense, useEffect, useRef } from "preact/compat";
 import { t } from "../i18n";
 import { Boundary } from "./boundary";
+import { rescueFocus } from "./focus";
 import { Icon } from "./marks";
 
 /** A tap, Escape or Back that was meant to put the keyboard away must not discard a long text. */
@@ -23,6 +24,8 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
       element?.removeEventListener("click", beside);
       // The browser does this for a dialog that is closed, but not for one that is removed.
       if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+      // The same render may yet enable, disable or remove the opener.
+      rescueFocus(opener);
     };
   }, []);
   return (

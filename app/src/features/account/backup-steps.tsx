@@ -2,6 +2,7 @@ import { useEffect, useId, useRef, useState } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { markBackedUp } from "../../wallet/passkey/backed-up";
+import type { Passkey } from "../../wallet/passkey/store";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
 import { type Entry, entriesOf, WORDS } from "../../wallet/passkey/words";
 import { SECRET_FIELD } from "./secret-field";
@@ -12,8 +13,10 @@ function pickTwo(words: Entry[]): Entry[] {
   return [0, half].flatMap((first) => words[first + Math.floor(Math.random() * half)] ?? []);
 }
 
-/** Shows the recovery phrase, and then asks for two of its words. */
-export default function BackupSteps({ address, close }: { address: string; close: () => void }) {
+type Props = { address: string; passkey?: Passkey; close: () => void };
+
+/** Shows the recovery phrase of the open wallet, or of `passkey`, and then asks for two of its words. */
+export default function BackupSteps({ address, passkey, close }: Props) {
   const { network } = useApp();
   const [{ words, asked, error }, show] = useState<{ words?: Entry[]; asked?: Entry[]; error?: Error }>({});
   // The words must not wait for the next person who picks up the phone.
@@ -23,7 +26,7 @@ export default function BackupSteps({ address, close }: { address: string; close
     return () => document.removeEventListener("visibilitychange", hide);
   }, []);
   const reveal = (): Promise<void> =>
-    recoveryPhrase(network, address).then(
+    recoveryPhrase(network, address, passkey).then(
       (phrase) => show({ words: entriesOf(phrase) }),
       (error) => show({ error }),
     );

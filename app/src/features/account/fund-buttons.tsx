@@ -3,23 +3,23 @@
 import { lazy } from "preact/compat";
 import { t } from "../../i18n";
 import { SheetButton } from "../../ui/sheet-button";
-import { PasskeyCheck } from "./passkey-check";
+import { AddressCheck } from "./address-check";
 
 const Funding = lazy(() => import("./funding"));
 const Receive = lazy(() => import("./receive"));
 
 export const AddFundsButton = () => (
   <SheetButton name={t("Add funds")}>
-    <PasskeyCheck>
+    <AddressCheck>
       <Funding />
-    </PasskeyCheck>
+    </AddressCheck>
   </SheetButton>
 );
 
 export const CheckedReceive = ({ address }: { address: string }) => (
-  <PasskeyCheck>
+  <AddressCheck>
     <Receive address={address} />
-  </PasskeyCheck>
+  </AddressCheck>
 );
 
 export const ReceiveButton = ({ address, icon }: { address: string; icon?: "receive" }) => (

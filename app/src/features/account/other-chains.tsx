@@ -6,6 +6,7 @@ import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { openApp } from "../../open-app";
 import { type App, AppContext, useApp, useStore } from "../../state/hooks";
+import { rescueFocus } from "../../ui/focus";
 import { Connect } from "./connect";
 
 /** The apps of other chains. They stay open, so that transactions there are followed after leaving the page. */
@@ -87,7 +88,8 @@ export function useAddressOn(
       ),
     };
   }
-  if (there.state === "connected" && link.enabled) return { address: there.account.address };
+  if (there.state === "connected" && link.enabled && home.link.enabled)
+    return { address: there.account.address };
   const { wallet } = here.account;
   return {
     gate: (
@@ -101,7 +103,9 @@ export function useAddressOn(
           type="button"
           className="button main"
           disabled={there.state === "asking"}
-          onClick={() => void (home.link.enabled ? link : home.link).connect(wallet)}
+          onClick={() =>
+            void (home.link.enabled ? link : home.link).connect(wallet).then(() => rescueFocus())
+          }
         >
           {there.state === "asking"
             ? t("Open {wallet}", { wallet })

@@ -3,6 +3,7 @@ import { rich, t } from "../../i18n";
 import { AppContext, useApp } from "../../state/hooks";
 import { useHref } from "../../state/use-href";
 import { CopyButton } from "../../ui/copy-button";
+import { rescueFocus } from "../../ui/focus";
 import { isHandheld } from "../../ui/handheld";
 import { draftOf, dropDraft } from "../../wallet/passkey/draft";
 import { PasskeyError } from "../../wallet/passkey/error";
@@ -10,13 +11,14 @@ import type { Doubt, Locked } from "../../wallet/passkey/open";
 import { CURRENT, readPasskey } from "../../wallet/passkey/store";
 import { notLoaded } from "../../wallet/passkey/wallet";
 import { askPasskey, beginWallet, obstacle } from "../../wallet/passkey/webauthn";
+import { KeplrOffer } from "./keplr-offer";
 import { Unfinished } from "./unfinished";
 
 const Restore = lazy(() => import("./restore"));
 const UnexpectedAccount = lazy(() => import("./unexpected-account"));
 
-/** Creates, opens or restores a passkey wallet. `quiet`: the browser has another wallet, which comes first. */
-export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
+/** Creates, opens or restores a passkey wallet. A browser without another wallet is offered Keplr in second place. */
+export function PasskeyOffer() {
   const app = useApp();
   const home = app.home ?? app;
   const { link, live, network } = home;
@@ -25,9 +27,18 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
   const [error, setError] = useState<Error>();
   const [step, setStep] = useState<Doubt | Locked | "lost">();
   const blocked = obstacle();
-  if (blocked) return <Unavailable why={blocked} quiet={quiet} />;
+  const quiet = link.found().length > 0;
+  const keplr = !quiet && <KeplrOffer />;
+  if (blocked) {
+    return (
+      <>
+        <Unavailable why={blocked} quiet={quiet} />
+        {keplr}
+      </>
+    );
+  }
 
-  const opened = (): Promise<void> => link.connect("Passkey");
+  const opened = (): Promise<void> => link.connect("Passkey").then(() => rescueFocus());
   const restore = (): void => setStep("lost");
   if (step !== undefined) {
     const exits = { opened, back: () => setStep(undefined) };
@@ -92,6 +103,7 @@ export function PasskeyOffer({ quiet = false }: { quiet?: boolean }) {
           )}
         </p>
       )}
+      {keplr}
       <button type="button" className={look(!isNew)} disabled={asking} onClick={() => open("choose")}>
         {t("I already have a passkey")}
       </button>

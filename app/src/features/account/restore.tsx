@@ -12,6 +12,7 @@ import { nameOf } from "../../wallet/passkey/webauthn";
 import { readPhrase } from "../../wallet/passkey/words";
 import { AccountPreview } from "./account-preview";
 import { PasskeyStep } from "./passkey-step";
+import { RestoredRisks } from "./restored-risks";
 import { SECRET_FIELD } from "./secret-field";
 import { Unfinished } from "./unfinished";
 
@@ -138,13 +139,9 @@ function Review({ entropy, address, locked, opened, back }: Props & Found) {
       <p>
         {locked
           ? t("You will be asked for your passkey twice.")
-          : t("A new passkey will protect it. You will be asked twice for your fingerprint, face or PIN.")}
+          : t("It gets a new passkey. You will be asked twice for your fingerprint, face or PIN.")}
       </p>
-      <p>
-        {rich(
-          "<b>Keep your 24 words.</b> You will need them again on another device, or if this browser's data is cleared.",
-        )}
-      </p>
+      <RestoredRisks />
       <button type="button" className="button main" disabled={asking} onClick={restore}>
         {t("Restore this wallet")}
       </button>

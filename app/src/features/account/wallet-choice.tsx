@@ -1,6 +1,7 @@
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useApp, useWallet } from "../../state/hooks";
-import { KeplrOffer } from "./keplr-offer";
+import { rescueFocus } from "../../ui/focus";
 import { PasskeyOffer } from "./passkey-offer";
 import { TestAccounts } from "./test-accounts";
 
@@ -9,6 +10,11 @@ export default function WalletChoice() {
   const { link, network } = useApp();
   const wallet = useWallet();
   const found = link.found();
+  const [wantsPasskey, setWantsPasskey] = useState(found.length === 0);
+  const offerPasskey = (): void => {
+    setWantsPasskey(true);
+    rescueFocus();
+  };
   return (
     <div className="stack">
       {found.map((name) => (
@@ -16,8 +22,13 @@ export default function WalletChoice() {
           {name}
         </button>
       ))}
-      <PasskeyOffer quiet={found.length > 0} />
-      {found.length === 0 && <KeplrOffer />}
+      {wantsPasskey ? (
+        <PasskeyOffer />
+      ) : (
+        <button type="button" className="button quiet" onClick={offerPasskey}>
+          {t("Use a passkey")}
+        </button>
+      )}
       {network.file.network_type === "devnet" && <TestAccounts />}
       {wallet.state === "refused" && (
         <p className="note bad" role="alert">

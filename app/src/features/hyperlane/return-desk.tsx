@@ -9,6 +9,7 @@ import { t } from "../../i18n";
 import { formatTyped, parseTyped } from "../../money/typed";
 import { useAccount, useApp, useLoad } from "../../state/hooks";
 import { Row } from "../../ui/row";
+import { useAddressGate } from "../account/address-check";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
 import { Rulers } from "../forms/ruler";
 import { ReceiverField } from "../transfers/receiver-field";
@@ -49,14 +50,26 @@ function useTerms({ route, evm: { chain } }: Props, amount: bigint) {
 /** The account on this chain that gets the return. */
 function useRecipient() {
   const { live, network } = useApp();
-  const own = useAccount()?.address;
+  const address = useAccount()?.address;
+  // Only the other chain's wallet signs, so nothing else would notice a stale address.
+  const gate = useAddressGate();
+  const own = gate ? undefined : address;
   const [typed, type] = useState<string>();
   const [value, to] = [typed ?? own ?? "", chainName(network)];
   const checked = useLoad(["return to", value], () =>
     checkReturnRecipient(live, network, value).catch(inWords(to)),
   );
   const placeholder = `${network.file.bech32_prefix}1…`;
-  return { valid: checked.value !== undefined, to, value, own, placeholder, problem: checked.error, type };
+  return {
+    valid: checked.value !== undefined,
+    gate,
+    to,
+    value,
+    own,
+    placeholder,
+    problem: checked.error,
+    type,
+  };
 }
 
 export function ReturnDesk({ route, evm }: Props) {
@@ -64,7 +77,7 @@ export function ReturnDesk({ route, evm }: Props) {
   const chain = titleCase(route.name);
   const asset = remoteUsdm(network, route);
   const { text, type, had, amount, problem } = useAmount({ route, evm }, asset.decimals);
-  const { valid, ...recipient } = useRecipient();
+  const { valid, gate, ...recipient } = useRecipient();
   const returns = useReturns(route.domain);
   const [quote, review] = useState<ReturnQuote>();
   const [{ busy, failure }, setStatus] = useState<{ busy?: string; failure?: string }>({});
@@ -114,6 +127,7 @@ export function ReturnDesk({ route, evm }: Props) {
           <BalanceAfter asset={asset} now={had} change={amount > 0n ? -amount : undefined} />
         </AmountField>
         <ReceiverField {...recipient} />
+        {recipient.value === "" && gate}
         <div className="problem" aria-live="polite">
           {problem && <p className="note bad">{problem}</p>}
           {warning && <p className={warning.severe ? "note bad" : "note warn"}>{warning.text}</p>}

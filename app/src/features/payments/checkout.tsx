@@ -9,7 +9,6 @@ import { type Foreign, isForeign } from "../../money/located";
 import { useAccount, useAnswer, useAnswers, useApp, useWallet } from "../../state/hooks";
 import { isHandheld } from "../../ui/handheld";
 import { useUnfunded } from "../account/account-gate";
-import { KeplrOffer } from "../account/keplr-offer";
 import { OnChain } from "../account/other-chains";
 import { PasskeyOffer } from "../account/passkey-offer";
 import { ForeignPayment } from "./foreign-payment";
@@ -29,9 +28,11 @@ function useAffordable(assets: Asset[], usdm: bigint): Asset | undefined {
   const account = useAccount();
   const coins = assets.filter(({ symbol }) => symbol.includes("USD"));
   const balances = useAnswers(account ? coins.map((coin) => balance(account.address, coin)) : []);
-  return coins.find(
-    ({ decimals }, at) => (balances[at]?.value ?? 0n) * 10n ** 6n >= usdm * 10n ** BigInt(decimals),
-  );
+  // A coin must not win merely because its balance came first.
+  const awaited = balances.findIndex(({ value, error }) => value === undefined && error === undefined);
+  return coins
+    .slice(0, awaited < 0 ? undefined : awaited)
+    .find(({ decimals }, at) => (balances[at]?.value ?? 0n) * 10n ** 6n >= usdm * 10n ** BigInt(decimals));
 }
 
 /** Chooses the asset to pay with, and so the chain on which the buyer signs. */
@@ -57,7 +58,6 @@ export function Checkout({ signed, shop, details, foreign, inFlight }: Props) {
       <section className="slip stack">
         <h2>{t("You need a wallet with USDM to pay")}</h2>
         <PasskeyOffer />
-        <KeplrOffer />
       </section>
     );
   }

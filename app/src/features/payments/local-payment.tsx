@@ -64,8 +64,10 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
   const unpayable = quoted.value && !quoted.value.quote && !quoted.value.refusal && !quoted.stale;
   const [agreed, agree] = useConsent(trade?.warning);
   const { value: had, error: unread } = useAnswer(account && balance(account.address, asset));
-  // The balance decides which asset pays, and whether there is a button at all.
-  const isLoading = account !== undefined && had === undefined && unread === undefined;
+  // The button waits for all that decides whether and where it appears, so that it does not move under a finger.
+  const awaitsQuote = cost === undefined && (quoted.value === undefined || quoted.stale === true);
+  const awaitsTerms = failure === undefined && (verdict.value === undefined || awaitsQuote);
+  const isLoading = account !== undefined && (awaitsTerms || (had === undefined && unread === undefined));
   const calls =
     quote?.calls ??
     ((deadline: number) => (cost ? [payCall(network, usdm, signed, { route: [], amount }, deadline)] : []));

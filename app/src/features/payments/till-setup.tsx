@@ -1,14 +1,15 @@
 import { newKey, publicKey } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { useCallback, useEffect, useState } from "preact/compat";
+import { useCallback, useEffect, useMemo, useState } from "preact/compat";
 import { tillLink } from "../../actions/codes";
 import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
 import { opened, type Till, tillOf, tillTag } from "../../actions/till";
 import { rich, t } from "../../i18n";
-import { useAccount, useApp } from "../../state/hooks";
-import { deviceStore } from "../../state/storage";
+import { useAccount, useApp, useStore } from "../../state/hooks";
+import { deviceStore, watchStorage } from "../../state/storage";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
+import { InstallNotice } from "../account/install-notice";
 import { ActionButton } from "../forms/action-button";
 import { ShopName, ShopWarnings } from "./shop";
 import { StatementForm } from "./statement-form";
@@ -21,6 +22,12 @@ const KEY = "mars.till-key";
 
 export const storedTill = (): Till | undefined =>
   JSON.parse(deviceStore.getItem(STORED) ?? "null") ?? undefined;
+
+/** Follows other tabs, so that a forgotten one does not charge for the device's previous shop. */
+export function useStoredTill(): Till | undefined {
+  const text = useStore(watchStorage, () => deviceStore.getItem(STORED));
+  return useMemo(() => (text === null ? undefined : storedTill()), [text]);
+}
 
 export function storeTill(till: Till | undefined): void {
   if (till === undefined) deviceStore.removeItem(STORED);
@@ -66,6 +73,7 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
           {t("This browser blocks site data, so the till will lose its key when the page is closed.")}
         </p>
       )}
+      <InstallNotice>{t("The installed app has its own storage, so set up the till there.")}</InstallNotice>
       {mine.map((shop) => (
         <Shop key={shop.merchant} shop={shop} {...choice} />
       ))}
@@ -82,12 +90,13 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
 /** A shop with its payout address, and the next step towards using this device for it. */
 function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) {
   const you = useAccount()?.address;
+  const { link } = useApp();
   const { merchant, details } = shop;
   return (
     <section className="slip stack">
       <p>
         <ShopName shop={shop} />.{" "}
-        {details.payout === you
+        {details.payout === you && link.enabled
           ? rich("Its payments go to <address>{payout}</address>, your wallet.", { payout: details.payout })
           : rich(
               "Its payments go to <address>{payout}</address>. Continue only if you recognize this address.",

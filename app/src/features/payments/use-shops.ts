@@ -16,6 +16,10 @@ const shopCount = (contract: string): Query<number> => ({
   shownAs: { contract, message: { raw: "count" } },
 });
 
+/** Whether a result of `useShops` is certain to leave none out. */
+export const isEveryShop = (shops: MerchantResponse[]): boolean =>
+  shops.length !== PAGE && shops.every(({ merchant }, at) => merchant === at + 1);
+
 /**
  * Anyone can open thousands of shops. These are the first and the newest, those that the account has opened or changed,
  * and one whose number is `typed`, in order.

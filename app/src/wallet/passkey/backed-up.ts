@@ -1,27 +1,19 @@
 // Whether the user has shown, in this browser, that an account's recovery phrase is written down.
 
 import { useStore } from "../../state/hooks";
-import { deviceStore } from "../../state/storage";
+import { deviceStore, watchStorage } from "../../state/storage";
 
 /** Release 0.19.0 stored `true` after one tap, without asking for any word. */
 const CHECKED = JSON.stringify("checked");
 
 const keyOf = (address: string): string => `mars.backed-up.${address}`;
 
-function watch(changed: () => void): () => void {
-  addEventListener("storage", changed);
-  return () => removeEventListener("storage", changed);
-}
-
 export const useBackedUp = (address: string): boolean =>
-  useStore(watch, () => deviceStore.getItem(keyOf(address)) !== null);
+  useStore(watchStorage, () => deviceStore.getItem(keyOf(address)) !== null);
 
 export const useCheckedBackup = (address: string): boolean =>
-  useStore(watch, () => deviceStore.getItem(keyOf(address)) === CHECKED);
+  useStore(watchStorage, () => deviceStore.getItem(keyOf(address)) === CHECKED);
 
 export function markBackedUp(address: string): void {
-  const key = keyOf(address);
-  deviceStore.setItem(key, CHECKED);
-  // The browser tells only the other tabs.
-  dispatchEvent(new StorageEvent("storage", { key }));
+  deviceStore.setItem(keyOf(address), CHECKED);
 }

@@ -10,8 +10,9 @@ import { accountOn } from "./keys";
 import { noteProof } from "./proof";
 import { seal, unseal } from "./seal";
 import { CURRENT, keyOf, type Passkey, readPasskey, setCurrentPasskey } from "./store";
+import { relate } from "./succession";
 import type { Usage } from "./usage";
-import { askPasskey, createPasskey, resumePasskey, tagOf, type Use } from "./webauthn";
+import { askPasskey, beginWallet, createPasskey, resumePasskey, tagOf, type Use } from "./webauthn";
 
 export { usageOf } from "./usage";
 
@@ -105,6 +106,18 @@ export async function openPasskey(
   }
   keep(passkey);
   return { outcome: "open" };
+}
+
+/** Creates and stores the wallet that is to take over the money of `old`, which remains the browser's wallet. */
+export async function createSuccessor(home: NetworkFile, old: Passkey): Promise<Passkey> {
+  const use = await beginWallet();
+  await confirm(use);
+  const passkey = await walletOf(home, use.id, tagOf(use.user ?? use.id), use.secret);
+  write(keyOf(passkey.id), passkey);
+  relate("successor", addressOf(old), passkey);
+  relate("predecessor", addressOf(passkey), old);
+  dropDraftWith(passkey.id);
+  return passkey;
 }
 
 /** The passkey that an earlier attempt to restore these words has left. */

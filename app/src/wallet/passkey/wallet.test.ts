@@ -26,6 +26,7 @@ async function openTab() {
   return {
     ...(await import("./open")),
     ...(await import("./store")),
+    ...(await import("./succession")),
     ...(await import("./wallet")),
     ...(await import("./webauthn")),
   };
@@ -326,4 +327,29 @@ test.each([
     .stubGlobal("isSecureContext", secure)
     .stubGlobal("PublicKeyCredential", {});
   expect(app.obstacle()?.reason).toBe(reason);
+});
+
+test("a successor exists only once its passkey has proved steady, and never displaces the old wallet", async () => {
+  answering(OTHER, OTHER);
+  await restore();
+  const succeed = () => app.createSuccessor(network.file, app.currentPasskey() ?? expect.unreachable());
+  for (const [second, reason] of [
+    [OTHER, "unsteady"],
+    [null, "unused"],
+  ] as const) {
+    answering(THIRD, second);
+    await expect(succeed()).rejects.toMatchObject({ reason });
+    expect(app.relatedWallet("successor", ADDRESS)).toBeUndefined();
+  }
+  answering(THIRD, THIRD);
+  const next = await succeed();
+  expect(created).toHaveLength(3);
+
+  app = await openTab();
+  expect((await shown()).bech32Address).toBe(ADDRESS);
+  expect(app.relatedWallet("successor", ADDRESS)).toEqual(next);
+  app.keep(next);
+  answering(OTHER);
+  const old = app.relatedWallet("predecessor", app.addressOf(next));
+  expect(await app.recoveryPhrase(network, ADDRESS, old)).toBe(PHRASE);
 });
