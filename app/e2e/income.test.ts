@@ -24,6 +24,18 @@ test("one account provides, borrows against BTC, lends, and repays", async () =>
 
   const visitor = await stage().open("/notes?pay=BTC&get=500USDM", { wallet: null });
   await sees(visitor, "You owe on");
+  const lending = /Lend APR\s+([\d.]+\s%)/.exec(await visitor.locator(".markets").innerText())?.[1];
+  await chain.marsd("tx", "trade", "5000USDC", "USDM", "--way", "swap", "--from", "minter", "--yes");
+  await visitor.goto(stage().url);
+  await visitor.locator(".uses").scrollIntoViewIfNeeded();
+  await sees(visitor, `Lend APR ${lending}`);
+  const fees = await visitor
+    .getByText(/^Fee APR [\d.]*[1-9]/)
+    .locator("b")
+    .innerText();
+  await visitor.getByRole("link", { name: /^Liquidity in USDM/ }).click();
+  await visitor.locator(".figures").getByText(fees).first().waitFor();
+
   await press(page, "Lend");
   await type(page, "You lend", "500");
   await sign(page, "Lend 500 USDM");

@@ -8,8 +8,8 @@ import { formatTime } from "../money/time";
 import type { Outcome, Preview } from "./exchange";
 import { type Exchange, preview } from "./exchange";
 import { type Collateral, healthWarning, loanFacts } from "./loan-health";
-import { earlySaving, YEAR } from "./note-pool";
-import { discounted, tolerated, usdm } from "./notes";
+import { discounted, earlySaving, YEAR } from "./note-pool";
+import { tolerated, usdm } from "./notes";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 import { share } from "./raise";
 

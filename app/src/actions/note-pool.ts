@@ -26,6 +26,14 @@ export function earlySaving(market: DateResponse, debt: bigint, now: number): bi
   return share(discount(market, max(0n, notes - debt), notes, now), BPS - BigInt(market.terms.fee), BPS);
 }
 
+/** What notes are worth `seconds` before their date, at a yearly rate in bp. */
+export const discounted = (notes: bigint, rate: string, seconds: number) =>
+  (notes * YEAR * 10_000n) / (YEAR * 10_000n + BigInt(rate) * BigInt(Math.max(0, Math.floor(seconds))));
+
+/** The USDM for which lenders can still buy notes. */
+export const lendable = ({ notes, lend_rate, date }: DateResponse, now: number): bigint =>
+  discounted(BigInt(notes), lend_rate, date - now);
+
 /** The most USDM that one loan pays out, within the pool's room and the debt cap of its collateral. */
 export function borrowable(market: DateResponse, accepted: CollateralEntry[], now: number): bigint {
   const caps = accepted.filter(({ open }) => open).map(({ cap, debt }) => BigInt(cap) - BigInt(debt));

@@ -6,17 +6,13 @@ import { t } from "../i18n";
 import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, preview } from "./exchange";
-import { providerRate, YEAR } from "./note-pool";
+import { discounted, providerRate } from "./note-pool";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);
 
 export const usdm = (amount: bigint | string) => `${format(BigInt(amount), 6)} USDM`;
-
-/** What notes are worth `seconds` before their date, at a yearly rate in bp. */
-export const discounted = (notes: bigint, rate: string, seconds: number) =>
-  (notes * YEAR * 10_000n) / (YEAR * 10_000n + BigInt(rate) * BigInt(Math.max(0, Math.floor(seconds))));
 
 /** What is counted in a date, beside USDM. */
 const counted = (network: Network, date: number, symbol: string): Asset => ({

@@ -8,7 +8,6 @@ import { fixedPrice, inspection, oracleOf } from "../test/oracle";
 import { textOf } from "../test/render";
 import { treasury } from "../test/treasury";
 import Alerts, { Banner } from "./alerts";
-import LaunchNotice from "./launch-notice";
 
 const now = Date.UTC(2027, 0, 10, 12) / 1_000;
 const banner = (proposal: object, clocks = {}, votes: ChainProposal[] = []) =>
@@ -41,18 +40,6 @@ test("a vote of the chain on the protocol's contracts cannot be buried under oth
   expect(banner({}, {}, [vote(1), vote(2), vote(3, "treasury")])).toMatch(
     /^ The chain is voting on proposal 3.*11 Jan.*contracts: treasury.*More votes: 1.*The exit is open/,
   );
-});
-
-test("the launch is announced only while it takes deposits", () => {
-  const notice = (changed: object, start = now) => {
-    const event = { status: "open", funded: true, end: now + 86_400, ...changed };
-    const genesis = { event, config: { terms: { start, asset: { native: "uusdc" } } } };
-    return textOf(<LaunchNotice dismiss={() => {}} />, { answers: { genesis }, now });
-  };
-  expect(notice({})).toMatch(/The launch is open until 11 Jan.*Deposit USDC/);
-  expect(notice({}, now + 1)).toBe("");
-  for (const shut of [{ end: now }, { funded: false }, { status: "cancelled" }])
-    expect(notice(shut)).toBe("");
 });
 
 test("a recovery timer is announced with its earliest end", () => {

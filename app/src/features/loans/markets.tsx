@@ -1,6 +1,5 @@
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
-import { borrowable, providerRate } from "../../actions/note-pool";
-import { discounted } from "../../actions/notes";
+import { borrowable, lendable, providerRate } from "../../actions/note-pool";
 import { t } from "../../i18n";
 import { format, formatShare, percent, UNKNOWN } from "../../money/amount";
 import { formatDate, formatDuration } from "../../money/time";
@@ -50,7 +49,7 @@ export function Markets({ dates, markets, providing, chosen, choose }: Props) {
                   <Side
                     name={t("Lend APR")}
                     rate={percent(BigInt(market.lend_rate))}
-                    available={discounted(BigInt(market.notes), market.lend_rate, date - now)}
+                    available={lendable(market, now)}
                   />
                 )}
               </>
