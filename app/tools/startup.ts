@@ -18,7 +18,7 @@ function filesOf(modules: RegExp, bundle: Rolldown.OutputBundle): string[] {
   for (const { imports } of found) {
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) found.add(chunk);
   }
-  return [...found].map(({ fileName }) => fileName);
+  return [...found].flatMap(({ fileName, viteMetadata }) => [fileName, ...(viteMetadata?.importedCss ?? [])]);
 }
 
 /** Lets the browser fetch scripts that may not run before the catalog is there. head-start.ts uses the template. */
@@ -31,7 +31,11 @@ export const preloads = (): Plugin => ({
         .filter((file) => !html.includes(file))
         .map((file) => ({
           tag: "link",
-          attrs: { rel: "modulepreload", crossorigin: true, href: `/${file}` },
+          attrs: {
+            ...(file.endsWith(".css") ? { rel: "preload", as: "style" } : { rel: "modulepreload" }),
+            crossorigin: true,
+            href: `/${file}`,
+          },
           injectTo: "head",
         }));
     const main = filesOf(MAIN, bundle);

@@ -3,7 +3,7 @@ import { t } from "../i18n";
 
 type State = { error?: string };
 
-/** Keeps the rest of the app alive if a part cannot be loaded or shown. */
+/** Keeps the rest of the app alive if a part cannot be shown. */
 export class Boundary extends Component<{ children: ReactNode }, State> {
   override state: State = {};
 
@@ -14,7 +14,12 @@ export class Boundary extends Component<{ children: ReactNode }, State> {
   }
 }
 
-/** Browsers remember that a script failed to load, so only a reload helps. */
+export const ReloadButton = ({ className }: { className: string }) => (
+  <button type="button" className={className} onClick={() => location.reload()}>
+    {t("Reload the page")}
+  </button>
+);
+
 export const Broken = ({ error }: { error: string }) => (
   <section className="stack narrow" role="alert">
     <h1>{t("This could not be shown")}</h1>
@@ -23,9 +28,7 @@ export const Broken = ({ error }: { error: string }) => (
         "The connection may have dropped, or the app was updated. Transactions that you sent are not affected.",
       )}
     </p>
-    <button type="button" className="button main" onClick={() => location.reload()}>
-      {t("Reload the page")}
-    </button>
+    <ReloadButton className="button main" />
     <p className="address">{error}</p>
   </section>
 );

@@ -109,9 +109,18 @@ function element(token: Token, inner: ReactNode, source: string, resolve: Props[
   }
 }
 
+/** Safari 16 has no `URL.canParse`. */
+function hostOf(href: string): string | undefined {
+  try {
+    return new URL(href).host;
+  } catch {
+    return undefined;
+  }
+}
+
 /** A link to another site always shows its host, because its words can claim any. */
 function link(href: string, words: ReactNode, resolve: Props["resolve"]): ReactNode {
-  const host = /^https?:\/\//i.test(href) && URL.canParse(href) ? new URL(href).host : undefined;
+  const host = /^https?:\/\//i.test(href) ? hostOf(href) : undefined;
   if (host !== undefined && host.length <= MAX_HOST) {
     return (
       <>

@@ -1,6 +1,7 @@
 import { type Calls, findRefusal, type Network, NodeError, type Refusal, Unreachable } from "mars-sdk";
 import { NotSent, TransactionFailed } from "mars-sdk/signing";
 
+import { NOT_LOADED } from "../state/not-loaded";
 import { AccountChanged } from "./account-changed";
 import { PasskeyError, withWayOut } from "./passkey/error";
 
@@ -17,6 +18,7 @@ export type Failure =
         | Exclude<NotSent["reason"], "rejected" | "no fee">;
     }
   | { kind: "no fee" }
+  | { kind: "not loaded" }
   | { kind: "passkey" | "other"; text: string };
 
 /** The contract that the last of these calls goes to, directly or through a token. */
@@ -35,6 +37,7 @@ export function failure(error: unknown, contract?: string): Failure {
   if (error instanceof PasskeyError) return { kind: "passkey", text: withWayOut(error) };
   // Not every wallet throws an `Error`.
   const text = (error as Partial<Error> | undefined)?.message ?? String(error);
+  if (text === NOT_LOADED) return { kind: "not loaded" };
   const refusal = findRefusal(text);
   if (refusal !== undefined) return { kind: "refused", refusal, contract };
   if (/insufficient funds/.test(text)) return { kind: error instanceof NotSent ? "no fee" : "no funds" };

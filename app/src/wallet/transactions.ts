@@ -6,6 +6,7 @@ import type { Store } from "../state/storage";
 import { deviceStore, tabStore } from "../state/storage";
 import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
+import { type Library, loadSendingCode } from "./sending-code";
 
 /** The progress of a transaction. */
 export type Progress =
@@ -13,9 +14,16 @@ export type Progress =
   | { stage: "signing"; fee: AssetAmount }
   /**
    * `hashes`: those of its versions, oldest first. `unclear`: no node confirmed that it has the transaction. `late`: its
-   * deadline has passed. `raise`: the gas price has risen above its fee.
+   * deadline has passed. `raise`: the gas price has risen above its fee. `needsReload`: this page cannot follow it.
    */
-  | { stage: "waiting"; hashes: string[]; unclear?: boolean; late?: boolean; raise?: Raise }
+  | {
+      stage: "waiting";
+      hashes: string[];
+      unclear?: boolean;
+      late?: boolean;
+      raise?: Raise;
+      needsReload?: boolean;
+    }
   | { stage: "done"; hash: string; height: number; events: Event[] }
   | { stage: "failed"; why: Failure; hash?: string };
 
@@ -25,7 +33,6 @@ export const busy = (progress: Progress | undefined) =>
   (progress.stage === "waiting" ? !progress.late : progress.stage !== "done" && progress.stage !== "failed");
 
 type Stored = Pending & { place: string };
-type Library = typeof import("./sign");
 
 const hashesOf = ({ hash, replaces = [] }: Pending) => [...replaces, hash];
 /** A transaction keeps the identity of its first version when its fee is raised. */
@@ -104,19 +111,12 @@ export class Transactions {
   async send(place: string, address: string, calls: Calls, shown?: GasPrice[], memo = ""): Promise<void> {
     if (busy(this.progress(place))) return;
     this.set(place, { stage: [...this.places.values()].some(busy) ? "queued" : "checking" });
-    this.turn = this.turn
-      .then(() => import("./sign"))
-      .then(
-        (library) =>
-          this.settle(
-            library,
-            place,
-            this.sign(library, place, address, calls, memo, shown),
-            undefined,
-            calls,
-          ),
-        () => this.set(place, { stage: "failed", why: { kind: "unreachable" } }),
-      );
+    this.turn = Promise.allSettled([this.turn]).then(async () => {
+      const library = await loadSendingCode();
+      if (library === undefined) return this.set(place, { stage: "failed", why: { kind: "not loaded" } });
+      const outcome = this.sign(library, place, address, calls, memo, shown);
+      await this.settle(library, place, outcome, undefined, calls);
+    });
     await this.turn;
   }
 
@@ -161,7 +161,9 @@ export class Transactions {
   private async resume(pending: Stored): Promise<void> {
     const { place, sender, until } = pending;
     this.set(place, waiting(pending));
-    const library = await import("./sign");
+    const library = await loadSendingCode();
+    if (library === undefined)
+      return this.set(place, { ...waiting(pending), unclear: true, needsReload: true });
     const outcome = library.followBidding(
       { network: this.network, rpc: this.live.rpc },
       pending,

@@ -2,6 +2,8 @@ import type { ReactNode } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { formatCount } from "../../money/amount";
 import type { Answered } from "../../state/hooks";
+import { NOT_LOADED } from "../../state/not-loaded";
+import { NotLoaded } from "../../ui/lazy";
 
 type Values<T extends Answered<unknown>[]> = {
   [K in keyof T]: T[K] extends Answered<infer V> ? V : never;
@@ -42,6 +44,7 @@ export function Answer<T>({ of, height = "8rem", empty, missing, hasContent, chi
     return <div className="wait" style={{ height }} role="status" aria-label={t("Loading")} />;
   }
   if (value === undefined) {
+    if (error === NOT_LOADED) return <NotLoaded />;
     if (of.lasting) return <p className="empty">{error}</p>;
     if (missing !== undefined && /not_found|tx .*not found/.test(error ?? "")) return missing;
     return (

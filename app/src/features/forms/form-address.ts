@@ -5,6 +5,7 @@ import { numberLocale } from "../../i18n/language";
 import { decimalMark } from "../../money/amount";
 import { linkName } from "../../money/located";
 import type { App } from "../../state/hooks";
+import { writeSearch } from "../../state/write-search";
 
 export type Field = { text: string; asset: string };
 
@@ -65,13 +66,5 @@ export function withPair(search: URLSearchParams, usual: [pay: string, get: stri
 
 /** `pay` and `get` are names as `linkName` gives them. */
 export function writeAddress(side: "pay" | "get", amount: string, pay = "", get = ""): void {
-  const search = new URLSearchParams(location.search);
-  const put = (name: "pay" | "get", symbol: string) => {
-    const value = (side === name ? amount : "") + symbol;
-    if (value === "") search.delete(name);
-    else search.set(name, value);
-  };
-  put("pay", pay);
-  put("get", get);
-  history.replaceState(history.state, "", `${location.pathname}?${search}`);
+  writeSearch(side === "pay" ? { pay: amount + pay, get } : { pay, get: amount + get });
 }

@@ -1,7 +1,8 @@
 // For pages that rarely show a button that signs, so that they load without the code of the forms.
 
-import { type ComponentProps, lazy, Suspense } from "preact/compat";
+import { type ComponentProps, Suspense } from "preact/compat";
 import { useProgress } from "../../state/hooks";
+import { lazy } from "../../ui/lazy";
 
 const Button = lazy(async () => ({ default: (await import("./action-button")).ActionButton }));
 const Status = lazy(async () => ({ default: (await import("./action-button")).ActionStatus }));

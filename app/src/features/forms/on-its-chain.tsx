@@ -1,6 +1,7 @@
 import type { Asset } from "mars-sdk";
-import { lazy, type ReactNode, Suspense } from "preact/compat";
+import { type ReactNode, Suspense } from "preact/compat";
 import { chainOf } from "../../money/located";
+import { lazy } from "../../ui/lazy";
 
 const OnChain = lazy(async () => ({ default: (await import("../account/other-chains")).OnChain }));
 

@@ -1,11 +1,12 @@
 import type { Calls, GasPrice } from "mars-sdk";
-import { type ReactNode, useState } from "preact/compat";
+import { type ReactNode, useEffect, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { formatAmount } from "../../actions/preview";
 import { isRequoted } from "../../actions/requote";
 import { listOf, t } from "../../i18n";
 import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
+import { loadSendingCode } from "../../wallet/sending-code";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Sums } from "./sums";
 import { useConsent, Warning } from "./warning";
@@ -32,6 +33,8 @@ export function Review({ action, current, consented, confirm, close }: Props) {
   const [title] = useState(action);
   const [agreed, agree] = useConsent(shown?.warning, consented);
   const rehearsal = useRehearsal(shown?.calls, { every: FEE_REFRESH, memo: shown?.memo });
+  // Otherwise it would be fetched between Confirm and the wallet's prompt.
+  useEffect(() => void loadSendingCode(), []);
   if (shown === undefined) return null;
   const messages = ({ calls }: Signable) => JSON.stringify(typeof calls === "function" ? calls(0) : calls);
   const changed =

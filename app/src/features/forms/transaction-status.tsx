@@ -1,9 +1,9 @@
-import { lazy, Suspense, useEffect } from "preact/compat";
-
+import { Suspense } from "preact/compat";
 import { type Explanation, explain } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
 import { useNow } from "../../state/hooks";
+import { lazy, NotLoaded } from "../../ui/lazy";
 import { Steps } from "../../ui/steps";
 import type { Failure } from "../../wallet/failure";
 import type { Progress } from "../../wallet/transactions";
@@ -12,9 +12,8 @@ import { Reference } from "./reference";
 
 export { busy } from "../../wallet/transactions";
 
-const loadDone = () => import("./done");
-const Done = lazy(loadDone);
-
+// shell.tsx has both loaded before anything is signed.
+const Done = lazy(() => import("./done"));
 const RaiseFee = lazy(() => import("./raise-fee"));
 
 const NAMES = [t("Check"), t("Confirm in your wallet"), t("Wait for a block"), t("Done")];
@@ -22,8 +21,6 @@ const PLACE = { queued: 0, checking: 0, signing: 1, waiting: 2 };
 
 /** Progress of a transaction, and then what it did or why it failed. */
 export function TransactionStatus({ step }: { step: Progress }) {
-  // Loads the receipt before it is needed.
-  useEffect(() => void loadDone().catch(() => {}), []);
   if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} tried />;
   if (step.stage === "done") {
     return (
@@ -54,6 +51,7 @@ export function TransactionStatus({ step }: { step: Progress }) {
           <span className="address">{step.hashes.join(" ")}</span>
         </p>
       )}
+      {step.stage === "waiting" && step.needsReload && <NotLoaded />}
     </div>
   );
 }
@@ -64,6 +62,7 @@ type FailedProps = { why: Failure; hash?: string | undefined; tried?: boolean };
 export function Failed({ why, hash, tried = false }: FailedProps) {
   const now = useNow();
   if (why.kind === "no fee") return <FeeHelp />;
+  if (why.kind === "not loaded") return <NotLoaded detail={t("Nothing was sent. You can try again.")} />;
   const { problem, advice } = inWords(why, now, tried);
   return (
     <div className="note bad" role="alert">
@@ -73,7 +72,11 @@ export function Failed({ why, hash, tried = false }: FailedProps) {
   );
 }
 
-function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number, tried: boolean): Explanation {
+function inWords(
+  why: Exclude<Failure, { kind: "no fee" | "not loaded" }>,
+  now: number,
+  tried: boolean,
+): Explanation {
   const advice = t("Nothing was sent. You can try again.");
   switch (why.kind) {
     case "refused":

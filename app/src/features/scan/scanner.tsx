@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from "preact/compat";
 import type { Reading } from "../../actions/codes";
 import { t } from "../../i18n";
+import { NOT_LOADED } from "../../state/not-loaded";
 
 type Props = { read: (code: string) => Reading; found: (value: string) => void; startsOn?: boolean };
 
@@ -25,7 +26,7 @@ export function Scanner({ read, found, startsOn = false }: Props) {
     };
     setProblem(undefined);
     scan()
-      .catch((error) => setProblem(cameraProblem(error)))
+      .catch((error) => setProblem(error.message === NOT_LOADED ? NOT_LOADED : cameraProblem(error)))
       .finally(() => stop.signal.aborted || setOn(false));
     return () => stop.abort();
   }, [on]);
