@@ -16,7 +16,12 @@ const inBrowser = (name: string, files: string, globalSetup = "e2e/setup.ts") =>
     globalSetup,
     ...limits,
     maxWorkers: 2,
+    tags: [{ name: "extended", description: "Runs in the job browser-extended, which .ci/run leaves out" }],
   },
+});
+
+const inEngine = (engine: "webkit" | "firefox") => ({
+  test: { ...inBrowser(engine, "e2e/engines/tour.ts").test, provide: { engine } },
 });
 
 export default defineConfig({
@@ -34,6 +39,9 @@ export default defineConfig({
         },
       },
       inBrowser("browser", "e2e/*.test.ts"),
+      inEngine("webkit"),
+      inEngine("firefox"),
+      inBrowser("long-history", "e2e/long-history.ts"),
       inBrowser("speed", "e2e/speed.ts"),
       inBrowser("screenshots", "e2e/screenshots.ts"),
       inBrowser("wasmd", "e2e/wasmd.ts"),

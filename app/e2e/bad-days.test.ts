@@ -131,15 +131,23 @@ function testDay(number: 1 | 2, day: Day): void {
       });
   }
 
-  test("backing is valued at the last reports", async () => {
+  function backing(): { dollars: number; coverage: number } {
     const dollars = assetsAt(books, day.prices);
-    const [value, coverage] = [Math.round(dollars * 1e6), Math.floor((dollars / books.supply) * 10_000)];
+    return { dollars, coverage: Math.floor((dollars / books.supply) * 10_000) };
+  }
+
+  test("backing is valued at the last reports", async () => {
+    const { dollars, coverage } = backing();
+    const value = Math.round(dollars * 1e6);
     const { status } = day;
     expect(await mars.backing()).toMatchObject({ value: BigInt(value), coverage: BigInt(coverage), status });
     expect(await production.marsd("query treasury solvency")).toMatchObject({
       backing: { value: String(value), coverage: String(coverage), status },
     });
+  });
 
+  test("the first page shows that backing", { tags: "extended" }, async () => {
+    const { dollars, coverage } = backing();
     const page = await stage.open("/", { wallet: null, width: 360 });
     const card = page.locator(".backing");
     expect(await figure(card, CARD[number].assets)).toBe(Math.round(dollars));
@@ -156,7 +164,7 @@ function testDay(number: 1 | 2, day: Day): void {
   });
 
   if (day.followsUsdc)
-    test("the till warns that USDM follows USDC", async () => {
+    test("the till warns that USDM follows USDC", { tags: "extended" }, async () => {
       const page = await open("/till");
       await type(page, "Name of a new shop", "Mars Cafe");
       await press(page, "Open the shop");
@@ -164,23 +172,32 @@ function testDay(number: 1 | 2, day: Day): void {
       await photograph(page, "till");
     });
 
+  async function theLoan() {
+    const [owed] = (await mars.query(allLoans(mars.network, production.maturity))).loans;
+    assert(owed);
+    const liquidationPrice = Number(owed.due) / 1e6 / LIQUIDATION_THRESHOLD;
+    const health = Math.floor((day.prices.BTC / liquidationPrice) * 10_000);
+    return { owed, liquidationPrice, health, risk: day.risk };
+  }
+
   test("a loan's health follows the last report", async () => {
     const { network } = mars;
     const [date, btc] = [production.maturity, network.asset("BTC")];
-    const [owed] = (await mars.query(allLoans(network, date))).loans;
+    const { owed, health, risk } = await theLoan();
     const [entry] = (await mars.query(network.query("fixed-income", { collateral: {} }))).collateral;
     const market = await mars.query(network.query("fixed-income", { date: { date } }));
     const terms = entry && collateralTerms(market.terms, entry);
-    assert(owed && terms);
-    const liquidationPrice = Number(owed.due) / 1e6 / LIQUIDATION_THRESHOLD;
-    const [health, risk] = [Math.floor((day.prices.BTC / liquidationPrice) * 10_000), day.risk];
+    assert(terms);
 
     const prices = await oraclePrices(mars, network, [btc]);
     expect(loanHealth(prices, btc, terms, owed.loan)).toMatchObject({ health: BigInt(health), risk });
     expect(await production.marsd(`query notes loans ${date}`)).toMatchObject({
       loans: [{ health: { health: String(health), risk } }],
     });
+  });
 
+  test("the app shows that health", { tags: "extended" }, async () => {
+    const { liquidationPrice, health, risk } = await theLoan();
     const page = await open("/notes");
     for (const name of ["Loans", "Wallet"]) {
       if (name === "Wallet") await page.getByRole("navigation").getByRole("link", { name }).click();

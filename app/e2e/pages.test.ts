@@ -2,43 +2,11 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 
 import { violations } from "./accessibility";
-import { press, sees } from "./act";
+import { atStep, press, sees, sign } from "./act";
+import { PAGES } from "./pages";
 import { staged, type Visitor } from "./stage";
 
 const stage = staged();
-
-const PAGES = {
-  "/": "Your history",
-  "/overview": "1 USDM pays $0.9995 now",
-  "/mint?way=mint&pay=2000000USDC": "Mint limits",
-  "/mint?way=redeem": "Redemption limits",
-  "/mint?way=exit": "Exits need no current price",
-  "/swap?pay=50USDC&get=USDM": "Minimum received",
-  "/stake": "Total staked",
-  "/dao": "There are no proposals yet",
-  "/dao/new": "Messages",
-  "/pools": "XMS and USDC",
-  "/pools/1": "Reserves",
-  "/treasury": "accounting invariants hold",
-  "/notes": "Nobody has provided USDM yet",
-  "/membership": "You have none yet.",
-  "/pay": "Scan to pay",
-  "/till": "Name of a new shop",
-  "/launch": "If nobody launches",
-  "/sale": "for everyone.",
-  "/airdrops": "There is no airdrop yet.",
-  "/vesting": "You have no vesting XMS",
-  "/rewards": "Earn XMS for liquidity and trades",
-  "/what-if": "What if everybody sells?",
-  "/portfolio": "Your portfolio is worth",
-  "/send": "A transfer cannot be undone.",
-  "/manual": "If something fails",
-  "/dao/99": "There is no such proposal",
-  "/pools/x": "There is no such pool",
-  "/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.12 XMS",
-  "/activity": "Activity",
-  "/node": "Move time forward",
-};
 
 /** Goes from page to page, as links do. */
 async function visitAll(options: Visitor, check: (page: Page) => Promise<void>): Promise<void> {
@@ -53,15 +21,16 @@ async function visitAll(options: Visitor, check: (page: Page) => Promise<void>):
   }
 }
 
-test("every page is accessible", () => visitAll({}, async () => {}));
+test("every page is accessible", { tags: "extended" }, () => visitAll({}, async () => {}));
 
-test("every page is accessible in dark mode, and fits on a phone", () =>
+test("every page is accessible in dark mode, and fits on a phone", { tags: "extended" }, () =>
   visitAll({ theme: "dark", width: 360 }, async (page) => {
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(width, page.url()).toBeLessThanOrEqual(360);
-  }));
+  }),
+);
 
-test("the asset list, the review and the list of pages are accessible", async () => {
+test("the asset list, the review and the list of pages are accessible", { tags: "extended" }, async () => {
   const page = await stage().open("/mint?pay=5USDC", { width: 360 });
   for (const name of [/^You pay: asset/, "Mint 5 USDM", "More"]) {
     await press(page, name);
@@ -71,7 +40,7 @@ test("the asset list, the review and the list of pages are accessible", async ()
   }
 });
 
-test("links lead to the top of a page, and the way back to where one was", async () => {
+test("links lead to the top of a page, and the way back to where one was", { tags: "extended" }, async () => {
   const page = await stage().open("/treasury", { width: 360 });
   await sees(page, PAGES["/treasury"]);
   const position = () => page.evaluate(() => scrollY);
@@ -86,7 +55,7 @@ test("links lead to the top of a page, and the way back to where one was", async
   await expect.poll(position).toBe(before);
 });
 
-test("the browser's language is used, and can be changed", async () => {
+test("the browser's language is used, and can be changed", { tags: "extended" }, async () => {
   const page = await stage().open("/mint?pay=4.5USDC", { locale: "es-ES" });
   await sees(page, "Emitir 4,5 USDM");
   await sees(page, "Traducción automática");
@@ -106,7 +75,36 @@ test("a page whose script cannot be loaded says so, and the others still work", 
   stage().faults.length = 0;
 });
 
-test("the trade form is centered under its tabs, with its notes below", async () => {
+test("without the receipt's script nothing is signed, and once it is signed no script is needed", async () => {
+  const page = await stage().open("/mint?pay=7USDC", {
+    prepare: async (page) =>
+      void (await page.route(/assets\/done-/, (route) => route.fulfill({ status: 404 }))),
+  });
+  let broadcasts = 0;
+  page.on("request", (request) => {
+    if (request.postData()?.includes("broadcast_tx")) broadcasts++;
+  });
+  await sign(page, "Mint 7 USDM");
+  await sees(page, "Nothing was sent.");
+  expect(broadcasts).toBe(0);
+
+  await page.unrouteAll();
+  await Promise.all([page.waitForEvent("load"), press(page, "Reload the page")]);
+  await page.evaluate("window.script = { reading: true }");
+  await sign(page, "Mint 7 USDM");
+  await atStep(page, "Confirm in your wallet");
+  await page.route("**/assets/**", (route) => route.fulfill({ status: 404 }));
+  await page.evaluate("window.script = {}");
+  await sees(page, "You minted 7 USDM");
+  await page.close();
+  expect(
+    stage()
+      .faults.splice(0)
+      .filter((fault) => !fault.includes("404")),
+  ).toEqual([]);
+});
+
+test("the trade form is centered under its tabs, with its notes below", { tags: "extended" }, async () => {
   const page = await stage().open("/mint?pay=100USDC");
   await sees(page, "Mint 100 USDM");
   const box = (part: string): Promise<DOMRect> =>
