@@ -120,7 +120,9 @@ test("an earlier payment, dust, another asset and the account's own mint pay no 
   expect(await scan(page.locator(".qr"))).toContain("pay=19.999999USDM");
 });
 
-test("recipients come from the chain, and their names belong to one account", async () => {
+test("recipients come from the chain, and their names belong to one account", {
+  tags: "extended",
+}, async () => {
   const friend = await stage().chain.addressOf("guardian");
   await give(friend, "1USDM");
   await marsd(`tx bank send ${friend} 1USDC --from trader --yes`);
@@ -136,7 +138,9 @@ test("recipients come from the chain, and their names belong to one account", as
   expect(await page.locator(".recipients").innerText()).not.toContain("Ana");
 });
 
-test("no source is asked before a currency is chosen, and a missing or old rate gives no figure", async () => {
+test("no source is asked before a currency is chosen, and a missing or old rate gives no figure", {
+  tags: "extended",
+}, async () => {
   const asked: string[] = [];
   const prepare = async (page: Page) => void page.on("request", (request) => asked.push(request.url()));
   const page = await stage().open("/", { width: 360, prepare });
@@ -192,7 +196,9 @@ test("a name belongs to one memo, a filled-in memo to one address, and a typed m
   await sees(page, `From …${exchange.slice(-5)}`);
 });
 
-test("a request that appears during an outage reports what arrived meanwhile", async () => {
+test("a request that appears during an outage reports what arrived meanwhile", {
+  tags: "extended",
+}, async () => {
   const { page, address } = await openReceive();
   await page.route("**", (route) =>
     route.request().method() === "POST"
@@ -206,7 +212,9 @@ test("a request that appears during an outage reports what arrived meanwhile", a
   await sees(page, "You received 5 USDM, but it may not be for this request.");
 });
 
-test("a buyer sees what they spent and a shop's owner their income, despite transfers of nothing", async () => {
+test("a buyer sees what they spent and a shop's owner their income, despite transfers of nothing", {
+  tags: "extended",
+}, async () => {
   await marsd("keys add bakery");
   await marsd("tx payments open Bakery --till bakery --from staker --yes");
   const invoice = await marsd("invoice 4.5USDM --merchant 1 --id bun --till bakery --quiet");
@@ -234,7 +242,7 @@ test("a buyer sees what they spent and a shop's owner their income, despite tran
   await sees(buyer, /Shop 1 refunded 2 USDM.*\+2\.00 USDM/);
 });
 
-test("the history lists what somebody took under an allowance", async () => {
+test("the history lists what somebody took under an allowance", { tags: "extended" }, async () => {
   const [owner, spender] = await Promise.all(["minter", "trader"].map((key) => stage().chain.addressOf(key)));
   const amount = "7000000";
   await marsd("tx token from-coins 7USDM --from minter --yes");

@@ -64,10 +64,14 @@ test("the browser's language is used, and can be changed", { tags: "extended" },
   expect(await page.locator("html").getAttribute("lang")).toBe("zh");
 });
 
-test("a page whose script cannot be loaded says so, and the others still work", async () => {
-  const page = await stage().open("/mint", { wallet: null });
-  await page.route(/assets\/stake-/, (route) => route.abort());
+test("a part or a page whose script cannot be loaded says so, and the rest still works", async () => {
+  const prepare = async (page: Page) =>
+    void (await page.route(/assets\/(stake|redemption-limits)-/, (route) => route.abort()));
+  const page = await stage().open("/mint?way=redeem", { wallet: null, prepare });
+  await sees(page, "Reload the page");
+  await sees(page, "You pay");
   await page.getByRole("link", { name: "Stake", exact: true }).click();
+  await page.locator("main form").waitFor({ state: "detached" });
   await sees(page, "Reload the page");
   await press(page, "More");
   await page.getByRole("dialog").getByRole("link", { name: "Treasury" }).click();

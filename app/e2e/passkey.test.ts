@@ -174,7 +174,7 @@ test("a restored wallet moves its money to a new one, and both still open", asyn
   expect(await page.getByText("Send one asset at a time").count()).toBe(0);
 });
 
-test("a retry continues with its passkey, unless the user starts over", async () => {
+test("a retry continues with its passkey, unless the user starts over", { tags: "extended" }, async () => {
   const { page, uses } = await openPhone(stage(), "/");
   await hidePasskeys(page);
   await connect(page, "Create a wallet");
@@ -246,7 +246,7 @@ test("without a checked backup, Receive needs the passkey; the account's dialog 
   await sees(page, ADDRESS);
 });
 
-test("an owner keeps the wallet when no script but the first ones loads", async () => {
+test("an owner keeps the wallet when no script but the first ones loads", { tags: "extended" }, async () => {
   const { page } = await openPhone(stage(), "/");
   const address = await createWallet(page);
   const html = await (await fetch(stage().url)).text();
@@ -260,7 +260,7 @@ test("an owner keeps the wallet when no script but the first ones loads", async 
   expect(stage().faults.splice(0)).toContainEqual(expect.stringContaining("ERR_FAILED"));
 });
 
-test("a chat app's browser sends people to their own", async () => {
+test("a chat app's browser sends people to their own", { tags: "extended" }, async () => {
   const prepare = async (page: Page) => void (await page.addInitScript("delete window.PublicKeyCredential"));
   const page = await stage().open(stage().namedUrl, { wallet: null, width: 360, prepare });
   await press(page, "Connect wallet");
@@ -268,7 +268,7 @@ test("a chat app's browser sends people to their own", async () => {
   await sees(page, "Copy the link");
 });
 
-test("without PRF, the app says so and offers Keplr", async () => {
+test("without PRF, the app says so and offers Keplr", { tags: "extended" }, async () => {
   const { page } = await openPhone(stage(), "/", { hasPrf: false });
   await press(page, "Connect wallet");
   await press(page, "Create a wallet");
@@ -277,7 +277,9 @@ test("without PRF, the app says so and offers Keplr", async () => {
   expect(await page.evaluate(() => localStorage.getItem("mars.passkey"))).toBeNull();
 });
 
-test("the address that a local chain prints leads to one where passkeys work", async () => {
+test("the address that a local chain prints leads to one where passkeys work", {
+  tags: "extended",
+}, async () => {
   const { page } = await openPhone(stage(), `${stage().url}/pools`);
   await press(page, "Connect wallet");
   await page.getByRole("link", { name: "Continue on localhost" }).click();

@@ -73,7 +73,9 @@ test.each([
   expect(node.counts.lost + spare.counts.lost).toBeGreaterThan(0);
 });
 
-test("a German till keeps its invoice over a reload, and a phone is led to Keplr", async () => {
+test("a German till keeps its invoice over a reload, and a phone is led to Keplr", {
+  tags: "extended",
+}, async () => {
   const till = await stage.open("/till", { locale: "de-DE" });
   await till.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await type(till, "Name of a new shop", "Café Müller");
@@ -99,7 +101,9 @@ test("a German till keeps its invoice over a reload, and a phone is led to Keplr
   await sees(till, "Paid 4,50 USDM");
 });
 
-test("a pruned node without index and batches works, and the app says what it lacks", async () => {
+test("a pruned node without index and batches works, and the app says what it lacks", {
+  tags: "extended",
+}, async () => {
   Object.assign(node.faults, { noIndex: true, noBatches: true, pruned: 200 });
   await chain.dev("mine", { blocks: 200 });
   const page = await stage.open("/mint?pay=7USDC");
@@ -115,7 +119,9 @@ test("a pruned node without index and batches works, and the app says what it la
   await sees(page, "This node does not index transactions");
 });
 
-test("without a node nothing is shown as 0, and the second address takes over", async () => {
+test("without a node nothing is shown as 0, and the second address takes over", {
+  tags: "extended",
+}, async () => {
   node.faults.down = true;
   const page = await stage.open("/dao");
   await sees(page, "No node is responding.");

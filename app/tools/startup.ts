@@ -48,7 +48,7 @@ export const preloads = (): Plugin => ({
 });
 
 /** Whether a syntax tree awaits outside of its functions. */
-export function awaits(node: unknown): boolean {
+function awaits(node: unknown): boolean {
   if (typeof node !== "object" || node === null) return false;
   const { type, await: isAsyncLoop } = node as { type?: string; await?: boolean };
   if (type?.includes("Function")) return false;

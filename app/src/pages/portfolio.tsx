@@ -1,5 +1,5 @@
 import { knownPools, type Prices, totalValue } from "mars-sdk";
-import { lazy, Suspense } from "preact/compat";
+import { Suspense } from "preact/compat";
 import { Link } from "wouter-preact";
 import { accountSearches } from "../chain/history";
 import { Connect } from "../features/account/connect";
@@ -21,6 +21,7 @@ import { useAbroad } from "../portfolio/use-balances";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
+import { lazy } from "../ui/lazy";
 import { Row } from "../ui/row";
 
 const History = lazy(async () => ({ default: (await import("../features/activity/history")).History }));

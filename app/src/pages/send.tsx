@@ -1,6 +1,6 @@
 import "../ui/look/wallet.css";
 
-import { lazy, Suspense, useState } from "preact/compat";
+import { Suspense, useState } from "preact/compat";
 import { useLocation, useSearchParams } from "wouter-preact";
 import { isAddressOf } from "../actions/addresses";
 import { type Reading, readPaymentCode, withAddress } from "../actions/codes";
@@ -13,6 +13,7 @@ import { t } from "../i18n";
 import { isForeign, labelOf } from "../money/located";
 import { useApp, useTitle } from "../state/hooks";
 import { useForeignAssets } from "../state/use-reach";
+import { lazy } from "../ui/lazy";
 import { Missing } from "../ui/missing";
 
 const SendAbroad = lazy(() => import("../features/send/send-abroad"));

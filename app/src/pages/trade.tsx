@@ -2,7 +2,7 @@ import type { Way } from "mars-sdk";
 import { assetKey, balance, knownPools } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import type { AssetEntry } from "mars-sdk/schema/treasury";
-import { lazy, Suspense, useCallback, useEffect, useState } from "preact/compat";
+import { Suspense, useCallback, useEffect, useState } from "preact/compat";
 import { Link, useLocation, useSearch } from "wouter-preact";
 import { acceptedAssets } from "../actions/exchange";
 import { isNear, type Used } from "../actions/limit";
@@ -17,6 +17,7 @@ import { rich, t } from "../i18n";
 import { type Foreign, isForeign, linkName, localOf } from "../money/located";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { useForeignAssets } from "../state/use-reach";
+import { lazy } from "../ui/lazy";
 import { Tabs } from "../ui/tabs";
 
 const PoolRow = lazy(() => import("../features/pools/pool-row"));

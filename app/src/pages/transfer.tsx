@@ -1,5 +1,5 @@
 import { type ConnectedChain, Network, type NetworkFile } from "mars-sdk";
-import { lazy, type ReactNode, Suspense, useMemo } from "preact/compat";
+import { type ReactNode, Suspense, useMemo } from "preact/compat";
 import { Link, useSearch } from "wouter-preact";
 import { prefixOf } from "../actions/addresses";
 import { turned } from "../actions/channels";
@@ -20,6 +20,7 @@ import { rich, t } from "../i18n";
 import { useAccount, useAnswer, useApp, useRouteNames, useTitle } from "../state/hooks";
 import { useChoice, useWay } from "../state/use-choice";
 import { useReach } from "../state/use-reach";
+import { lazy } from "../ui/lazy";
 import { Tabs } from "../ui/tabs";
 
 const RouteDesk = lazy(() => import("../features/hyperlane/route-desk"));

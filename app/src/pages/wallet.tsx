@@ -1,7 +1,7 @@
 import "../ui/look/wallet.css";
 
 import { totalValue } from "mars-sdk";
-import { lazy, Suspense } from "preact/compat";
+import { Suspense } from "preact/compat";
 import { Link } from "wouter-preact";
 import { AddFundsButton, ReceiveButton } from "../features/account/fund-buttons";
 import { PriceNotes } from "../features/figures/price-notes";
@@ -18,6 +18,7 @@ import { spendable } from "../portfolio/holdings";
 import { useAbroad, useBalances } from "../portfolio/use-balances";
 import { useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
+import { lazy } from "../ui/lazy";
 import { Icon } from "../ui/marks";
 
 const WalletHistory = lazy(() => import("../features/wallet/wallet-history"));

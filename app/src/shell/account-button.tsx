@@ -1,7 +1,8 @@
-import { lazy, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { connectLabel, WalletSheet } from "../features/account/connect";
 import { t } from "../i18n";
 import { useAccount, useWallet } from "../state/hooks";
+import { lazy } from "../ui/lazy";
 import { Sheet } from "../ui/sheet";
 
 const YourAccount = lazy(() => import("./your-account"));

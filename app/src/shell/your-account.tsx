@@ -1,5 +1,5 @@
 import { balance } from "mars-sdk";
-import { lazy, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { Link } from "wouter-preact";
 import { useAddressGate } from "../features/account/address-check";
 import { Backup } from "../features/account/backup";
@@ -11,6 +11,7 @@ import { t } from "../i18n";
 import { formatSignificant, UNKNOWN } from "../money/amount";
 import { useAccount, useAnswers, useApp } from "../state/hooks";
 import { CopyButton } from "../ui/copy-button";
+import { lazy } from "../ui/lazy";
 import { AssetMark } from "../ui/marks";
 import { useCheckedBackup } from "../wallet/passkey/backed-up";
 import { currentPasskey } from "../wallet/passkey/store";

@@ -1,5 +1,6 @@
 import type { ReactNode } from "preact/compat";
 import { useEffect, useLayoutEffect, useRef } from "preact/compat";
+import { rescueFocus } from "./focus";
 
 /**
  * Scrolls its children into view whenever `on` changes. On a phone they may be below the fold. They also take the focus
@@ -12,13 +13,13 @@ export function InView({ on, children }: { on: string; children: ReactNode }) {
     if (last.current === on) return;
     last.current = on;
     element.current?.scrollIntoView({ block: "nearest" });
-    if (document.activeElement?.matches("body, main, :disabled")) element.current?.focus({ preventScroll: true });
+    if (document.activeElement?.matches("body, main, :disabled"))
+      element.current?.focus({ preventScroll: true });
   }, [on]);
   useLayoutEffect(() => {
     const own = element.current;
     return () => {
-      if (own?.contains(document.activeElement))
-        own.closest<HTMLElement>("dialog, main")?.focus({ preventScroll: true });
+      if (own?.contains(document.activeElement)) rescueFocus();
     };
   }, []);
   return (

@@ -1,3 +1,4 @@
+// biome-ignore lint/style/noRestrictedImports: this is its wrapper
 import { type ComponentType, lazy as suspending } from "preact/compat";
 import { NOT_LOADED } from "../state/not-loaded";
 import { ReloadButton } from "./boundary";

@@ -1,5 +1,6 @@
-import { lazy, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
+import { lazy } from "../../ui/lazy";
 import { Sheet } from "../../ui/sheet";
 
 const BackupSteps = lazy(() => import("./backup-steps"));

@@ -1,6 +1,7 @@
-import { lazy, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useWallet } from "../../state/hooks";
+import { lazy } from "../../ui/lazy";
 import { Sheet } from "../../ui/sheet";
 import { isBuiltIn } from "../../wallet/keplr";
 import type { Wallet } from "../../wallet/link";

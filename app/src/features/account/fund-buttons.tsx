@@ -1,7 +1,7 @@
 // The two ways to get money into the connected account, each behind a button.
 
-import { lazy } from "preact/compat";
 import { t } from "../../i18n";
+import { lazy } from "../../ui/lazy";
 import { SheetButton } from "../../ui/sheet-button";
 import { AddressCheck } from "./address-check";
 

@@ -1,15 +1,15 @@
-import { lazy, Suspense, useState } from "preact/compat";
+import { Suspense, useState } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { AppContext, useApp } from "../../state/hooks";
 import { useHref } from "../../state/use-href";
 import { CopyButton } from "../../ui/copy-button";
 import { rescueFocus } from "../../ui/focus";
 import { isHandheld } from "../../ui/handheld";
+import { lazy } from "../../ui/lazy";
 import { draftOf, dropDraft } from "../../wallet/passkey/draft";
 import { PasskeyError } from "../../wallet/passkey/error";
 import type { Doubt, Locked } from "../../wallet/passkey/open";
 import { CURRENT, readPasskey } from "../../wallet/passkey/store";
-import { notLoaded } from "../../wallet/passkey/wallet";
 import { askPasskey, beginWallet, obstacle } from "../../wallet/passkey/webauthn";
 import { KeplrOffer } from "./keplr-offer";
 import { Unfinished } from "./unfinished";
@@ -69,7 +69,7 @@ export function PasskeyOffer() {
     try {
       const [use, { openPasskey, usageOf }] = await Promise.all([
         way === "create" ? beginWallet() : askPasskey(),
-        import("../../wallet/passkey/open").catch(notLoaded),
+        import("../../wallet/passkey/open"),
       ]);
       const opening = await openPasskey(network.file, use, (address) => usageOf(live, network, address));
       if (opening.outcome === "open") await opened();

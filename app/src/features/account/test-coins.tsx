@@ -2,7 +2,6 @@ import { useState } from "preact/compat";
 
 import { t } from "../../i18n";
 import { useApp, useTestChain } from "../../state/hooks";
-import { notLoaded } from "../../wallet/passkey/wallet";
 
 /** Gets coins from a local chain's controls or a testnet's faucet. On any other chain, it shows nothing. */
 export function TestCoins({ address, className }: { address: string; className: string }) {
@@ -20,7 +19,7 @@ export function TestCoins({ address, className }: { address: string; className: 
     ask(true);
     setResult(undefined);
     try {
-      const { askFaucet, createCoins } = await import("../../chain/faucet").catch(notLoaded);
+      const { askFaucet, createCoins } = await import("../../chain/faucet");
       await (denom ? askFaucet(network, address, denom) : createCoins(live, network, address));
       live.refresh();
       setResult(t("The test coins have arrived."));

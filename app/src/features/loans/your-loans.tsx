@@ -1,10 +1,11 @@
 import "../../ui/look/loans.css";
 
 import { collateralTerms } from "mars-sdk";
-import { lazy, Suspense, useState } from "preact/compat";
+import { Suspense, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useApp, useNow } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
+import { lazy } from "../../ui/lazy";
 import { Sheet } from "../../ui/sheet";
 import { Answer } from "../figures/answer";
 import { ActionStatus } from "../forms/lazy-action";

@@ -10,6 +10,7 @@ import type { Payee } from "../../chain/payees";
 import { t } from "../../i18n";
 import { chainOf } from "../../money/located";
 import { useAccount, useApp, useLoad } from "../../state/hooks";
+import { writeSearch } from "../../state/write-search";
 import { ExchangeForm } from "../forms/exchange";
 import { Recipients } from "./recipients";
 
@@ -47,7 +48,7 @@ type Props = {
 export function SendForm({ assets, scanner, gate }: Props) {
   const { home, live, network } = useApp();
   const you = useAccount()?.address;
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
   const [input, setInput] = useState((): Input => {
     const to = search.get("to")?.trim() ?? "";
     const memo = search.get("memo") ?? "";
@@ -61,10 +62,7 @@ export function SendForm({ assets, scanner, gate }: Props) {
     const next = { ...input, ...change };
     setInput(next);
     // A reload must neither bring back the recipient of an earlier link, nor lose the memo.
-    setSearch(
-      { ...Object.fromEntries(new URLSearchParams(location.search)), ...fieldsOf(next) },
-      { replace: true, state: next.isTyped ? { typedMemo: next.memo } : null },
-    );
+    writeSearch(fieldsOf(next), next.isTyped ? { typedMemo: next.memo } : null);
   };
   const choose = ({ address, memo }: Payee): void => {
     const keepsMemo = input.isTyped && readMemo(input.memo) !== "";
