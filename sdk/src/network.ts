@@ -7,6 +7,9 @@ import type { Contracts } from "./schema/contracts.js";
 export type NetworkFile = {
   chain_id: string;
   chain_name: string;
+  /** The name that people see. */
+  pretty_name?: string;
+  logo_URIs?: { png?: string; svg?: string };
   bech32_prefix: string;
   slip44: number;
   /** The kinds of account keys, like `secp256k1` or `ethsecp256k1`. */
@@ -31,6 +34,8 @@ export type NetworkFile = {
     name: string;
     type_asset?: string;
     address?: string;
+    logo_URIs?: { png?: string; svg?: string };
+    coingecko_id?: string;
     /** The unit that `symbol` stands for. Default: the largest. */
     display?: string;
     denom_units: { denom: string; exponent: number; aliases?: string[] }[];

@@ -3,6 +3,7 @@
 const DOLLAR =
   "M14.6 9.2c-.9-1.7-5.1-1.6-5.1.7 0 2.7 5.2 1.4 5.2 4.2 0 2.3-4.5 2.4-5.4.6M12 6v1.8M12 16.2V18";
 
+// Wallets get copies of the first two, from public/logos.
 const MARKS = new Map<string, [colour: string, path: string]>([
   ["USDM", ["var(--usdm)", "M4.5 13.5h15M7.5 17h9M8.5 10a3.6 3.6 0 0 1 7 0"]],
   ["XMS", ["var(--xms)", "M8 8l8 8M16 8l-8 8"]],
