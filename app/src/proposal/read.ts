@@ -41,6 +41,8 @@ export type Row = Pick<Field, "text" | "doc" | "ignored"> & {
   warning?: string | undefined;
   /** The message that the field holds, which is shown instead of `text`. */
   inner?: Reading | undefined;
+  /** The SVG of a drop, which can be shown as a picture. */
+  art?: string;
 };
 
 export type Reading = {
@@ -300,6 +302,8 @@ function rowOf(known: Known, field: Field, depth: number, address = "", contract
   const { path, text, value, doc, ignored } = field;
   if (ignored) return { label: labelOf(path.slice(depth)), text, ignored };
   const heading = headingOf(contract, path, depth);
+  if (contract === "membership" && path.join(".") === "create_drop.drop.art")
+    return { ...heading, text, art: String(value) };
   if (heading.name !== undefined) return { ...heading, text };
   // The DAO funds a delegator by transfer, and providing liquidity for the incentives contract stakes it.
   const payee = known.network.contractAt(normal(String(value)));

@@ -21,6 +21,13 @@ test("amounts have their units, and attached coins are shown", () => {
   expect(shown(execute("lp", { burn: { amount: "1" } }))).toMatch(/LP token of pool 2 .* 0\.000001 LP/);
 });
 
+test("a drop offers its picture along with the source", () => {
+  const drop = { class: "item", name: "Towel", text: "", art: "<svg id='towel'/>", supply: 9, end: 1 };
+  const text = shown(execute("membership", { create_drop: { drop } }));
+  expect(text).toContain("Show the picture");
+  expect(text).toContain("towel");
+});
+
 test("a misspelled field is flagged, and the real one removes the guardian", () => {
   const message = execute("treasury", { set_guardian: { new_guardian: { address: "a" } } });
   expect(shown(message)).toContain(

@@ -3,6 +3,7 @@ import { capitalize } from "../../chain/words";
 import { rich, t } from "../../i18n";
 import { localizeDollars } from "../../money/amount";
 import { followsMigration, type Reading, type Row, rowsFor } from "../../proposal/read";
+import { DropArt } from "../distribution/drop-art";
 import { ChainProposal, NotSimulated } from "./chain-proposal";
 import { Checksum } from "./checksum";
 import { useCompared } from "./use-reading";
@@ -93,7 +94,7 @@ function Rows({ rows }: { rows: Row[] }) {
   if (rows.length === 0) return null;
   return (
     <dl className="changes">
-      {rows.map(({ label, name, doc, text, before, ignored, warning, inner }) => (
+      {rows.map(({ label, name, doc, text, before, ignored, warning, inner, art }) => (
         <div key={name ?? label}>
           <dt>
             <b>{label}</b> {name !== undefined && <code className="dim">{name}</code>}
@@ -105,6 +106,10 @@ function Rows({ rows }: { rows: Row[] }) {
                 <Title of={inner} />
               </h4>
               <Body of={inner} />
+            </dd>
+          ) : art ? (
+            <dd>
+              <DropArt art={art} source={text} />
             </dd>
           ) : (
             <dd>
