@@ -133,6 +133,20 @@ groups:
         annotations:
           summary: "{{ $labels.about }}."
 
+      - alert: MarsEscrowShort
+        expr: mars_keeper_alert{kind="escrow"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "Not all {{ $labels.about }} could return to its chain. Confirm it with a second node."
+
+      - alert: MarsEscrowUnchecked
+        expr: mars_keeper_alert{kind="escrow_unchecked"} == 1
+        keep_firing_for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The escrow of {{ $labels.about }} has had no verdict for half an hour."
+
       - alert: MarsRouteDeficit
         expr: mars_keeper_alert{kind="route_deficit"} == 1
         keep_firing_for: 10m
@@ -194,7 +208,7 @@ groups:
       - alert: MarsKeeperNeedsAttention
         expr: >-
           mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike|redemptions",
-          kind!~"route_(deficit|unchecked|unwatched|burns|surplus)",
+          kind!~"escrow|escrow_unchecked|route_(deficit|unchecked|unwatched|burns|surplus)",
           kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
         keep_firing_for: 10m

@@ -571,7 +571,7 @@ impl Chain {
         self.call_at("block_results", Some(height)).await
     }
 
-    async fn call<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T> {
+    pub(crate) async fn call<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T> {
         let judge =
             |response: &Result<T>| if response.is_ok() { Verdict::Accept } else { Verdict::Elsewhere };
         self.shared.transport.call(&Call::new(method, params), judge).await?

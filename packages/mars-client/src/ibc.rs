@@ -9,6 +9,7 @@ use cosmrs::proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use prost::Message;
 use serde::Serialize;
+use sha2::{Digest, Sha256};
 
 use crate::chain::{Chain, first_page, next_page};
 use crate::{Error, Result};
@@ -18,6 +19,11 @@ pub const TRANSFER_PORT: &str = "transfer";
 /// Type of the message that sends coins.
 pub const MSG_TRANSFER: &str = "/ibc.applications.transfer.v1.MsgTransfer";
 const COMETBFT_CLIENT: &str = "/ibc.lightclients.tendermint.v1.ClientState";
+
+/// The denom of the voucher for a path like `transfer/channel-0/uusdc`.
+pub fn voucher(path: &str) -> String {
+    format!("ibc/{}", hex::encode_upper(Sha256::digest(path)))
+}
 
 /// Sends a coin to another chain.
 #[derive(Clone, PartialEq, Message)]
@@ -168,6 +174,18 @@ impl From<DenomTrace> for Denom {
 struct DenomTraceResponse {
     #[prost(message, optional, tag = "1")]
     denom_trace: Option<DenomTrace>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct ChannelResponse {
+    #[prost(message, optional, tag = "1")]
+    channel: Option<ChannelEnd>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct ChannelEnd {
+    #[prost(message, optional, tag = "3")]
+    counterparty: Option<Hop>,
 }
 
 #[derive(Clone, PartialEq, Message)]
@@ -339,6 +357,21 @@ impl Chain {
             Err(Error::NotFound(_)) => Ok(false),
             Err(error) => Err(error),
         }
+    }
+
+    /// The id of the chain that a channel leads to, and the channel's end there. None unless it runs CometBFT.
+    pub(crate) async fn ibc_other_end(&self, hop: &Hop) -> Result<Option<(String, Hop)>> {
+        let missing = |what: &str| self.protocol(format!("{} has no valid {what}", hop.channel_id));
+        let ChannelResponse { channel } = self.query("/ibc.core.channel.v1.Query/Channel", hop).await?;
+        let end = channel.and_then(|channel| channel.counterparty).ok_or_else(|| missing("counterparty"))?;
+        let ChannelClientResponse { identified_client_state: client } =
+            self.query("/ibc.core.channel.v1.Query/ChannelClientState", hop).await?;
+        let state = client.and_then(|client| client.client_state).ok_or_else(|| missing("client"))?;
+        if state.type_url != COMETBFT_CLIENT {
+            return Ok(None);
+        }
+        let state = ClientState::decode(state.value.as_slice()).map_err(|_| missing("client"))?;
+        Ok(Some((state.chain_id, end)))
     }
 
     /// Lists the channels of all ports.

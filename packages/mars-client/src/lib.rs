@@ -21,6 +21,7 @@ pub mod deploy;
 pub mod document;
 pub mod drop_list;
 mod error;
+pub mod escrow;
 mod gas;
 pub mod guardian;
 pub mod http;

@@ -14,7 +14,8 @@ const MAX_TEXT_BYTES: usize = 1_000;
 const ELLIPSIS: &str = "...";
 
 /// The kinds for which somebody should be woken.
-const CRITICAL: [&str; 20] = [
+const CRITICAL: [&str; 21] = [
+    "escrow",
     "grant",
     "guard",
     "invariant",
@@ -53,13 +54,14 @@ pub struct Alert {
     pub severity: Severity,
     hidden_by: Vec<String>,
     has_news: bool,
+    is_silent: bool,
 }
 
 impl Alert {
     pub fn new(kind: &'static str, about: impl Into<String>, text: impl Into<String>) -> Self {
         let [about, text] = [about.into(), text.into()].map(|text| plain(&text));
         let severity = if CRITICAL.contains(&kind) { Severity::Critical } else { Severity::Warning };
-        Self { kind, about, text, severity, hidden_by: vec![], has_news: false }
+        Self { kind, about, text, severity, hidden_by: vec![], has_news: false, is_silent: false }
     }
 
     /// For a case that is worse than the others of its kind.
@@ -70,6 +72,11 @@ impl Alert {
     /// Repeats an open alert at once, because its text says something that cannot wait.
     pub fn with_news(self) -> Self {
         Self { has_news: true, ..self }
+    }
+
+    /// For a failure that is not worth a notice yet. It only keeps the alerts that it hides open.
+    pub fn silent(self) -> Self {
+        Self { is_silent: true, ..self }
     }
 
     /// Names another alert, as `KIND` or `KIND/ABOUT`, during which the check cannot tell whether this one has ended.

@@ -39,6 +39,13 @@ pub const UNCAST_VOTES: Gauge = gauge("uncast_votes", &[], "Votes that delegator
 pub const CLIENT_END: Gauge =
     gauge("client_end_timestamp_seconds", &["client"], "When an IBC client expires.");
 pub const CLIENT_LIFE: Gauge = gauge("client_expires_seconds", &["client"], "Time until a client expires.");
+pub const ESCROW_SHORTFALL: Gauge =
+    gauge("escrow_shortfall", &["asset"], "Vouchers that could not return to their chain, in base units.");
+pub const ESCROW_VERDICT_TIME: Gauge = gauge(
+    "escrow_verdict_timestamp_seconds",
+    &["asset"],
+    "Time of the latest verdict on a voucher's escrow.",
+);
 
 // Hyperlane routes.
 pub const ROUTE_SUPPLY: Gauge = gauge("route_supply", &["domain"], "Tokens on the other chain, uusdm.");

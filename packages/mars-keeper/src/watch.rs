@@ -3,6 +3,7 @@
 
 mod channels;
 mod congestion;
+mod escrows;
 mod liquidations;
 mod outlooks;
 mod pauses;
@@ -15,6 +16,7 @@ use mars_client::queue::Standstill;
 use mars_client::{Result, invariants};
 use mars_types::Contract;
 
+pub use self::escrows::Escrows;
 use crate::alerts::Alert;
 use crate::gauges;
 use crate::jobs::View;
@@ -31,7 +33,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Runs every check except that of the invariants.
+    /// Runs every check except those of the invariants and the escrows.
     pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
         let mut alerts = or_unanswered("congestion", congestion::alerts(view).await);
         alerts.extend(or_unanswered("prices", prices::alerts(view, metrics).await));

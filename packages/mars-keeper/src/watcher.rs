@@ -17,7 +17,7 @@ use crate::config::WatchConfig;
 use crate::jobs::View;
 use crate::metrics::Metrics;
 use crate::node::{self, clock};
-use crate::watch::{self, Watch};
+use crate::watch::{self, Escrows, Watch};
 use crate::{environment, gauges};
 
 pub const WATCH_PERIOD: Duration = Duration::from_secs(60);
@@ -92,7 +92,13 @@ impl Watcher {
         let auditing = self.send_alerts("invariants", WATCH_PERIOD, async || {
             Some(watch::violations(self.view().await.ok()?, &self.metrics).await)
         });
-        tokio::join!(watching, auditing, self.serve_metrics());
+        // Likewise, because they wait for the nodes of other chains.
+        let mut escrows = Escrows::default();
+        let comparing = self.send_alerts("escrows", WATCH_PERIOD, async || {
+            let found = escrows.alerts(self.view().await.ok()?, &self.metrics, &*self.log).await;
+            Some(watch::or_unanswered("escrows", found))
+        });
+        tokio::join!(watching, auditing, comparing, self.serve_metrics());
     }
 
     pub(crate) fn log(&self, text: &str) {

@@ -104,7 +104,7 @@ impl Incidents {
             *holds &= !is_visible;
             *quiet_since = is_visible.then(|| quiet_since.unwrap_or(now));
         }
-        for alert in found.unwrap_or_default() {
+        for alert in found.unwrap_or_default().iter().filter(|alert| !alert.is_silent) {
             let incident = Incident::new(alert.clone().into());
             match self
                 .open

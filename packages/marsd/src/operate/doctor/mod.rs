@@ -5,6 +5,7 @@ pub mod chain_security;
 mod code;
 pub mod control;
 pub mod decimals;
+mod escrows;
 pub mod feeders;
 mod genesis;
 mod positions;
@@ -111,6 +112,7 @@ pub async fn run(context: &Context) -> Outcome {
             let deployed = checkup.contracts(&chain, network).await;
             checkup.checksums(&chain, &deployed).await;
             checkup.protocol(context, &chain, network, &deployed, status.block_time).await;
+            checkup.escrows(&chain, network).await;
             checkup.warnings.iter().for_each(|warning| context.warn(warning));
             for (name, found) in chain_security::check(context, &chain).await {
                 checkup.record(name, found);

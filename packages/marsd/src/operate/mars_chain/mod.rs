@@ -10,8 +10,8 @@ pub mod peers;
 pub mod rules;
 pub mod settings;
 
+pub use mars_client::ibc::voucher;
 use mars_client::network::Asset;
-use mars_client::wasm::checksum;
 
 /// The name under which the node reports its application, whatever the address prefix.
 pub const NODE: &str = "marschaind";
@@ -36,11 +36,6 @@ pub const XMS: OwnCoin = OwnCoin {
     supply: 10u128.pow(15),
     gas_price: 8,
 };
-
-/// The denom of a coin that arrived over an IBC path like `transfer/channel-0/uusdc`.
-pub fn voucher(path: &str) -> String {
-    format!("ibc/{}", hex::encode_upper(checksum(path.as_bytes())))
-}
 
 impl OwnCoin {
     pub fn asset(&self) -> Asset {

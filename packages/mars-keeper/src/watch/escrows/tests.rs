@@ -1,0 +1,148 @@
+use std::time::Duration;
+
+use mars_client::chain::Chain;
+use serde_json::{Value, json};
+use tokio::sync::mpsc::unbounded_channel;
+use tokio::time::timeout;
+
+use super::*;
+use crate::Watcher;
+use crate::alerts::Incidents;
+use crate::config::WatchConfig;
+use crate::watcher::WATCH_PERIOD;
+
+/// The mock has no query for the light client's height, time or status, so no verdict can depend on them.
+#[tokio::test]
+async fn verdicts_match_the_vectors() {
+    for case in mock::vectors()["cases"].as_array().unwrap() {
+        let network = mock::network(case).await;
+        let chain = Chain::new(network.rpc().unwrap()).unwrap();
+        match escrow::check(&chain, &network, "ibc/AB").await.map(|verdict| verdict.figures) {
+            Ok(it) => assert_eq!(
+                json!([it.supply, it.escrow, it.counter, it.shortfall()]),
+                case["figures"],
+                "{case}"
+            ),
+            Err(why) => assert_eq!(case["unchecked"], reason(&why), "{case}: {why}"),
+        }
+    }
+}
+
+fn reason(why: &Unchecked) -> &'static str {
+    match why {
+        Unchecked::Nodes(all) => reason(&all[0].1),
+        Unchecked::Unsupported => "unsupported",
+        Unchecked::Unlisted(_) => "unlisted",
+        Unchecked::WrongChain { .. } => "wrong_chain",
+        Unchecked::Behind(_) => "behind",
+        Unchecked::Ahead(_) => "ahead",
+        Unchecked::There(_) => "unanswered",
+        other => panic!("{other}"),
+    }
+}
+
+/// The rounds of a keeper, on a simulated clock.
+struct Rounds {
+    escrows: Escrows,
+    incidents: Incidents,
+    now: u64,
+}
+
+impl Rounds {
+    fn new() -> Self {
+        Self { escrows: Escrows::default(), incidents: Incidents::new("mars-1"), now: 0 }
+    }
+
+    /// The notices of the next round, which comes after so many seconds.
+    async fn after(&mut self, seconds: u64, case: Value) -> Vec<String> {
+        self.now += seconds;
+        let network = &mock::network(&case).await;
+        let view = View { chain: &Chain::new(network.rpc().unwrap()).unwrap(), network, now: self.now };
+        let found = self.escrows.alerts(view, &Metrics::new().unwrap(), &|_| {}).await.unwrap();
+        self.incidents.update(self.now, Some(&found));
+        let due = self.incidents.due(self.now);
+        due.iter().for_each(|notice| self.incidents.delivered(notice, self.now));
+        due.iter().map(ToString::to_string).collect()
+    }
+}
+
+#[tokio::test]
+async fn a_short_escrow_and_a_lowered_counter_alert_within_five_minutes_at_the_greatest_lag() {
+    const LOSS: u64 = 601;
+    for figure in ["escrow", "counter"] {
+        let (mut rounds, mut notices) = (Rounds { now: LOSS - 1, ..Rounds::new() }, vec![]);
+        while notices.is_empty() {
+            let now = rounds.now + WATCH_PERIOD.as_secs();
+            assert!(now + escrow::PATIENCE.as_secs() <= LOSS + 300, "no alert about the {figure}");
+            let there =
+                json!({"time": (now - escrow::MAX_LAG) * 1_000, figure: [[0, "100"], [LOSS * 1_000, "99"]]});
+            notices = rounds
+                .after(WATCH_PERIOD.as_secs(), json!({"here": {"time": now * 1_000}, "there": [there]}))
+                .await;
+        }
+        assert!(notices[0].starts_with("alert: escrow USDC: short by 0.000001 USDC "), "{notices:?}");
+    }
+}
+
+#[tokio::test]
+async fn only_a_verdict_resolves_an_alert_even_after_a_restart() {
+    let (down, sound) = (|| json!({"there": [{"fault": "garbage"}]}), || json!({"there": [{}]}));
+    let (mut rounds, file) = (Rounds::new(), tempfile::NamedTempFile::new().unwrap());
+    assert_eq!(rounds.after(0, json!({"there": [{"escrow": [[0, "0"]]}]})).await.len(), 1);
+    assert!(rounds.after(60, down()).await.is_empty());
+    assert_eq!(rounds.incidents.active(), [["escrow", "USDC"]]);
+    rounds.incidents.save(file.path()).unwrap();
+
+    let mut rounds = Rounds::new();
+    rounds.incidents.restore(file.path()).unwrap();
+    assert!(rounds.after(0, down()).await.is_empty());
+    assert!(rounds.after(MAX_UNCHECKED - 1, down()).await.is_empty());
+    assert_eq!(
+        rounds.after(1, json!({"there": []})).await,
+        [
+            r#"alert: escrow_unchecked USDC: not checked: the network file lists no node of "orbit-1" under mars.chains"#
+        ]
+    );
+    assert!(rounds.after(60, sound()).await.is_empty());
+    let ends = rounds.after(600, sound()).await;
+    assert!(ends.len() == 2 && ends.iter().all(|end| end.starts_with("resolved: ")), "{ends:?}");
+}
+
+#[tokio::test]
+async fn a_voucher_is_checked_while_it_backs_usdm_or_a_loan() {
+    for (held, locked, alerts) in [("1", "0", 1), ("0", "1", 1), ("0", "0", 0)] {
+        let case = json!({"here": {"held": held, "locked": locked}, "there": [{"escrow": [[0, "0"]]}]});
+        assert_eq!(Rounds::new().after(0, case).await.len(), alerts, "{held} held, {locked} locked");
+    }
+}
+
+#[tokio::test]
+async fn a_node_that_hangs_holds_up_no_other_check_and_hides_no_shortfall() {
+    let network = mock::network(&json!({"there": [{"fault": "hangs"}, {}, {"counter": [[0, "40"]]}]})).await;
+    let node = network.mars.chains[0].rpcs()[2].to_owned();
+    let (sender, mut lines) = unbounded_channel();
+    let log = Box::new(move |line: &str| sender.send(line.to_owned()).unwrap());
+    let watcher = Watcher::new(network, &[], Duration::MAX, WatchConfig::default(), log).unwrap();
+    let mut next = async |start: &str| loop {
+        let line = lines.recv().await.unwrap();
+        if line.starts_with(start) {
+            break line;
+        }
+    };
+    let alert = async {
+        // The mock has no oracle, which the other checks must report first.
+        next("alert: unanswered prices").await;
+        next("alert: escrow").await
+    };
+    let alert = tokio::select! {
+        () = watcher.run() => unreachable!(),
+        alert = timeout(WATCH_PERIOD, alert) => alert.unwrap(),
+    };
+    assert_eq!(
+        alert,
+        format!(
+            "alert: escrow USDC: short by 0.00006 USDC according to {node}: 0.0001 USDC here, 0.0001 USDC in escrow \
+             for channel-141 of orbit-1, escrow counter 0.00004 USDC; no shortfall according to 1 of the other nodes"
+        )
+    );
+}
