@@ -5,7 +5,9 @@ import { Tx } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { fromBase64 } from "mars-sdk/wire";
 import type { Page } from "playwright-core";
 import { afterEach, beforeAll, expect, test } from "vitest";
+import { message } from "../../sdk/test/protobuf";
 import { addressOn } from "../src/actions/addresses";
+import { voucher } from "../src/actions/channels";
 import { atStep, pick, press, sees, type } from "./act";
 import { chainWithIssuer, pretendIssuer } from "./issuer";
 import { speaker } from "./languages";
@@ -109,4 +111,22 @@ test("a chain that cannot be reached is named, and the total is only a lower bou
   await sees(page, outage);
   await page.goto(`${stage.url}/send?pay=USDC@noble-1`);
   await sees(page, outage);
+});
+
+test.each([
+  ["9000000", "Noble holds enough for all the USDC on this chain."],
+  ["3999999", "A node of Noble reports that 1.000001 USDC could not return there."],
+  ["", "Not checked. The other chain's node gave no usable answer."],
+])("the treasury's page compares the supply with an escrow counter of '%s'", async (counter, verdict) => {
+  const coin = (denom: string, amount: string): Uint8Array => message([1, message([1, denom], [2, amount])]);
+  const figures = {
+    SupplyOf: coin(voucher({ port: "transfer", channel: "channel-0" }, "uusdc"), "5000000"),
+    Balance: coin("uusdc", "6000000"),
+    TotalEscrowForDenom: coin("uusdc", counter),
+  };
+  const page = await stage.open("/treasury", {
+    wallet: (page) => pretendIssuer(page, stage.chain, [], [], "Active", figures),
+    width: 360,
+  });
+  await sees(page, verdict);
 });

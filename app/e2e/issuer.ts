@@ -32,6 +32,7 @@ export async function chainWithIssuer(): Promise<Chain> {
 /** By the last part of a query's path. */
 const ANSWERS: Record<string, Uint8Array> = {
   Channels: message([1, channel("transfer/channel-0", "transfer/channel-1")]),
+  Channel: message([1, channel("transfer/channel-0", "transfer/channel-1")]),
   ChannelClientState: clientOf("noble-1"),
   Denom: message([1, message([1, "uusdc"], [3, message([1, "transfer"], [2, "channel-0"])])]),
   Simulate: message([1, message([2, 100_000])]),
@@ -46,8 +47,9 @@ export async function pretendIssuer(
   signed: MsgTransfer[],
   events: Event[] = [],
   clientStatus = "Active",
+  more: typeof ANSWERS = {},
 ): Promise<void> {
-  const answers: typeof ANSWERS = { ...ANSWERS, ClientStatus: message([1, clientStatus]) };
+  const answers: typeof ANSWERS = { ...ANSWERS, ClientStatus: message([1, clientStatus]), ...more };
   await page.route(`${chain.rpc}/**`, async (route) => {
     const calls: Call[] = [route.request().postDataJSON()].flat();
     const tx = calls.find(({ params }) => params?.tx)?.params?.tx;

@@ -4,6 +4,7 @@ import { Answer, together } from "../features/figures/answer";
 import { PriceNotes } from "../features/figures/price-notes";
 import { Source } from "../features/figures/source";
 import { Composition } from "../features/treasury/composition";
+import { Escrows } from "../features/treasury/escrows";
 import { Pauses } from "../features/treasury/pauses";
 import { ReserveLimitRows } from "../features/treasury/reserve-limits";
 import { TreasuryAssets } from "../features/treasury/treasury-assets";
@@ -53,6 +54,7 @@ export default function Treasury() {
             </div>
           </section>
           <TreasuryAssets held={held} />
+          <Escrows held={held} />
           <Positions />
           <Pauses />
           <Invariants />

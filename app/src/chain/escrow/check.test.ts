@@ -1,0 +1,92 @@
+import { Network, type NetworkFile, Rpc } from "mars-sdk";
+import { fromHex, toBase64, toText } from "mars-sdk/wire";
+import { afterEach, expect, test, vi } from "vitest";
+import { message } from "../../../../sdk/test/protobuf";
+import vectors from "../../../../tests/vectors/escrows.json";
+import { network } from "../../test/network";
+import { statusAt } from "../../test/node";
+import { checkEscrow, type Verdict } from "./check";
+import type { Unchecked } from "./unchecked";
+
+type Node = typeof vectors.here & typeof vectors.there & { fault?: string };
+type Call = { id: number; method: string; params: Record<string, string> };
+
+/** The first field of the response, in the state that a header of this time commits to. */
+function query(node: Node, name: string, request: string, time: number): Uint8Array | undefined {
+  const pair = ([first = "", second = ""]: string[]) => message([1, first], [2, second]);
+  const hop = (path: string): [number, Uint8Array] => [3, pair(path.split("/"))];
+  const coin = (steps: Node["supply"] | null) =>
+    steps && request.endsWith(node.denom)
+      ? pair([node.denom, String(steps.filter(([from]) => Number(from) <= time).at(-1)?.[1])])
+      : undefined;
+  const answers: Record<string, () => Uint8Array | undefined> = {
+    SupplyOf: () => coin(node.supply),
+    Balance: () => coin(request.includes(node.account) ? node.escrow : null),
+    TotalEscrowForDenom: () => coin(node.counter),
+    Denom: () => message([1, "uusdc"], ...node.trace.map(hop)),
+    Channel: () => message(hop(node.other_end)),
+    ChannelClientState: () => message([2, message([1, node.client], [2, message([1, "orbit-1"])])]),
+  };
+  return answers[name]?.();
+}
+
+function respond(node: Node, { method, params }: Call): object {
+  const latest = Math.floor(node.time / node.pace);
+  if (method === "status")
+    return statusAt(latest, { time: (latest * node.pace) / 1000, chainId: node.chain_id });
+  if (method === "blockchain") {
+    const heights = Array.from({ length: 20 }, (_, back) => Number(params.maxHeight) - back);
+    return {
+      block_metas: heights.map((height) => ({ header: { height, time: new Date(height * node.pace) } })),
+    };
+  }
+  const { path = "", data = "", height = latest } = params;
+  const value = query(
+    node,
+    path.replace(/.*\//, ""),
+    toText(fromHex(data)),
+    (Number(height) + 1) * node.pace,
+  );
+  return {
+    response: value ? { value: toBase64(message([1, value])) } : { code: 6, log: "unknown query path" },
+  };
+}
+
+function check({ here, there }: { here?: object | undefined; there: object[] }): Promise<Verdict> {
+  const nodes = [{ ...vectors.here, ...here }, ...there.map((each) => ({ ...vectors.there, ...each }))];
+  const address = (at: number) => `http://127.0.0.1/${at}`;
+  vi.stubGlobal("fetch", async (url: string, { body }: { body: string }) => {
+    const node = nodes.find((_, at) => address(at) === url) as Node;
+    if (node.fault) return node.fault === "hangs" ? new Promise(() => {}) : new Response("<html>");
+    const calls: Call | Call[] = JSON.parse(body);
+    const reply = (call: Call) => ({ id: call.id, result: respond(node, call) });
+    return Response.json(Array.isArray(calls) ? calls.map(reply) : reply(calls));
+  });
+  const { file } = network;
+  const apis = { ...file.apis, rpc: there.map((_, at) => ({ address: address(at + 1) })) };
+  const issuer: NetworkFile = { ...file, chain_id: "orbit-1", bech32_prefix: "cosmos", apis };
+  return checkEscrow(
+    new Rpc(address(0)),
+    new Network({ ...file, mars: { ...file.mars, chains: [issuer] } }),
+    "ibc/AB",
+  );
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+test.each(vectors.cases)("$name", async (each) => {
+  const found = await check(each).then(
+    (it) => [it.supply, it.escrow, it.counter, it.shortfall].map((amount) => amount?.toString() ?? null),
+    (error: Unchecked) => error.reason,
+  );
+  expect(found).toEqual(each.figures ?? each.unchecked);
+});
+
+test("a node that hangs is given up on", async () => {
+  const soon = AbortSignal.timeout.bind(AbortSignal, 1);
+  vi.spyOn(AbortSignal, "timeout").mockImplementation(soon);
+  await expect(check({ there: [{ fault: "hangs" }] })).rejects.toMatchObject({ reason: "slow" });
+});
