@@ -28,6 +28,8 @@ async function passDays(days: number): Promise<void> {
 
 /** Waits for what a page loads last, and checks that it is still right. */
 const FINISH: Record<string, (page: Page) => Promise<void>> = {
+  "/": (page) => page.locator(".feed li").first().waitFor(),
+  "/portfolio": (page) => sees(page, "You minted 7 USDM"),
   "/activity": (page) => sees(page, "You minted 7 USDM"),
   "/pools": (page) => sees(page, /^\$40$/),
   "/pools/1": async (page) => {
