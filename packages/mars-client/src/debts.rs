@@ -13,6 +13,9 @@ use crate::{Result, list};
 
 /// The contract's limit on a page.
 const PAGE: u8 = 30;
+/// How far back the index is searched for borrowers, about a day. A node loads every match, however small the page.
+const RECENT_BLOCKS: u64 = 100_000;
+const BORROWED: &str = "wasm-mars_borrowed";
 
 /// A loan's asset and borrower.
 type Key = (Asset, String);
@@ -98,15 +101,34 @@ impl Search<'_> {
     }
 
     async fn latest_borrowers(&self) -> BTreeSet<Key> {
-        let (kind, Self { chain, contract, date, .. }) = ("wasm-mars_borrowed", self);
-        let search = format!("{kind}.date='{date}' AND {kind}._contract_address='{contract}'");
+        let Self { chain, contract, date, .. } = self;
+        let search = recent_loans(contract, *date, chain.pinned_height().unwrap_or_default());
         let key = |event: Event| {
             Some((Asset::from_key(event.attribute("asset")?).ok()?, event.attribute("borrower")?.into()))
         };
-        chain.latest_events(&search, Some(contract), kind).await.into_iter().filter_map(key).collect()
+        chain.latest_events(&search, Some(contract), BORROWED).await.into_iter().filter_map(key).collect()
     }
+}
+
+/// The query for what was borrowed in the blocks that are recent at `height`.
+fn recent_loans(contract: &str, date: u64, height: u64) -> String {
+    let after = height.saturating_sub(RECENT_BLOCKS);
+    format!("{BORROWED}.date='{date}' AND {BORROWED}._contract_address='{contract}' AND tx.height>{after}")
 }
 
 fn key(loan: &LoanResponse) -> Key {
     (loan.asset.clone(), loan.borrower.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn borrowers_are_searched_for_in_recent_blocks_only() {
+        for (height, bound) in [(7, " AND tx.height>0"), (30_000_000, " AND tx.height>29900000")] {
+            let query = recent_loans("mars1notes", 1, height);
+            assert!(query.ends_with(bound), "{query}");
+        }
+    }
 }
