@@ -189,6 +189,15 @@ impl Network {
             None => self.assets.push(asset),
         }
     }
+
+    /// Like [`Self::put_asset`], but an asset with the same base keeps the extra fields that `asset` lacks, such as
+    /// `coingecko_id`.
+    pub fn update_asset(&mut self, asset: Asset) {
+        let listed = self.assets.iter().find(|old| old.base == asset.base);
+        let mut other = listed.map(|old| old.other.clone()).unwrap_or_default();
+        other.extend(asset.other);
+        self.put_asset(Asset { other, ..asset });
+    }
 }
 
 impl FeeToken {
@@ -422,6 +431,17 @@ mod tests {
         assert_eq!(network.assets.len(), 2);
         assert!(network.cw20_asset("mars1old").is_none());
         assert_eq!(network.cw20_asset("mars1new").unwrap().symbol, "USDM");
+    }
+
+    #[test]
+    fn extra_fields_stay_with_their_token() {
+        let mut network: Network = serde_json::from_str(FILE).unwrap();
+        network.update_asset(Asset::cw20("mars1old", "USDM", 6));
+        network.assets[1].other.insert("coingecko_id".into(), "example".into());
+        network.update_asset(Asset::cw20("mars1old", "USDM", 6));
+        assert_eq!(network.assets[1].other["coingecko_id"], "example");
+        network.update_asset(Asset::cw20("mars1new", "USDM", 6));
+        assert!(network.assets[1].other.is_empty());
     }
 
     #[test]

@@ -29,7 +29,7 @@ impl Plan {
             }
         }
         network.mars.contracts.retain(|name, _| !self.omitted.contains(name));
-        self.tokens.iter().cloned().for_each(|token| network.put_asset(token));
+        self.tokens.iter().cloned().for_each(|token| network.update_asset(token));
         edit(network, COINS, |coins| {
             coins.retain(|token, _| !replaced.contains(&token.as_str()));
             for coin in &self.coins {

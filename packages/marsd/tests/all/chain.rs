@@ -1,5 +1,6 @@
 //! `marsd chain`. `ci/network --mars-chain` runs what it writes.
 
+mod listing;
 mod testnet;
 
 use std::fs;
@@ -231,6 +232,7 @@ fn mistakes_in_the_chain_file_are_refused() {
         (json!({"deployer": mars_codec::address::encode("inj", &[1; 20])}), "like mars1…"),
         (json!({"network_type": "testnet", "bech32_prefix": "usdm"}), "published test account"),
         (json!({"bech32_prefix": "Ü s"}), "must consist of lowercase letters"),
+        (json!({"pretty_name": "M".repeat(30)}), "M Devnet\" is longer than the 36 characters"),
         (json!({"accounts": [DEPLOYER]}), "listed twice"),
         (json!({"stake": "1249990XMS"}), "add up to 2,500,000 XMS"),
         (json!({"stake": "100uxms"}), "needs 1 XMS"),

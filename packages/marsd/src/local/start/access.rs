@@ -15,6 +15,8 @@ use crate::local::test_accounts;
 
 /// Network file of the local test chain.
 pub const NETWORK: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/network.json"));
+/// What the web app says about its host, which a new chain does not outdate.
+const KEPT: [&str; 3] = ["pretty_name", "website", "codebase"];
 /// Timeout for connecting to a server on this machine.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(200);
 
@@ -52,7 +54,7 @@ pub fn write_network(home: &Path, chain: &Announcement, new: bool) -> Result<Opt
     let mut network = match known {
         Some(known) if !points_here(&known) && !replaceable(&known) => return Ok(None),
         Some(known) if !new => known,
-        _ => new_network()?,
+        earlier => new_network(earlier)?,
     };
     let api = |address: &str| vec![Api { address: address.into(), other: Map::new() }];
     network.apis = Apis { rpc: api(&chain.rpc), rest: api(&chain.rest), grpc: api(&chain.grpc) };
@@ -61,10 +63,12 @@ pub fn write_network(home: &Path, chain: &Announcement, new: bool) -> Result<Opt
 }
 
 /// Converts nothing, because programs written for `marsd start` read cw20 balances.
-fn new_network() -> Result<Network, Failure> {
+fn new_network(earlier: Option<Network>) -> Result<Network, Failure> {
     let mut network: Network = serde_json::from_str(NETWORK)
         .map_err(|error| Failure::internal(format!("the local network file: {error}")))?;
     network.mars.other.remove("convert");
+    let fields = earlier.into_iter().flat_map(|earlier| earlier.other);
+    network.other.extend(fields.filter(|(field, _)| KEPT.contains(&field.as_str())));
     Ok(network)
 }
 

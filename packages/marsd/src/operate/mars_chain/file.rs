@@ -25,6 +25,8 @@ const MAX_OPERATORS: usize = 100;
 const MIN_STAKE: Uint128 = Uint128::new(1_000_000);
 /// CometBFT's limit.
 const MAX_CHAIN_ID: usize = 50;
+/// Keplr's limit, in UTF-16 units.
+const MAX_PRETTY_NAME: usize = 36;
 /// What `marsd keys` prints until there is a network file.
 const KEYS_PREFIX: &str = "mars";
 
@@ -33,6 +35,7 @@ const KEYS_PREFIX: &str = "mars";
 pub struct ChainFile {
     pub chain_id: String,
     pub chain_name: String,
+    pretty_name: Option<String>,
     pub bech32_prefix: String,
     pub network_type: NetworkType,
     /// Loading converts it to UTC.
@@ -197,6 +200,18 @@ impl ChainFile {
         coins.filter_map(|coin| Some((coin.denom.as_str(), self.gas_price(&coin.denom)?)))
     }
 
+    /// The name that wallets show. That of a network without value always says so.
+    pub fn pretty_name(&self) -> Option<String> {
+        let name = self.pretty_name.as_deref().map(str::trim).filter(|name| !name.is_empty())?;
+        let kind = match self.network_type {
+            NetworkType::Mainnet => return Some(name.into()),
+            NetworkType::Testnet => "Testnet",
+            NetworkType::Devnet => "Devnet",
+        };
+        let says_so = name.to_lowercase().contains(&kind.to_lowercase());
+        Some(if says_so { name.into() } else { format!("{name} {kind}") })
+    }
+
     pub fn rules(&self) -> Rules {
         if self.network_type == NetworkType::Devnet { Rules::DEVNET } else { Rules::PUBLIC }
     }
@@ -252,6 +267,11 @@ impl ChainFile {
             if name.is_empty() || !name.chars().all(is_plain) {
                 return Err(format!("{field} {name:?} must consist of lowercase letters and digits"));
             }
+        }
+        if let Some(name) = self.pretty_name().filter(|name| name.encode_utf16().count() > MAX_PRETTY_NAME) {
+            return Err(format!(
+                "pretty_name {name:?} is longer than the {MAX_PRETTY_NAME} characters that Keplr accepts"
+            ));
         }
         time::parse(&self.genesis_time).map(drop).map_err(|_| {
             format!(

@@ -32,6 +32,9 @@ pub fn describe(file: &ChainFile) -> Result<Network, Failure> {
         "mars": {"keyring_backend": keyring, "convert": true},
     });
     let mut network: Network = serde_json::from_value(network).map_err(Failure::internal)?;
+    if let Some(name) = file.pretty_name() {
+        network.other.insert("pretty_name".into(), name.into());
+    }
     if file.peers().next().is_some() {
         network.other.insert("peers".into(), json!({"seeds": file.seeds, "persistent_peers": file.sentries}));
     }

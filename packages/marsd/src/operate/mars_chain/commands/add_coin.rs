@@ -37,7 +37,7 @@ impl AddCoin {
         }]);
         let other = [("traces".to_owned(), traces)].into_iter().collect();
         let asset = Asset::native(&denom, &self.symbol, self.decimals);
-        network.put_asset(Asset { type_asset: "ics20".into(), other, ..asset });
+        network.update_asset(Asset { type_asset: "ics20".into(), other, ..asset });
         if let Some(price) = self.gas_price {
             network.fees.fee_tokens.retain(|token| token.denom != denom);
             network.fees.fee_tokens.push(fee_token(&denom, price)?);

@@ -32,7 +32,7 @@ fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
 pub fn draft(file: &Path, out: &Path) -> Outcome {
     let (file, _) = load(file)?;
     let path = out.join("draft-genesis.json");
-    write(&path, &pretty(&genesis::build(&file, &[])?)?)?;
+    write(&path, pretty(&genesis::build(&file, &[])?)?)?;
     let (path, stake) = (path.display().to_string(), format!("{}{}", file.stake, XMS.denom));
     let text = format!(
         "Wrote {path}. Each operator copies it to HOME/config/genesis.json and runs:\n  \

@@ -92,10 +92,11 @@ fn pretty(json: &impl Serialize) -> Result<String, Failure> {
     Ok(serde_json::to_string_pretty(json).map_err(Failure::internal)? + "\n")
 }
 
-fn write(path: &Path, text: &str) -> Result<(), Failure> {
-    let mode = if text.starts_with("#!") { 0o755 } else { 0o644 };
+fn write(path: &Path, content: impl AsRef<[u8]>) -> Result<(), Failure> {
+    let content = content.as_ref();
+    let mode = if content.starts_with(b"#!") { 0o755 } else { 0o644 };
     path.parent()
         .map_or(Ok(()), fs::create_dir_all)
-        .and_then(|()| atomic_file::replace(path, text.as_bytes(), mode))
+        .and_then(|()| atomic_file::replace(path, content, mode))
         .map_err(|error| Failure::config(format!("{} cannot be written: {error}", path.display())))
 }

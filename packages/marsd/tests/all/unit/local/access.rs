@@ -40,9 +40,12 @@ fn only_a_new_chain_removes_contracts_from_the_network_file() {
     let mut network: Network = serde_json::from_str(NETWORK).unwrap();
     let contract = Contract { address: "mars1usdm".into(), code_id: 1, checksum: "00".into() };
     network.mars.contracts.insert("usdm".into(), contract);
+    network.other.insert("website".into(), "https://example.org".into());
     network.save(&file).unwrap();
     for (new, contracts) in [(false, 1), (true, 0)] {
         write_network(home.path(), &chain("http://127.0.0.1:1"), new).unwrap();
-        assert_eq!(Network::load(&file).unwrap().mars.contracts.len(), contracts);
+        let written = Network::load(&file).unwrap();
+        assert_eq!(written.mars.contracts.len(), contracts);
+        assert_eq!(written.other["website"], "https://example.org");
     }
 }

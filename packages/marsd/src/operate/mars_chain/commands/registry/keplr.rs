@@ -4,6 +4,8 @@ use mars_client::network::{Api, Asset, FeeToken, Network};
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use super::is_testnet;
+use super::logos::{self, Logo};
 use crate::operate::mars_chain::XMS;
 
 const IMAGES: &str = "https://raw.githubusercontent.com/chainapsis/keplr-chain-registry/main/images";
@@ -14,6 +16,10 @@ struct Currency<'a> {
     coin_denom: &'a str,
     coin_minimal_denom: &'a str,
     coin_decimals: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    coin_image_url: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    coin_gecko_id: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     gas_price_step: Option<Value>,
 }
@@ -34,12 +40,13 @@ pub fn entry(network: &Network, assets: &[Asset]) -> Value {
     let own = assets.iter().filter(|asset| asset.cw20_address().is_none() && !asset.base.starts_with("ibc/"));
     let fees = network.fees.fee_tokens.iter().filter_map(|token| {
         let asset = assets.iter().find(|asset| asset.base == token.denom)?;
-        Some(Currency { gas_price_step: steps(token), ..currency(asset) })
+        Some(Currency { gas_price_step: steps(token), ..currency(network, asset) })
     });
+    let staked = assets.iter().find(|asset| asset.base == XMS.denom);
     let mut entry = json!({
         "chainId": network.chain_id,
         "chainName": network.other.get("pretty_name").and_then(Value::as_str).or(network.chain_name.as_deref()),
-        "chainSymbolImageUrl": format!("{IMAGES}/{}/chain.png", identifier(&network.chain_id)),
+        "chainSymbolImageUrl": image_url(network, logos::CHAIN),
         "rpc": first(&network.apis.rpc),
         "rest": first(&network.apis.rest),
         "bip44": {"coinType": network.other.get("slip44")},
@@ -51,23 +58,30 @@ pub fn entry(network: &Network, assets: &[Asset]) -> Value {
             "bech32PrefixConsAddr": format!("{prefix}valcons"),
             "bech32PrefixConsPub": format!("{prefix}valconspub"),
         },
-        "currencies": own.map(currency).collect::<Vec<_>>(),
+        "currencies": own.map(|asset| currency(network, asset)).collect::<Vec<_>>(),
         "feeCurrencies": fees.collect::<Vec<_>>(),
-        "stakeCurrency": currency(&XMS.asset()),
+        "stakeCurrency": staked.map(|asset| currency(network, asset)),
         "features": ["cosmwasm"],
     });
-    let is_testnet = network.other.get("network_type").is_some_and(|kind| kind != "mainnet");
-    if is_testnet && let Some(fields) = entry.as_object_mut() {
+    if is_testnet(network)
+        && let Some(fields) = entry.as_object_mut()
+    {
         fields.insert("isTestnet".into(), true.into());
     }
     entry
 }
 
-fn currency(asset: &Asset) -> Currency<'_> {
+fn image_url(network: &Network, logo: Logo) -> String {
+    format!("{IMAGES}/{}/{}", identifier(&network.chain_id), logo.file)
+}
+
+fn currency<'a>(network: &Network, asset: &'a Asset) -> Currency<'a> {
     Currency {
         coin_denom: &asset.symbol,
         coin_minimal_denom: &asset.base,
         coin_decimals: asset.decimals(),
+        coin_image_url: logos::of_coin(&asset.base).map(|logo| image_url(network, logo)),
+        coin_gecko_id: asset.other.get("coingecko_id").and_then(Value::as_str).filter(|id| !id.is_empty()),
         gas_price_step: None,
     }
 }
