@@ -46,3 +46,49 @@ check_launch() {
     { marsd keeper example | sed -E 's/"(keeper|feeder1)"/"feeder"/'; cat endpoints.toml; } >example.toml
     by feeder1 keeper check --config example.toml
 }
+
+# smart CONTRACT QUERY FILTER
+smart() { marsd query wasm contract-state smart "$1" "$2" --output json | jq --raw-output ".data | $3"; }
+
+contract() { jq --raw-output ".mars.contracts.$1.address" "$MARSD_NETWORK"; }
+
+# is_published NAME BASE-UNITS
+is_published() { printf %d.%06d $(($2 / 1000000)) $(($2 % 1000000)) | diff - "$launch/supply/$1.txt"; }
+
+# Recounts the published figures from the tokens and their holders. The treasury has no liquidity yet.
+check_supply() {
+    local usdm xms holder
+    usdm=$(smart usdm '{"token_info":{}}' .total_supply)
+    xms=$(smart xms '{"token_info":{}}' .total_supply)
+    is_published usdm-total "$usdm"
+    is_published usdm-circulating "$usdm"
+    is_published xms-total "$xms"
+    for holder in treasury governance; do
+        xms=$((xms - $(smart xms "{\"balance\":{\"address\":\"$(contract $holder)\"}}" .balance)))
+    done
+    # The hourly report of staking still dates from before it was funded.
+    for holder in $(smart treasury '{"config":{}}' '.non_circulating[]' | grep --invert-match "$(contract staking)"); do
+        xms=$((xms - $(smart "$holder" '{"non_circulating":{}}' .amount)))
+    done
+    is_published xms-circulating "$xms"
+
+    mkdir altered
+    cat >altered/marsd <<'EOF'
+#!/bin/bash
+set -o pipefail
+"$MARSD" "$@" | if [[ $* = *json ]]; then jq "$CHANGE"; else cat; fi
+EOF
+    chmod +x altered/marsd
+    PATH=$PWD/altered:$PATH CHANGE='.block_time = 1' supply_is_kept 'seconds old, and the limit is 300'
+    PATH=$PWD/altered:$PATH CHANGE='.usdm_supply = "1" | del(.circulating)' supply_is_kept "circulating is 'null'"
+    PATH=$PWD/altered:$PATH CHANGE='.user_owned = "5"' deploy/mars-chain/publish-supply "$launch/supply"
+    is_published usdm-circulating 5
+}
+
+# supply_is_kept REASON: publishing fails for this reason, and changes no file.
+supply_is_kept() {
+    cp --recursive --no-target-directory "$launch/supply" supply-before
+    if deploy/mars-chain/publish-supply "$launch/supply" 2>refusal; then return 1; fi
+    grep --fixed-strings "$1" refusal
+    diff --recursive supply-before "$launch/supply"
+}
