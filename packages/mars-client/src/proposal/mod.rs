@@ -265,6 +265,9 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "reserve-limits",
     "hyperlane",
     "hyperlane-route",
+    "collection",
+    "drop-list",
+    "drop-reward",
 ];
 
 #[cfg(test)]

@@ -88,12 +88,37 @@ fn templates_have_valid_messages() {
     assert!(cosmwasm_std::from_json::<treasury::ExecuteMsg>(&launch[0].1).is_ok());
     assert!(cosmwasm_std::from_json::<vesting::ExecuteMsg>(&launch[1].1).is_ok());
     assert!(cosmwasm_std::from_json::<genesis::Cw20HookMsg>(&launch[2].1).is_ok());
-    let membership::ExecuteMsg::CreateDrop { drop } =
-        cosmwasm_std::from_json(&messages_of("drop")[0].1).unwrap()
-    else {
-        panic!("a drop");
+    for drop in [drops_of("drop"), drops_of("collection")].concat() {
+        assert_eq!(drop.check(1_800_000_000), Ok(()), "{}", drop.name);
+    }
+}
+
+/// The drops that a template creates.
+fn drops_of(kind: &str) -> Vec<membership::Drop> {
+    let (_, text) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();
+    let created = |message: CosmosMsg| {
+        let CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) = message else { panic!("a call") };
+        let Ok(membership::ExecuteMsg::CreateDrop { drop }) = cosmwasm_std::from_json(msg) else {
+            panic!("a drop")
+        };
+        drop
     };
-    assert_eq!(drop.check(1_800_000_000), Ok(()));
+    messages(text).unwrap().into_iter().map(created).collect()
+}
+
+#[test]
+fn the_collection_sells_only_items_and_states_their_rewards() {
+    let mut total = 0;
+    for drop in drops_of("collection") {
+        let is_item = drop.class == membership::Class::Item;
+        assert_eq!([drop.open.is_some(), drop.price.is_some()], [is_item; 2], "{}", drop.name);
+        if let Some(membership::Price::Usdm(price)) = drop.price {
+            let whole = price.u128() / 1_000_000;
+            assert!(drop.text.contains(&format!(" {whole} XMS")), "{}", drop.name);
+            total += whole * u128::from(drop.supply);
+        }
+    }
+    assert_eq!(total, 50_000, "the total in the description");
 }
 
 #[test]
@@ -229,6 +254,11 @@ fn files_with_the_units_of_0_20_keep_their_meaning() {
 fn templates_give_the_messages_of_0_19_in_both_spellings() {
     for (kind, old) in stored_templates(IN_BASE_UNITS) {
         let (_, new) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();
+        let old = &match old.lines().find(|line| line.starts_with("art = ")) {
+            // The picture has been redrawn.
+            Some(line) => old.replace(line, &format!("art = {:?}", drops_of(kind)[0].art)),
+            None => old.to_string(),
+        };
         assert_eq!(messages(new).unwrap(), messages(old).unwrap(), "{kind}");
         let without_assets =
             |text: &str| toml::from_str::<Proposal>(text).unwrap().messages(&names, &[]).ok();

@@ -33,7 +33,8 @@ pub enum Gov {
         /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
         /// ibc/HASH. For fees: the coin to pay, like USDC. For stage-2: the asset to add, like BTC. For guardian: its
         /// successor. For hyperlane: this network's permanent domain. For hyperlane-route: the chain whose route changes.
-        /// For delegator-vote: the id of the proposal to vote on
+        /// For delegator-vote: the id of the proposal to vote on. For drop-list: allowlist files, like
+        /// drop-1.json,drop-2.json. For drop-reward: drop ids, like 3,4
         #[arg(value_name = "CONTRACT|COIN|ADDRESS")]
         about: Option<String>,
     },
@@ -122,6 +123,12 @@ pub enum Kind {
     Launch,
     /// Create a drop of membership tokens
     Drop,
+    /// Create the seven drops of the Mars collection
+    Collection,
+    /// Set the allowlists of drops, for example to give tokens to contributors
+    DropList,
+    /// Fund an XMS reward for the tokens of drops
+    DropReward,
     /// Create a delegator, which stakes and votes on the chain or in another DAO
     Delegator,
     /// Stake treasury surplus through a delegator

@@ -15,8 +15,8 @@ use super::propose::names;
 use crate::context::names::{BRIDGE, COLLECTOR, HYPERLANE, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::client;
-use crate::contracts::hyperlane;
 use crate::contracts::oracle::reports::sources;
+use crate::contracts::{hyperlane, membership};
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::describe::parameters::Parameter;
 use crate::describe::settings::at;
@@ -45,6 +45,12 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> O
         (Kind::Guardian, Some(successor)) => with_guardian(context, &context.address(&successor)?).await,
         (Kind::Fees, Some(asset)) => paid_in(context, &asset).await,
         (Kind::Stage2, Some(asset)) => with_backing(context, &asset).await,
+        (Kind::DropList, Some(files)) => {
+            membership::template::lists(context, blank(kind)?.text(), &files).await
+        }
+        (Kind::DropReward, Some(ids)) => {
+            membership::template::rewards(context, blank(kind)?.text(), &ids).await
+        }
         (Kind::DelegatorVote, Some(id)) => {
             let id: u64 =
                 id.parse().map_err(|_| Failure::usage(format!("{id:?} is not the id of a proposal")))?;
@@ -54,7 +60,7 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> O
             hyperlane::template::creation(context, blank(kind)?.text(), &domain).await
         }
         _ => Err(Failure::usage(
-            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset, fees, delegator-vote, hyperlane and hyperlane-route, like: template params treasury",
+            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset, fees, drop-list, drop-reward, delegator-vote, hyperlane and hyperlane-route, like: template params treasury",
         )),
     }
 }

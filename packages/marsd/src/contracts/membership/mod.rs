@@ -2,4 +2,5 @@
 
 pub mod drop;
 pub mod query;
+pub mod template;
 pub mod tx;

@@ -282,7 +282,7 @@ fn root(drop: u32, file: &Path) -> Result<HexBinary, Failure> {
     root.map_err(|error| Failure::config(format!("{}: root: {error}", file.display())))
 }
 
-async fn drop_of(context: &Context, drop: u32) -> Result<DropResponse, Failure> {
+pub(super) async fn drop_of(context: &Context, drop: u32) -> Result<DropResponse, Failure> {
     ask(context, &context.chain()?, MEMBERSHIP, &QueryMsg::Drop { drop }).await
 }
 
