@@ -108,7 +108,7 @@ function Rows({ rows }: { rows: Row[] }) {
               <Body of={inner} />
             </dd>
           ) : art ? (
-            <dd>
+            <dd className="inner">
               <DropArt art={art} source={text} />
             </dd>
           ) : (
