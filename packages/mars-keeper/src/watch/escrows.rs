@@ -9,15 +9,14 @@ mod tests;
 use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
-use mars_client::Result;
-use mars_client::escrow::{self, Unchecked};
+use mars_client::{Result, escrow};
 
 use crate::alerts::Alert;
 use crate::gauges;
 use crate::jobs::View;
 use crate::metrics::Metrics;
 
-/// A voucher that has no verdict for this long needs another node, seconds.
+/// If verdicts stop for this long, the operator needs another node, seconds.
 const MAX_UNCHECKED: u64 = 1_800;
 
 /// By denom.
@@ -28,7 +27,11 @@ pub struct Escrows(BTreeMap<String, Standing>);
 enum Standing {
     Covered,
     Short,
-    Unchecked { since: u64 },
+    /// Not worth a warning: the operator may have listed no node, or closed the firewall to it.
+    NeverChecked,
+    Unchecked {
+        since: u64,
+    },
 }
 
 impl Escrows {
@@ -59,13 +62,16 @@ impl Escrows {
                     (Standing::Short, "short".into())
                 }
                 Err(why) => {
-                    let since = if let Some(Standing::Unchecked { since }) = before { since } else { now };
+                    let standing = match before.unwrap_or(Standing::NeverChecked) {
+                        Standing::Covered | Standing::Short => Standing::Unchecked { since: now },
+                        unchanged => unchanged,
+                    };
                     let is_due =
-                        now.saturating_sub(since) >= MAX_UNCHECKED && !matches!(why, Unchecked::Unsupported);
+                        matches!(standing, Standing::Unchecked { since } if now >= since + MAX_UNCHECKED);
                     let text = format!("not checked: {why}");
                     let warning = alert("escrow_unchecked", text.clone());
                     alerts.push(if is_due { warning } else { warning.silent() });
-                    (Standing::Unchecked { since }, text)
+                    (standing, text)
                 }
             };
             if before != Some(standing) {

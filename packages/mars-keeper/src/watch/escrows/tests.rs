@@ -1,6 +1,7 @@
 use std::time::Duration;
 
 use mars_client::chain::Chain;
+use mars_client::escrow::Unchecked;
 use serde_json::{Value, json};
 use tokio::sync::mpsc::unbounded_channel;
 use tokio::time::timeout;
@@ -96,16 +97,27 @@ async fn only_a_verdict_resolves_an_alert_even_after_a_restart() {
     let mut rounds = Rounds::new();
     rounds.incidents.restore(file.path()).unwrap();
     assert!(rounds.after(0, down()).await.is_empty());
-    assert!(rounds.after(MAX_UNCHECKED - 1, down()).await.is_empty());
+    assert!(rounds.after(MAX_UNCHECKED, down()).await.is_empty());
+    assert!(rounds.after(60, sound()).await.is_empty());
+    let ends = rounds.after(600, sound()).await;
+    assert!(ends.len() == 1 && ends[0].starts_with("resolved: "), "{ends:?}");
+}
+
+#[tokio::test]
+async fn a_missing_verdict_warns_only_if_the_check_has_worked_before() {
+    let (mut rounds, unlisted) = (Rounds::new(), || json!({"there": []}));
+    assert!(rounds.after(0, unlisted()).await.is_empty());
+    assert!(rounds.after(MAX_UNCHECKED, unlisted()).await.is_empty());
+
+    assert!(rounds.after(60, json!({"there": [{}]})).await.is_empty());
+    assert!(rounds.after(60, unlisted()).await.is_empty());
+    assert!(rounds.after(MAX_UNCHECKED - 1, unlisted()).await.is_empty());
     assert_eq!(
-        rounds.after(1, json!({"there": []})).await,
+        rounds.after(1, unlisted()).await,
         [
             r#"alert: escrow_unchecked USDC: not checked: the network file lists no node of "orbit-1" under mars.chains"#
         ]
     );
-    assert!(rounds.after(60, sound()).await.is_empty());
-    let ends = rounds.after(600, sound()).await;
-    assert!(ends.len() == 2 && ends.iter().all(|end| end.starts_with("resolved: ")), "{ends:?}");
 }
 
 #[tokio::test]
