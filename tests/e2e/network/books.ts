@@ -67,11 +67,11 @@ async function pending(rest: string): Promise<number> {
   return found.reduce((sum, { commitments }) => sum + commitments.length, 0);
 }
 
-/** Waits until no transfer is pending. Returns the time in seconds. */
-export const settled = () =>
+/** Waits until no transfer is pending, which can take Hermes's `clear_interval`. Returns the time in seconds. */
+export const settled = (limit = 240) =>
   until(
     "the pending transfers",
-    90,
+    limit,
     async () => (await pending(marsRest)) + (await pending(orbitRest)) === 0,
   );
 
