@@ -23,6 +23,7 @@ export const marsRest = validatorRest(0);
 export const proxyAddress = port(40);
 export const orbitRpc = `http://${port(50)}`;
 export const orbitRest = `http://${port(80)}`;
+export const keeperMetrics = `http://${port(203)}/metrics`;
 
 /** Runs a verb of scripts/network. */
 export async function network(...args: string[]): Promise<void> {

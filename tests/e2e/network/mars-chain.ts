@@ -10,6 +10,7 @@ before(fundAccounts);
 await import("./mars-chain/upgrade.test.ts");
 await import("./mars-chain/fees.test.ts");
 await import("./mars-chain/gateway.test.ts");
+await import("./mars-chain/channel.test.ts");
 await import("./mars-chain/governance.test.ts");
 await import("./mars-chain/validators.test.ts");
 await import("./mars-chain/worst-orders.test.ts");

@@ -32,18 +32,21 @@ export async function orbitAccount(who: chain.Role | number) {
   });
   const balance = async (denom: string) => BigInt((await client.getBalance(address, denom)).amount);
 
-  /** Sends coins to mars. Returns the sequence of the packet. */
-  async function transfer({ channel, amount, denom, to, memo }: Transfer): Promise<string> {
-    const value = MsgTransfer.fromPartial({
-      sourcePort: "transfer",
-      sourceChannel: channel,
-      token: { denom, amount: String(amount) },
-      sender: address,
-      receiver: to,
-      timeoutTimestamp: BigInt(Date.now() + 600_000) * 1_000_000n,
-      memo,
-    });
-    const sent = await client.signAndBroadcast(address, [{ typeUrl: MsgTransfer.typeUrl, value }], 1.5);
+  /** Sends coins to mars in one transaction. Returns the sequence of the first packet. */
+  async function transfer(...transfers: Transfer[]): Promise<string> {
+    const messages = transfers.map(({ channel, amount, denom, to, memo }) => ({
+      typeUrl: MsgTransfer.typeUrl,
+      value: MsgTransfer.fromPartial({
+        sourcePort: "transfer",
+        sourceChannel: channel,
+        token: { denom, amount: String(amount) },
+        sender: address,
+        receiver: to,
+        timeoutTimestamp: BigInt(Date.now() + 3_600_000) * 1_000_000n,
+        memo,
+      }),
+    }));
+    const sent = await client.signAndBroadcast(address, messages, 1.5);
     assert.equal(sent.code, 0, sent.rawLog);
     return attribute(sent, "send_packet", "packet_sequence");
   }

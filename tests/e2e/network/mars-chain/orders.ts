@@ -45,7 +45,7 @@ export async function newcomer(): Promise<Visitor> {
     await orbitAccount("minter"),
     await visitor(100 + (await chain.reader.getHeight())),
   ];
-  const funds = [coin(String(ONE), "umars"), coin(String(1_000n * ONE), "uusdc")];
+  const funds = [coin(String(10n * ONE), "umars"), coin(String(1_000n * ONE), "uusdc")];
   assertIsDeliverTxSuccess(await sponsor.client.sendTokens(sponsor.address, created.address, funds, 2));
   return created;
 }
@@ -62,7 +62,7 @@ export async function relayed(sequence: string): Promise<IndexedTx> {
 }
 
 /** Why the gateway's callback failed in a transaction. Empty if it did not. */
-export const callbackError = ({ events }: IndexedTx): string =>
+export const callbackError = ({ events }: Pick<IndexedTx, "events">): string =>
   events.flatMap(({ attributes }) => attributes).find(({ key }) => key.endsWith("callback_error"))?.value ??
   "";
 
