@@ -156,8 +156,9 @@ test("pools show their size and the yield of their rewards, and no volume that t
     reserves: ["1000000000000", "1000000000000"],
     lp_supply: "20000000",
   };
-  const shown = (min_staked: string) =>
+  const shown = (min_staked: string, loads = {}) =>
     textOf(<Pools />, {
+      loads,
       now: START,
       answers: {
         swap: { pools: { pools: [filled] } },
@@ -168,6 +169,13 @@ test("pools show their size and the yield of their rewards, and no volume that t
   // $14,400 a day for the staked half of the pool.
   expect(shown("1")).toContain("Size $1,000,000 Volume in 1 day – Fee APR – Reward APR 1,051.2 %");
   expect(shown("10000001")).toContain("Reward APR Not started");
+
+  // $100 of fees a day, however quickly they came.
+  const fees = { asset: network.asset("USDM"), amount: 100_000_000n };
+  const within = (seconds: number) =>
+    shown("1", { trades: { recent: [{ paid: fees, kept: fees }], seconds } });
+  expect(within(DAY)).toContain("Fee APR 3.65 %");
+  expect(within(99)).toContain("Fee APR at least 3.65 %");
 });
 
 test("rewards show what liquidity and trades earned", () => {

@@ -30,7 +30,7 @@ export const PoolMethods = () => (
     </p>
     <p>
       {rich(
-        "<b>Fee APR</b> is the liquidity providers' share of that period's fees, annualized and divided by the pool size.",
+        "<b>Fee APR</b> is the liquidity providers' share of the last day's fees times 365, divided by the pool size. If only part of the day is known, the rate is a minimum.",
       )}
     </p>
     <p>

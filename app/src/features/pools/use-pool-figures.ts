@@ -11,14 +11,14 @@ import { usePrices } from "../../state/use-prices";
 
 const DAY = 86_400;
 
-/** What `earned` in `seconds` makes in a year as a part of `capital`, without compounding. */
-function yearlyYield(earned: bigint | undefined, seconds: number, capital: bigint | undefined): string {
-  if (earned === undefined || !capital || seconds <= 0) return UNKNOWN;
-  return formatYield((earned * BigInt(365 * DAY) * 10_000n) / (capital * BigInt(seconds)));
+/** What is `earned` in a day makes in a year as a part of `capital`, without compounding. */
+function yearlyYield(earned: bigint | undefined, capital: bigint | undefined): string {
+  if (earned === undefined || !capital) return UNKNOWN;
+  return formatYield((earned * 365n * 10_000n) / capital);
 }
 
 type Figures = Record<"size" | "volume" | "feeApr" | "rewardApr", string> & {
-  /** The period of the volume and the fees. */
+  /** The period of the volume. */
   seconds: number;
   /** Why a figure is unknown. */
   problem: string | undefined;
@@ -43,13 +43,15 @@ export function usePoolFigures(pool: PoolResponse): Figures {
     if (farm === undefined || fundedPerDay(farm) === 0n) return t("None");
     if (waits(farm)) return t("Not started");
     const daily = worth([{ asset: network.asset("XMS"), amount: fundedPerDay(farm) }]);
-    return yearlyYield(daily, DAY, worth(underlying(network, pool, BigInt(farm.staked))));
+    return yearlyYield(daily, worth(underlying(network, pool, BigInt(farm.staked))));
   };
+  // The fees of a shorter period are not scaled up, or a minute of cheap trades could advertise any rate.
+  const feeApr = yearlyYield(worth(recent?.map(({ kept }) => kept)), size);
   return {
     size: formatDollars(size, 0),
     seconds,
     volume: formatDollars(worth(recent?.map(({ paid }) => paid)), 0),
-    feeApr: yearlyYield(worth(recent?.map(({ kept }) => kept)), seconds, size),
+    feeApr: seconds < DAY && feeApr !== UNKNOWN ? t("at least {amount}", { amount: feeApr }) : feeApr,
     rewardApr: rewards(),
     problem: prices && size === undefined ? t("An asset of this pool has no price.") : trades.error,
   };
