@@ -166,6 +166,12 @@ test("a restored wallet moves its money to a new one, and both still open", asyn
   await press(page, "Open the old wallet");
   await opens(page, ADDRESS);
   expect(await uses()).toHaveLength(2);
+  await press(page, /^Wallet /);
+  await sees(page, "This is your old wallet");
+  expect(await page.getByText("Copy address").count()).toBe(0);
+  await press(page, "Use the old address anyway");
+  await sees(page, "Copy address");
+  await press(page, "Close");
 
   // A new wallet whose passkey has vanished gets nothing more.
   await hidePasskeys(page);

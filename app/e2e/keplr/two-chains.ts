@@ -247,7 +247,7 @@ test("an invoice that expires on the way loses nothing", async () => {
     // By now the buyer holds USDM, which the page would offer to pay with.
     await reload();
     await page.getByText("You pay").waitFor({ state: "detached" });
-    await sees(page, "valid for");
+    await sees(page, "Valid for");
     await passing(expiry);
   };
   await isRefunded("Pay 4.50 USDM", expire, "The order or its invoice had expired. 4.5 USDC");

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 
+import OldDebt from "../features/move/old-debt";
 import { network } from "../test/network";
 import { inspection, oracleOf } from "../test/oracle";
 import { textOf } from "../test/render";
@@ -57,6 +58,16 @@ test("every maturity shows its rate, and every position what happens next", () =
   expect(textOf(<Notes />, { answers, now: NOW, path: "/notes?way=provide" })).toContain(
     "Provider APR 1.95 %",
   );
+});
+
+test("a new wallet warns of the loans that stayed in the old one", () => {
+  const shown = (loan: object) => {
+    const answers = { "fixed-income": { ...income, loan }, oracle: oracleOf({ BTC: inspection("31000") }) };
+    return textOf(<OldDebt address={YOU} />, { answers, now: NOW, address: "mars1new" });
+  };
+  expect(shown(income.loan)).toMatch(/still owes 2,400.00 USDM.*liquidated if BTC falls/);
+  expect(shown(new Error("out of gas"))).toContain("could not be checked");
+  expect(shown(new Error("not_found"))).toBe("");
 });
 
 test("the form to borrow starts with collateral that the account has, and says when none has a price", () => {
@@ -159,7 +170,7 @@ test("a payment link shows shop, amount and time left, and that it was paid", ()
   const open = { ...shop, invoice: { payment: null }, simulate_pay: { receipt: {} } };
   const scene = { now: NOW, address: YOU, hash: link("A-1"), loads: { settlement: true } };
   const text = textOf(<Pay />, { answers: { payments: open }, ...scene });
-  expect(text).toContain("Mars Cafe (shop 1) asks for 12.50 USDM Invoice A-1, valid for 10 minutes");
+  expect(text).toContain("Mars Cafe (shop 1) asks for 12.50 USDM Invoice A-1 Valid for 10 minutes");
   expect(text).toContain("The money goes to mars1cafe");
   const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "21000", refunded: "0" };
   const paid = textOf(<Pay />, { answers: { payments: { ...shop, invoice: { payment } } }, ...scene });

@@ -156,7 +156,7 @@ function Rewards({ ids }: { ids: string[] }) {
       review={sum === undefined ? undefined : xmsClaim(network, sum)}
       calls={[network.call("membership", { claim_reward: { token_ids: ids } })]}
     >
-      {t("Collect the rewards of {count, plural, one {one token} other {# tokens}}", { count: ids.length })}
+      {t("Collect rewards for {count, plural, one {one token} other {# tokens}}", { count: ids.length })}
     </ActionButton>
   );
 }

@@ -1,14 +1,20 @@
+import { Suspense } from "preact/compat";
 import { Backup } from "../features/account/backup";
 import { rich, t } from "../i18n";
+import { lazy } from "../ui/lazy";
 import { useBackedUp } from "../wallet/passkey/backed-up";
 import { currentPasskey, strayPasskey, survivesReload } from "../wallet/passkey/store";
+import { relatedWallet } from "../wallet/passkey/succession";
 import { RestoredNotice } from "./restored-notice";
 
-/** Urges the user of a passkey wallet to write its recovery phrase down, or to keep it at hand. */
+const OldDebt = lazy(() => import("../features/move/old-debt"));
+
+/** What the user of a passkey wallet still has to attend to, above all its recovery phrase. */
 export default function BackupNotice({ address }: { address: string }) {
   const backedUp = useBackedUp(address);
   const stray = strayPasskey()?.accounts[0]?.address;
   const passkey = currentPasskey();
+  const old = relatedWallet("predecessor", address)?.accounts[0]?.address;
   return (
     <>
       {!survivesReload() && (
@@ -28,6 +34,7 @@ export default function BackupNotice({ address }: { address: string }) {
         </div>
       )}
       {passkey?.restored && <RestoredNotice key={passkey.id} id={passkey.id} />}
+      <Suspense fallback={null}>{old && <OldDebt address={old} />}</Suspense>
       {!backedUp && (
         <div className="band reminder">
           {t("Without a backup, losing your passkey means losing your money.")}{" "}

@@ -5,6 +5,7 @@ import { rescueFocus } from "../../ui/focus";
 import { useCheckedBackup } from "../../wallet/passkey/backed-up";
 import { withWayOut } from "../../wallet/passkey/error";
 import { hasRecentProof, noteProof } from "../../wallet/passkey/proof";
+import { relatedWallet } from "../../wallet/passkey/succession";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
 
 /**
@@ -24,6 +25,8 @@ export function useAddressGate(onRequest = false): ReactNode {
   const [error, setError] = useState<Error>();
   const [waits, setWaits] = useState(onRequest && (isPasskey || !link.enabled));
   const isSafe = account === undefined || proved === address || (isPasskey && (isBackedUp || isRecent));
+  const successor = relatedWallet("successor", address);
+  const [insistedOn, insistOn] = useState<string>();
   const asked = useRef("");
   const prove = async (): Promise<string> => {
     if (!isPasskey) return link.currentAddress();
@@ -41,6 +44,28 @@ export function useAddressGate(onRequest = false): ReactNode {
     if (isSafe) asked.current = "";
     else if (!waits && asked.current !== address) ask();
   });
+  // The old wallet may still need money, for fees or to repay a loan.
+  if (isSafe && successor && insistedOn !== address)
+    return (
+      <div className="stack">
+        <p className="note warn" role="alert">
+          {t(
+            "This is your old wallet, which the lost passkey still opens. Have people pay Wallet {tag} instead.",
+            { tag: successor.tag },
+          )}
+        </p>
+        <button
+          type="button"
+          className="button quiet"
+          onClick={() => {
+            insistOn(address);
+            rescueFocus();
+          }}
+        >
+          {t("Use the old address anyway")}
+        </button>
+      </div>
+    );
   if (isSafe) return undefined;
   const { wallet } = account;
   const button = (

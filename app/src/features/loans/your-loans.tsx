@@ -1,17 +1,14 @@
 import "../../ui/look/loans.css";
 
-import { collateralTerms } from "mars-sdk";
 import { Suspense, useState } from "preact/compat";
 import { t } from "../../i18n";
-import { useApp, useNow } from "../../state/hooks";
-import { usePrices } from "../../state/use-prices";
 import { lazy } from "../../ui/lazy";
 import { Sheet } from "../../ui/sheet";
 import { Answer } from "../figures/answer";
 import { ActionStatus } from "../forms/lazy-action";
 import { Liquidations } from "./liquidations";
-import { ACTIONS, type Action, alertsOf, LoanCard, type Position } from "./loan-card";
-import { useLoans } from "./use-notes";
+import { ACTIONS, type Action, LoanCard, type Position } from "./loan-card";
+import { useLoanPositions } from "./use-loan-positions";
 
 const LoanForm = lazy(() => import("./loan-form"));
 
@@ -20,17 +17,8 @@ const keyOf = ({ market, collateral }: Position): string => `${market.date} ${co
 
 /** The account's loans, those in danger first. Shows nothing to an account that has none. */
 export function YourLoans({ address }: { address: string }) {
-  const { network } = useApp();
-  const now = useNow();
-  const loans = useLoans(address);
-  const prices = usePrices((loans.value ?? []).map(({ owed }) => network.assetOf(owed.asset))).value;
-  const isUrgent = (each: Position) => Number(alertsOf(each, now).some(({ urgent }) => urgent));
-  const positions = (loans.value ?? [])
-    .flatMap(({ market, entry, owed }): Position[] => {
-      const [asset, terms] = [network.assetOf(owed.asset), collateralTerms(market.terms, entry)];
-      return terms && prices ? [{ market, owed, collateral: { asset, terms, prices, current: owed } }] : [];
-    })
-    .sort((a, b) => isUrgent(b) - isUrgent(a));
+  const loans = useLoanPositions(address);
+  const positions = loans.value ?? [];
   const [open, setOpen] = useState<{ key: string; action: Action }>();
   const chosen = positions.find((each) => keyOf(each) === open?.key);
   // The loan was closed, and a new one with the same key must not reopen its form.

@@ -11,6 +11,7 @@ import { busy } from "../../wallet/transactions";
 import { Answer, mapAnswer, together } from "../figures/answer";
 import { ActionButton } from "../forms/action-button";
 import { Sums } from "../forms/sums";
+import { useDebt } from "./old-debt";
 import { SwitchWallet } from "./switch-wallet";
 
 /** In milliseconds. */
@@ -30,9 +31,11 @@ export function SendAll({ from, to, place }: { from: string; to: Passkey; place:
     (state) => sweep(network, ...state),
   );
   const isDone = split.value?.moves.length === 0;
+  const debt = useDebt(from);
   const facts = [
     { name: t("New wallet"), value: t("Wallet {tag}", { tag: to.tag }) },
     { name: t("Goes to"), value: recipient },
+    ...(debt === undefined ? [] : [{ name: t("The old wallet still owes"), value: debt }]),
   ];
   return (
     <>

@@ -26,7 +26,7 @@ test("the lending rate is the best that a lender can take, or the card says why 
     ...why,
   }));
   expect(card({ dates: [...unavailable, open, { ...open, lend_rate: "1025" }] })).toContain(
-    "Lend APR 10.25 % 29 USDM available",
+    "Lend APR 10.25 % You can lend up to 29 USDM",
   );
   expect(card({ dates: unavailable })).toContain("No lending rate");
   expect(card(new Error("out of gas"))).toContain("cannot be read");

@@ -31,7 +31,7 @@ export function LendingRate() {
         {t("Lend until {date}", { date: formatDate(best.date, now) })}
       </Link>
       <Rate name={t("Lend APR")} value={percent(BigInt(best.lend_rate))} />
-      <span>{t("{amount} USDM available", { amount: format(lendable(best, now), 6, 0) })}</span>
+      <span>{t("You can lend up to {amount} USDM", { amount: format(lendable(best, now), 6, 0) })}</span>
     </>
   );
 }

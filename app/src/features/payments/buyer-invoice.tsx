@@ -80,14 +80,13 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
                 price={shown?.price}
                 payment={payment && paid ? payment : undefined}
               />
-              <p className="dim small">
-                {isOpen
-                  ? t("Invoice {id}, valid for {duration}", {
-                      id: name,
-                      duration: formatCountdown(expiry - now),
-                    })
-                  : t("Invoice {id}", { id: name })}
-              </p>
+              <p className="dim small">{t("Invoice {id}", { id: name })}</p>
+              {/* On its own line, because a countdown that wraps would move the Pay button. */}
+              {isOpen && (
+                <p className="dim small">
+                  {t("Valid for {duration}", { duration: formatCountdown(expiry - now) })}
+                </p>
+              )}
             </div>
             {!payment && !isOpen && <p className="note bad">{t("This invoice has expired.")}</p>}
             {details === null && (
