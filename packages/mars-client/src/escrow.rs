@@ -69,13 +69,15 @@ pub struct Verdict {
     pub node: String,
     /// How many nodes find no shortfall.
     pub satisfied_nodes: usize,
+    /// How many gave no usable answer.
+    pub failed_nodes: usize,
     source: Source,
 }
 
 impl Verdict {
     /// The figures in a line, in the voucher's display unit.
     pub fn describe(&self, voucher: &network::Asset) -> String {
-        let Self { figures, node, satisfied_nodes, source } = self;
+        let Self { figures, node, satisfied_nodes, failed_nodes, source } = self;
         let amount = |value| figures::shown(value, voucher);
         let mut text = format!(
             "{} here, {} in escrow for {} of {}, escrow counter {}",
@@ -90,6 +92,9 @@ impl Verdict {
             if *satisfied_nodes > 0 {
                 text += &format!("; no shortfall according to {satisfied_nodes} of the other nodes");
             }
+        }
+        if *failed_nodes > 0 {
+            text += &format!("; no verdict from {failed_nodes} of the listed nodes");
         }
         if source.denom.starts_with("ibc/") {
             text += "; it is a voucher there too, whose own escrow is not compared";
@@ -142,9 +147,10 @@ pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Ve
         }
     }
     let satisfied_nodes = found.iter().filter(|(_, figures)| figures.shortfall().is_zero()).count();
+    let failed_nodes = failures.len();
     let worst = found.into_iter().rev().max_by_key(|(_, figures)| figures.shortfall());
     let (node, figures) = worst.ok_or(Unchecked::Nodes(failures))?;
-    Ok(Verdict { figures, node, satisfied_nodes, source })
+    Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, source })
 }
 
 async fn compare(
@@ -162,11 +168,11 @@ async fn compare(
         figures::escrow(&there, account.as_ref(), &source.denom),
         figures::counter(&there, &source.denom)
     );
-    Ok(Figures {
-        supply: supply.map_err(Unchecked::Here)?,
-        escrow: escrow.map_err(Unchecked::There)?,
-        counter: counter.map_err(Unchecked::There)?,
-    })
+    let (supply, escrow) = (supply.map_err(Unchecked::Here)?, escrow.map_err(Unchecked::There)?);
+    // A short escrow is a verdict even without the counter.
+    let counter =
+        if escrow < supply { counter.unwrap_or(None) } else { counter.map_err(Unchecked::There)? };
+    Ok(Figures { supply, escrow, counter })
 }
 
 /// On another thread, because loading the system's certificates would hold up the caller's other work.

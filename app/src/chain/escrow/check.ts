@@ -23,7 +23,7 @@ export type Verdict = {
   time: number;
   supply: bigint;
   escrow: bigint;
-  /** What that chain has recorded as escrowed, over all its channels; undefined if it lacks the query. */
+  /** What that chain has recorded as escrowed, over all its channels; undefined if it does not say. */
   counter: bigint | undefined;
   /** How much of the supply could not return. */
   shortfall: bigint;
@@ -40,13 +40,14 @@ export async function checkEscrow(here: Rpc, network: Network, voucher: string):
   const compare = async (there: Rpc, signal: AbortSignal): Promise<Verdict> => {
     const account = escrowAccount(source, issuer.bech32_prefix);
     const moment = await commonMoment(here, there, source.chainId, signal);
-    const [supply, escrow, counter] = await Promise.all([
+    const [supply, escrow] = await Promise.all([
       amountAt(here, moment.here, SUPPLY, voucher).catch(failedHere),
       amountAt(there, moment.there, BALANCE, account, source.denom).catch(failedThere),
-      amountAt(there, moment.there, COUNTER, source.denom).catch((error: Error) =>
-        error.message.includes("unknown query path") ? undefined : failedThere(error),
-      ),
     ]);
+    // A short escrow is a verdict even without the counter.
+    const counter = await amountAt(there, moment.there, COUNTER, source.denom).catch((error: Error) =>
+      escrow < supply || error.message.includes("unknown query path") ? undefined : failedThere(error),
+    );
     const held = counter !== undefined && counter < escrow ? counter : escrow;
     const shortfall = supply > held ? supply - held : 0n;
     return {

@@ -20,7 +20,7 @@ pub struct Figures {
     /// The balance of the channel's escrow account on the other chain.
     pub escrow: Uint256,
     /// What that chain has recorded as escrowed, over all its channels. It releases no more than that. None if it
-    /// lacks the query.
+    /// does not say.
     pub counter: Option<Uint256>,
 }
 

@@ -9,14 +9,15 @@ mod tests;
 use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
-use mars_client::{Result, escrow};
+use mars_client::Result;
+use mars_client::escrow::{self, Unchecked};
 
 use crate::alerts::Alert;
 use crate::gauges;
 use crate::jobs::View;
 use crate::metrics::Metrics;
 
-/// If verdicts stop for this long, the operator needs another node, seconds.
+/// A voucher that has no verdict for this long needs another node, seconds.
 const MAX_UNCHECKED: u64 = 1_800;
 
 /// By denom.
@@ -27,11 +28,7 @@ pub struct Escrows(BTreeMap<String, Standing>);
 enum Standing {
     Covered,
     Short,
-    /// Not worth a warning: the operator may have listed no node, or closed the firewall to it.
-    NeverChecked,
-    Unchecked {
-        since: u64,
-    },
+    Unchecked { since: u64 },
 }
 
 impl Escrows {
@@ -45,6 +42,8 @@ impl Escrows {
         let View { chain, network, now } = view;
         let vouchers = escrow::vouchers(chain, network).await?;
         let verdicts = join_all(vouchers.iter().map(|it| escrow::check(chain, network, &it.base))).await;
+        // Any chain counts, because a forged upgrade of the client could rename the issuer's.
+        let lists_nodes = network.mars.chains.iter().any(|other| other.rpc().is_some());
         let (earlier, mut alerts, mut shortfalls) = (std::mem::take(&mut self.0), vec![], vec![]);
         for (voucher, verdict) in vouchers.iter().zip(verdicts) {
             let (symbol, before) = (voucher.symbol.as_str(), earlier.get(&voucher.base).copied());
@@ -62,16 +61,14 @@ impl Escrows {
                     (Standing::Short, "short".into())
                 }
                 Err(why) => {
-                    let standing = match before.unwrap_or(Standing::NeverChecked) {
-                        Standing::Covered | Standing::Short => Standing::Unchecked { since: now },
-                        unchanged => unchanged,
-                    };
-                    let is_due =
-                        matches!(standing, Standing::Unchecked { since } if now >= since + MAX_UNCHECKED);
+                    let since = if let Some(Standing::Unchecked { since }) = before { since } else { now };
+                    let is_due = lists_nodes
+                        && now.saturating_sub(since) >= MAX_UNCHECKED
+                        && !matches!(why, Unchecked::Unsupported);
                     let text = format!("not checked: {why}");
                     let warning = alert("escrow_unchecked", text.clone());
                     alerts.push(if is_due { warning } else { warning.silent() });
-                    (standing, text)
+                    (Standing::Unchecked { since }, text)
                 }
             };
             if before != Some(standing) {

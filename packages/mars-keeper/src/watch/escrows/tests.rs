@@ -1,7 +1,6 @@
 use std::time::Duration;
 
 use mars_client::chain::Chain;
-use mars_client::escrow::Unchecked;
 use serde_json::{Value, json};
 use tokio::sync::mpsc::unbounded_channel;
 use tokio::time::timeout;
@@ -97,27 +96,20 @@ async fn only_a_verdict_resolves_an_alert_even_after_a_restart() {
     let mut rounds = Rounds::new();
     rounds.incidents.restore(file.path()).unwrap();
     assert!(rounds.after(0, down()).await.is_empty());
-    assert!(rounds.after(MAX_UNCHECKED, down()).await.is_empty());
+    assert!(rounds.after(MAX_UNCHECKED - 1, down()).await.is_empty());
+    let warnings = rounds.after(1, down()).await;
+    assert!(warnings[0].starts_with("alert: escrow_unchecked USDC: not checked: "), "{warnings:?}");
     assert!(rounds.after(60, sound()).await.is_empty());
     let ends = rounds.after(600, sound()).await;
-    assert!(ends.len() == 1 && ends[0].starts_with("resolved: "), "{ends:?}");
+    assert!(ends.len() == 2 && ends.iter().all(|end| end.starts_with("resolved: ")), "{ends:?}");
 }
 
 #[tokio::test]
-async fn a_missing_verdict_warns_only_if_the_check_has_worked_before() {
-    let (mut rounds, unlisted) = (Rounds::new(), || json!({"there": []}));
-    assert!(rounds.after(0, unlisted()).await.is_empty());
-    assert!(rounds.after(MAX_UNCHECKED, unlisted()).await.is_empty());
-
-    assert!(rounds.after(60, json!({"there": [{}]})).await.is_empty());
-    assert!(rounds.after(60, unlisted()).await.is_empty());
-    assert!(rounds.after(MAX_UNCHECKED - 1, unlisted()).await.is_empty());
-    assert_eq!(
-        rounds.after(1, unlisted()).await,
-        [
-            r#"alert: escrow_unchecked USDC: not checked: the network file lists no node of "orbit-1" under mars.chains"#
-        ]
-    );
+async fn a_keeper_that_lists_no_other_chain_stays_quiet() {
+    let mut rounds = Rounds::new();
+    for seconds in [0, MAX_UNCHECKED] {
+        assert!(rounds.after(seconds, json!({"there": []})).await.is_empty());
+    }
 }
 
 #[tokio::test]
@@ -154,7 +146,8 @@ async fn a_node_that_hangs_holds_up_no_other_check_and_hides_no_shortfall() {
         alert,
         format!(
             "alert: escrow USDC: short by 0.00006 USDC according to {node}: 0.0001 USDC here, 0.0001 USDC in escrow \
-             for channel-141 of orbit-1, escrow counter 0.00004 USDC; no shortfall according to 1 of the other nodes"
+             for channel-141 of orbit-1, escrow counter 0.00004 USDC; no shortfall according to 1 of the other nodes; \
+             no verdict from 1 of the listed nodes"
         )
     );
 }
