@@ -167,7 +167,7 @@ test("a restored wallet moves its money to a new one, and both still open", asyn
   await opens(page, ADDRESS);
   expect(await uses()).toHaveLength(2);
   await press(page, /^Wallet /);
-  await sees(page, "This is your old wallet");
+  await sees(page, "Payments go to your old wallet");
   expect(await page.getByText("Copy address").count()).toBe(0);
   await press(page, "Use the old address anyway");
   await sees(page, "Copy address");

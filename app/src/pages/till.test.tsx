@@ -7,8 +7,12 @@ import Till from "./till";
 const YOU = "mars1you";
 const KEY = "11".repeat(32);
 
-function tillText(stored: object | null, owner: string, payout: string): string {
-  const items: Record<string, string> = { "mars.till": JSON.stringify(stored), "mars.till-key": KEY };
+function tillText(stored: object | null, owner: string, payout: string, more = {}): string {
+  const items: Record<string, string> = {
+    "mars.till": JSON.stringify(stored),
+    "mars.till-key": KEY,
+    ...more,
+  };
   vi.stubGlobal("localStorage", { getItem: (name: string) => items[name], setItem: () => undefined });
   const details = { name: "Mars Cafe", owner, payout, keys: [] };
   const merchant = { merchant: 1, details, payments: 0, paid: "0", refunded: "0" };
@@ -37,6 +41,21 @@ test("setup shows the payout address of your shops, and offers no other shop", (
     "go to mars1stranger . Continue only if you recognize",
   );
   expect(tillText(null, "mars1stranger", YOU)).not.toContain("Mars Cafe");
+});
+
+test("a till and its setup warn of a wallet that a backed-up one has replaced", () => {
+  const begun = {
+    [`mars.successor.${YOU}`]: JSON.stringify({ id: "new" }),
+    "mars.passkey.new": JSON.stringify({ id: "new", tag: "AB12", accounts: [{ address: "mars1new" }] }),
+  };
+  const moved = { ...begun, "mars.backed-up.mars1new": '"checked"' };
+  const warnings = (text: string) => text.split("Use Wallet AB12 instead").length - 1;
+  const till = { merchant: 1, key: KEY };
+  expect(warnings(tillText(till, YOU, YOU, moved))).toBe(1);
+  expect(warnings(tillText(till, YOU, YOU, begun))).toBe(0);
+  expect(warnings(tillText(till, YOU, "mars1new", moved))).toBe(0);
+  // For the existing shop, and for a new one.
+  expect(warnings(tillText(null, YOU, YOU, moved))).toBe(2);
 });
 
 test("a till credits a rate source that requires it", () => {

@@ -7,6 +7,7 @@ import { readTillCode } from "../actions/codes";
 import { lossWarning } from "../actions/loss";
 import { hasChanged, type Till, tillOf, tillTag } from "../actions/till";
 import { InstallNotice } from "../features/account/install-notice";
+import { OldWalletWarning } from "../features/account/old-wallet-warning";
 import { Answer } from "../features/figures/answer";
 import { Charge } from "../features/payments/charge";
 import { HiddenInvoice } from "../features/payments/hidden-invoice";
@@ -99,6 +100,7 @@ function Open({ till }: { till: Till }) {
                 )}
               </p>
             ))}
+            <OldWalletWarning address={shop.details.payout} />
             {closed && (
               <p className="note bad" role="alert">
                 {closed}

@@ -5,8 +5,8 @@ import { rescueFocus } from "../../ui/focus";
 import { useCheckedBackup } from "../../wallet/passkey/backed-up";
 import { withWayOut } from "../../wallet/passkey/error";
 import { hasRecentProof, noteProof } from "../../wallet/passkey/proof";
-import { relatedWallet } from "../../wallet/passkey/succession";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
+import { OldWalletWarning, useSuccessor } from "./old-wallet-warning";
 
 /**
  * What to show in place of the account's address, until the wallet or a backup proves that the user could spend from it.
@@ -25,7 +25,7 @@ export function useAddressGate(onRequest = false): ReactNode {
   const [error, setError] = useState<Error>();
   const [waits, setWaits] = useState(onRequest && (isPasskey || !link.enabled));
   const isSafe = account === undefined || proved === address || (isPasskey && (isBackedUp || isRecent));
-  const successor = relatedWallet("successor", address);
+  const successor = useSuccessor(address);
   const [insistedOn, insistOn] = useState<string>();
   const asked = useRef("");
   const prove = async (): Promise<string> => {
@@ -48,12 +48,7 @@ export function useAddressGate(onRequest = false): ReactNode {
   if (isSafe && successor && insistedOn !== address)
     return (
       <div className="stack">
-        <p className="note warn" role="alert">
-          {t(
-            "This is your old wallet, which the lost passkey still opens. Have people pay Wallet {tag} instead.",
-            { tag: successor.tag },
-          )}
-        </p>
+        <OldWalletWarning address={address} />
         <button
           type="button"
           className="button quiet"

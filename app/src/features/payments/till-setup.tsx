@@ -10,6 +10,7 @@ import { deviceStore, watchStorage } from "../../state/storage";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
 import { InstallNotice } from "../account/install-notice";
+import { OldWalletWarning } from "../account/old-wallet-warning";
 import { ActionButton } from "../forms/action-button";
 import { ShopName, ShopWarnings } from "./shop";
 import { StatementForm } from "./statement-form";
@@ -106,6 +107,7 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
             )}
       </p>
       <ShopWarnings shop={shop} />
+      <OldWalletWarning address={details.payout} />
       {details.keys.includes(publicKey) ? (
         <button type="button" className="button quiet" onClick={() => choose(shop)}>
           <span>{rich("Use it for <bdi>{name}</bdi>", { name: details.name })}</span>
@@ -175,6 +177,7 @@ function Open({ merchants, publicKey, choose }: Shops) {
           {rich("Its payments will go to your wallet, <address>{you}</address>.", { you })}
         </p>
       )}
+      {you !== undefined && <OldWalletWarning address={you} />}
       <ActionButton
         place="open shop"
         disabled={problem !== undefined || publicKey === ""}
