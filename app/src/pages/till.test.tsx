@@ -49,7 +49,7 @@ test("a till and its setup warn of a wallet that a backed-up one has replaced", 
     "mars.passkey.new": JSON.stringify({ id: "new", tag: "AB12", accounts: [{ address: "mars1new" }] }),
   };
   const moved = { ...begun, "mars.backed-up.mars1new": '"checked"' };
-  const warnings = (text: string) => text.split("Use Wallet AB12 instead").length - 1;
+  const warnings = (text: string) => text.split("sent to Wallet AB12 instead").length - 1;
   const till = { merchant: 1, key: KEY };
   expect(warnings(tillText(till, YOU, YOU, moved))).toBe(1);
   expect(warnings(tillText(till, YOU, YOU, begun))).toBe(0);

@@ -100,7 +100,7 @@ function Open({ till }: { till: Till }) {
                 )}
               </p>
             ))}
-            <OldWalletWarning address={shop.details.payout} />
+            {asked === undefined && <OldWalletWarning address={shop.details.payout} />}
             {closed && (
               <p className="note bad" role="alert">
                 {closed}

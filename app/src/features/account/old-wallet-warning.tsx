@@ -15,9 +15,12 @@ export function OldWalletWarning({ address }: { address: string }) {
   if (successor === undefined) return null;
   return (
     <p className="note warn" role="alert">
-      {t("Payments go to your old wallet, which the lost passkey still opens. Use Wallet {tag} instead.", {
-        tag: successor.tag,
-      })}
+      {t(
+        "Payments go to your old wallet, which the lost passkey still opens. Have them sent to Wallet {tag} instead.",
+        {
+          tag: successor.tag,
+        },
+      )}
     </p>
   );
 }
