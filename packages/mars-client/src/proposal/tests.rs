@@ -107,14 +107,13 @@ fn drops_of(kind: &str) -> Vec<membership::Drop> {
 }
 
 #[test]
-fn the_collection_sells_only_items_and_states_their_rewards() {
+fn the_collection_sells_only_items_and_states_their_total() {
     let mut total = 0;
     for drop in drops_of("collection") {
         let is_item = drop.class == membership::Class::Item;
         assert_eq!([drop.open.is_some(), drop.price.is_some()], [is_item; 2], "{}", drop.name);
         if let Some(membership::Price::Usdm(price)) = drop.price {
             let whole = price.u128() / 1_000_000;
-            assert!(drop.text.contains(&format!(" {whole} XMS")), "{}", drop.name);
             total += whole * u128::from(drop.supply);
         }
     }

@@ -96,6 +96,8 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
         "spike",
         "redemptions",
         "vote",
+        "escrow",
+        "escrow_unchecked",
         "mars_keeper_uncast_votes",
         "mars_keeper_client_end_timestamp_seconds",
     ];
