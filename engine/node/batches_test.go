@@ -102,8 +102,9 @@ func (b *bench) refusal(client string) sdk.Msg {
 }
 
 func (b *bench) timeout(client string) sdk.Msg {
+	packet := b.overdue("late")
 	// The store's only entry sorts before any receipt.
 	proof, height := b.prove(client, []byte("a"), []byte("a"), 0)
 	proof.Proofs[0].Proof = &ics23.CommitmentProof_Nonexist{Nonexist: &ics23.NonExistenceProof{Left: proof.Proofs[0].GetExist()}}
-	return channeltypes.NewMsgTimeout(b.overdue("late"), 1, must(proof.Marshal()), height, b.one.String())
+	return channeltypes.NewMsgTimeout(packet, 1, must(proof.Marshal()), height, b.one.String())
 }

@@ -105,7 +105,8 @@ func (b *bench) proven(client string, packet channeltypes.Packet, depth int) sdk
 	return channeltypes.NewMsgRecvPacket(packet, must(proof.Marshal()), height, b.one.String())
 }
 
-// prove returns the proof of an entry of the made-up chain, and gives the client its root at a new height.
+// prove returns the proof of an entry of the made-up chain, and gives the client its root. The height is the newest
+// packet's sequence.
 func (b *bench) prove(client string, key, value []byte, depth int) (commitment.MerkleProof, clienttypes.Height) {
 	var proof commitment.MerkleProof
 	root, path := value, slices.Repeat([]*ics23.InnerOp{{Hash: ics23.HashOp_BITCOIN}}, depth)
@@ -113,7 +114,6 @@ func (b *bench) prove(client string, key, value []byte, depth int) (commitment.M
 		step := &ics23.ExistenceProof{Key: key, Value: root, Leaf: ics23.TendermintSpec.LeafSpec, Path: path}
 		proof.Proofs, root = append(proof.Proofs, &ics23.CommitmentProof{Proof: &ics23.CommitmentProof_Exist{Exist: step}}), must(step.Calculate())
 	}
-	b.serial++
 	height := clienttypes.NewHeight(1, uint64(b.serial))
 	b.IBCKeeper.ClientKeeper.SetClientConsensusState(b.state(), client, height, ibctm.NewConsensusState(b.now, commitment.NewMerkleRoot(root), root))
 	return proof, height
