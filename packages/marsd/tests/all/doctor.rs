@@ -1,13 +1,17 @@
-//! What `marsd doctor` says about who controls the protocol.
+//! What `marsd doctor` says about who controls the protocol, and about the escrows behind it.
+
+#[path = "../../../mars-keeper/src/watch/escrows/mock.rs"]
+mod escrow_nodes;
 
 use std::collections::BTreeMap;
 
 use mars_types::governance::Params;
 use serde_json::{Value, json};
+use tokio::runtime::Runtime;
 
 use crate::bench::{Home, MINTER, TRADER};
 use crate::start::Running;
-use crate::stub;
+use crate::{proxy, stub};
 
 /// What was found, by the name of each check that failed.
 fn problems(home: &Home) -> BTreeMap<String, String> {
@@ -17,6 +21,27 @@ fn problems(home: &Home) -> BTreeMap<String, String> {
     failed
         .map(|check| (check["check"].as_str().unwrap().into(), check["found"].as_str().unwrap().into()))
         .collect()
+}
+
+#[test]
+fn a_short_escrow_is_a_problem_and_an_unchecked_one_is_not() {
+    let (home, runtime) = (Home::with_network(), Runtime::new().unwrap());
+    let problem = |issuer: Value| {
+        let mut network = runtime.block_on(escrow_nodes::network(&json!({"there": [issuer]})));
+        // The mock stands still at block 120, and doctor waits for a new one.
+        let mut heights = 117..120;
+        network.apis.rpc[0].address = proxy::start(network.rpc().unwrap(), move |_, mut reply| {
+            if let Some(height) = reply.pointer_mut("/result/sync_info/latest_block_height") {
+                *height = heights.next().unwrap_or(120).to_string().into();
+            }
+            Some(reply)
+        });
+        home.edit_network(|file| *file = json!(network));
+        problems(&home).remove("escrow of USDC")
+    };
+    let short = problem(json!({"escrow": [[0, "99"]]})).unwrap();
+    assert!(short.starts_with("short by 0.000001 USDC"), "{short}");
+    assert_eq!([json!({}), json!({"chain_id": "other-1"})].map(problem), [None, None]);
 }
 
 #[test]
