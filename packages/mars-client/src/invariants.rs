@@ -3,11 +3,13 @@
 //! Genesis, the sale, membership and payments have more records than one query can read. They check a page of
 //! records, which only shows that the page's sum is within the total. The pages are added up here.
 
+mod gap;
 pub(crate) mod totals;
 
 use mars_types::{Contract, Invariant, InvariantsResponse};
 use serde_json::{Value, json};
 
+pub use self::gap::Gap;
 use crate::chain::Chain;
 use crate::list::PAGE;
 use crate::network::Network;
@@ -29,8 +31,22 @@ pub struct Checked {
     pub omits_some: bool,
 }
 
-/// Like [`query`], for routine checks, which strangers must not be able to prolong.
+/// An [`audit`] with its gap in words.
 pub async fn bounded(chain: &Chain, network: &Network, name: &str) -> Result<Checked> {
+    let Audit { invariants, gap } = audit(chain, network, name).await?;
+    let omits_some = matches!(gap, Some(Gap::Holders | Gap::TokenOutOfGas | Gap::TreasuryOutOfGas));
+    Ok(Checked { invariants, scope: gap.map(Gap::scope), omits_some })
+}
+
+#[derive(Clone, Debug)]
+pub struct Audit {
+    pub invariants: Vec<Invariant>,
+    /// None if everything was checked.
+    pub gap: Option<Gap>,
+}
+
+/// Like [`query`], for routine checks, which strangers must not be able to prolong.
+pub async fn audit(chain: &Chain, network: &Network, name: &str) -> Result<Audit> {
     let contract = Contract::from_key(name);
     let checked = match contract {
         Some(Contract::Swap) => pools::invariants::check(chain, network).await,
@@ -43,17 +59,20 @@ pub async fn bounded(chain: &Chain, network: &Network, name: &str) -> Result<Che
     match contract {
         Some(Contract::Usdm | Contract::Xms) if is_too_long => totals::of_token(chain, address).await,
         Some(Contract::Treasury) if is_too_long => totals::of_treasury(chain, address).await,
+        Some(Contract::Governance) => checked.map(|audit| of_proposals(audit.invariants)),
         _ => checked,
     }
 }
 
+fn of_proposals(invariants: Vec<Invariant>) -> Audit {
+    let is_complete =
+        invariants.is_empty() || invariants.iter().any(|law| law.name.starts_with("votes_on_1_"));
+    Audit { invariants, gap: (!is_complete).then_some(Gap::Proposals) }
+}
+
 /// Checks at most `max` records, which must be whole pages.
-async fn up_to(chain: &Chain, network: &Network, name: &str, max: usize) -> Result<Checked> {
-    let whole = |response: InvariantsResponse| Checked {
-        invariants: response.invariants,
-        scope: None,
-        omits_some: false,
-    };
+async fn up_to(chain: &Chain, network: &Network, name: &str, max: usize) -> Result<Audit> {
+    let whole = |response: InvariantsResponse| Audit { invariants: response.invariants, gap: None };
     let address = &network.contract(name)?.address;
     let Some(records) = Records::of(name) else {
         return chain.smart(address, &json!({"invariants": {}})).await.map(whole);
@@ -76,7 +95,7 @@ async fn up_to(chain: &Chain, network: &Network, name: &str, max: usize) -> Resu
     }
     let all = add_up(page(None, 0).await?, pages, is_complete)
         .ok_or_else(|| chain.protocol(format!("the invariant pages of {name} are inconsistent")))?;
-    Ok(Checked { scope: (!is_complete).then(|| format!("the first {max} records")), ..whole(all) })
+    Ok(Audit { invariants: all.invariants, gap: (!is_complete).then_some(Gap::Records(max)) })
 }
 
 /// The kinds of records that contracts check page by page.
@@ -194,6 +213,13 @@ mod tests {
     fn an_unknown_balance_stays_a_violation() {
         let page = |left| InvariantsResponse::from(vec![Invariant::at_most_unknown("held", left, "unknown")]);
         assert_eq!(add_up(page(1), vec![page(3), page(4)], true), Some(page(6)));
+    }
+
+    #[test]
+    fn proposals_have_a_gap_once_the_first_is_left_out() {
+        let law = |id| Invariant::at_most(format!("votes_on_{id}_are_within_supply"), 0, 1);
+        let gaps = [1..1, 1..11, 2..12].map(|ids| of_proposals(ids.map(law).collect()).gap);
+        assert_eq!(gaps, [None, None, Some(Gap::Proposals)]);
     }
 
     #[test]

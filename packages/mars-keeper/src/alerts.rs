@@ -53,6 +53,7 @@ pub struct Alert {
     pub text: String,
     pub severity: Severity,
     hidden_by: Vec<String>,
+    not_hiding: Vec<String>,
     has_news: bool,
     is_silent: bool,
 }
@@ -61,7 +62,16 @@ impl Alert {
     pub fn new(kind: &'static str, about: impl Into<String>, text: impl Into<String>) -> Self {
         let [about, text] = [about.into(), text.into()].map(|text| plain(&text));
         let severity = if CRITICAL.contains(&kind) { Severity::Critical } else { Severity::Warning };
-        Self { kind, about, text, severity, hidden_by: vec![], has_news: false, is_silent: false }
+        Self {
+            kind,
+            about,
+            text,
+            severity,
+            hidden_by: vec![],
+            not_hiding: vec![],
+            has_news: false,
+            is_silent: false,
+        }
     }
 
     /// For a case that is worse than the others of its kind.
@@ -83,6 +93,11 @@ impl Alert {
     pub fn hidden_by(mut self, other: impl Into<String>) -> Self {
         self.hidden_by.push(other.into());
         self
+    }
+
+    /// For a check that ran in part: the alerts about these subjects can end meanwhile.
+    pub fn not_hiding(self, subjects: impl IntoIterator<Item = String>) -> Self {
+        Self { not_hiding: subjects.into_iter().collect(), ..self }
     }
 
     fn is_named(&self, name: &str) -> bool {

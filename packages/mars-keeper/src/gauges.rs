@@ -19,7 +19,9 @@ pub const BLOCK_AGE: Gauge = gauge("lag_seconds", &[], "Age of the latest block.
 
 // The protocol.
 pub const BROKEN_INVARIANTS: Gauge =
-    gauge("broken_invariants", &[], "Invariants of the protocol that do not hold.");
+    gauge("broken_invariants", &[], "Invariants of the protocol that did not hold when last checked.");
+pub const INVARIANTS_COMPLETE: Gauge =
+    gauge("invariants_complete", &["contract"], "1 if all of a contract's invariants were checked.");
 pub const PRICED: Gauge = gauge("oracle_priced", &["asset"], "1 while the oracle has a price.");
 pub const HELD: Gauge = gauge("oracle_held", &["asset"], "1 while the speed limit holds a price.");
 pub const SPARE_FEEDERS: Gauge =

@@ -93,6 +93,9 @@ impl Metrics {
             series.remove(alert.as_slice());
         }
         series.extend(now.iter().map(|alert| (alert.to_vec(), "1".into())));
+        let broken =
+            series.keys().filter(|labels| labels.first().is_some_and(|kind| kind == "invariant")).count();
+        samples.entry(gauges::BROKEN_INVARIANTS).or_default().insert(vec![], broken.to_string());
     }
 
     fn samples(&self) -> MutexGuard<'_, Samples> {

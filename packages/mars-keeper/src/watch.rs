@@ -4,6 +4,7 @@
 mod channels;
 mod congestion;
 mod escrows;
+mod invariants;
 mod liquidations;
 mod outlooks;
 mod pauses;
@@ -12,13 +13,13 @@ mod proposals;
 mod reports;
 mod treasury;
 
+use mars_client::Result;
 use mars_client::queue::Standstill;
-use mars_client::{Result, invariants};
 use mars_types::Contract;
 
 pub use self::escrows::Escrows;
+pub use self::invariants::violations;
 use crate::alerts::Alert;
-use crate::gauges;
 use crate::jobs::View;
 use crate::metrics::Metrics;
 
@@ -60,17 +61,6 @@ impl Watch {
     }
 }
 
-/// Returns an alert for each invariant that does not hold.
-pub async fn violations(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
-    let mut alerts = vec![];
-    for contract in contracts(view) {
-        alerts.extend(or_unanswered(&format!("invariants of {contract}"), violated(view, contract).await));
-    }
-    let broken = alerts.iter().filter(|alert| alert.kind == "invariant").count();
-    metrics.set(gauges::BROKEN_INVARIANTS, &[], broken);
-    alerts
-}
-
 /// The alerts of a check, or one about its failure. While it fails, its earlier alerts stay open.
 pub fn or_unanswered(about: &str, found: Result<Vec<Alert>>) -> Vec<Alert> {
     match found {
@@ -85,18 +75,4 @@ pub fn or_unanswered(about: &str, found: Result<Vec<Alert>>) -> Vec<Alert> {
 fn contracts(view: View<'_>) -> impl Iterator<Item = &'static str> {
     let listed = Contract::ALL.into_iter().filter(|contract| *contract != Contract::Lp);
     listed.map(|contract| contract.info().key).filter(move |key| view.has(key))
-}
-
-async fn violated(view: View<'_>, contract: &str) -> Result<Vec<Alert>> {
-    let invariants::Checked { invariants: all, scope, omits_some } =
-        invariants::bounded(view.chain, view.network, contract).await?;
-    // Alerts about the invariants that were left out must stay open.
-    let partial = scope.filter(|_| omits_some).map(|scope| {
-        Alert::new("unanswered", format!("invariants of {contract}"), format!("only partly checked: {scope}"))
-    });
-    let alerts = all.into_iter().filter(|law| !law.holds).map(|law| {
-        let text = format!("{} {} {} does not hold", law.left, law.relation, law.right);
-        Alert::new("invariant", format!("{contract} {}", law.name), text)
-    });
-    Ok(alerts.chain(partial).collect())
 }

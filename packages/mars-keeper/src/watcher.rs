@@ -68,10 +68,10 @@ impl Watcher {
         })
     }
 
-    /// Keeps the open alerts in a folder, so that the operator's program learns of their end even after a restart.
+    /// Keeps the open alerts in a folder, so that a restart loses none for the operator's program or the metrics.
     /// No other running watcher may use that folder.
     pub fn remember_alerts_in(&mut self, folder: PathBuf) {
-        self.memory = (!self.outputs.alert.is_empty()).then_some(folder);
+        self.memory = (!self.outputs.alert.is_empty() || self.outputs.metrics.is_some()).then_some(folder);
     }
 
     /// Checks the protocol every minute, and never returns.

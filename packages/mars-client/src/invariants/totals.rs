@@ -2,7 +2,7 @@
 //! gas. These are their checks of money that need no such list, under the same names.
 
 use cosmwasm_std::Uint128;
-use cw20::{BalanceResponse, Cw20QueryMsg};
+use cw20::{AllAccountsResponse, BalanceResponse, Cw20QueryMsg};
 use mars_types::token::CoinsResponse;
 use mars_types::treasury::{
     AssetsResponse, ConfigResponse, PositionsResponse, QueryMsg, Queue, SolvencyResponse,
@@ -10,20 +10,25 @@ use mars_types::treasury::{
 use mars_types::{Asset, Invariant};
 use serde_json::json;
 
-use super::Checked;
+use super::gap::MANY_HOLDERS;
+use super::{Audit, Gap};
 use crate::Result;
 use crate::chain::Chain;
+use crate::list::PAGE;
 
-pub async fn of_token(chain: &Chain, token: &str) -> Result<Checked> {
+pub async fn of_token(chain: &Chain, token: &str) -> Result<Audit> {
     let coins: Option<CoinsResponse> = chain.smart_if_known(token, &json!({"coins": {}})).await?;
     let backed = coins
         .filter(|coins| coins.open)
         .map(|coins| Invariant::at_most("coins_are_backed", coins.outside, coins.locked));
-    let scope = Some("the bank coins; the holders are too many to add up".into());
-    Ok(Checked { invariants: backed.into_iter().collect(), scope, omits_some: true })
+    let after = |last: Option<&String>| Cw20QueryMsg::AllAccounts { start_after: last.cloned(), limit: PAGE };
+    let holders =
+        chain.list_up_to(token, after, |page: AllAccountsResponse| page.accounts, MANY_HOLDERS).await?;
+    let gap = if holders.len() < MANY_HOLDERS { Gap::TokenOutOfGas } else { Gap::Holders };
+    Ok(Audit { invariants: backed.into_iter().collect(), gap: Some(gap) })
 }
 
-pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Checked> {
+pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Audit> {
     let chain = &chain.pinned().await?;
     let ConfigResponse { usdm, xms, .. } = chain.smart(treasury, &QueryMsg::Config {}).await?;
     let AssetsResponse { assets } = chain.smart(treasury, &QueryMsg::Assets {}).await?;
@@ -56,8 +61,7 @@ pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Checked> {
             balance(chain, treasury, &asset).await?,
         ));
     }
-    let scope = Some("the totals; the claims are too many to add up".into());
-    Ok(Checked { invariants, scope, omits_some: true })
+    Ok(Audit { invariants, gap: Some(Gap::TreasuryOutOfGas) })
 }
 
 /// A balance as contracts see it: a token's coins do not count.

@@ -9,12 +9,12 @@ use mars_types::{Asset, Invariant, InvariantsResponse};
 
 use super::MAX_PAGE;
 use crate::chain::Chain;
-use crate::invariants::Checked;
 use crate::invariants::totals::balance;
+use crate::invariants::{Audit, Gap};
 use crate::network::Network;
 use crate::{Error, Result};
 
-pub async fn check(chain: &Chain, network: &Network) -> Result<Checked> {
+pub async fn check(chain: &Chain, network: &Network) -> Result<Audit> {
     let (chain, swap) = (&chain.pinned().await?, &network.contract("swap")?.address);
     let (known, count) = (super::known(chain, network, &[]).await?, super::count(chain, swap).await?);
     if count <= MAX_PAGE {
@@ -24,15 +24,15 @@ pub async fn check(chain: &Chain, network: &Network) -> Result<Checked> {
                 let ours: Vec<String> = ledger(&known).keys().map(held).collect();
                 invariants
                     .retain(|law| !law.name.starts_with("reserves_of_cw20:") || ours.contains(&law.name));
-                return Ok(Checked { invariants, scope: None, omits_some: false });
+                return Ok(Audit { invariants, gap: None });
             }
             // It can also use up the query's gas.
             Err(Error::Rejected(refused)) if refused.is_out_of_gas() => {}
             Err(error) => return Err(error),
         }
     }
-    let scope = Some(format!("the pools of known assets, {} of {count}", known.len()));
-    Ok(Checked { invariants: of_pools(chain, swap, &known).await?, scope, omits_some: false })
+    let gap = Some(Gap::Pools { known: known.len(), count });
+    Ok(Audit { invariants: of_pools(chain, swap, &known).await?, gap })
 }
 
 /// The contract's checks of shares and balances, under the same names.

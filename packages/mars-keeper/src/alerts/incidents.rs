@@ -22,7 +22,7 @@ pub struct Incidents {
 #[derive(Debug)]
 struct Incident {
     record: Record,
-    /// When the operator last got a notice.
+    /// When the operator last got a notice, or when this process took the alert over.
     sent: Option<u64>,
     /// Whether the condition held when it was last checked.
     holds: bool,
@@ -83,11 +83,9 @@ impl Incidents {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
             bytes => serde_json::from_slice(&bytes?)?,
         };
-        self.open.extend(records.into_iter().map(|record| Incident {
-            holds: false,
-            is_inherited: true,
-            ..Incident::new(record)
-        }));
+        self.open.extend(
+            records.into_iter().map(|record| Incident { is_inherited: true, ..Incident::new(record) }),
+        );
         Ok(())
     }
 
@@ -99,7 +97,8 @@ impl Incidents {
 
     /// Takes in a round of checks. `found` is none if they could not run.
     pub fn update(&mut self, now: u64, found: Option<&[Alert]>) {
-        for Incident { record, holds, quiet_since, .. } in &mut self.open {
+        for Incident { record, sent, holds, quiet_since, is_inherited } in &mut self.open {
+            *sent = sent.or(is_inherited.then_some(now));
             let is_visible = found.is_some_and(|found| !found.iter().any(|alert| record.is_hidden_by(alert)));
             *holds &= !is_visible;
             *quiet_since = is_visible.then(|| quiet_since.unwrap_or(now));
@@ -111,7 +110,10 @@ impl Incidents {
                 .iter_mut()
                 .find(|open| open.record.kind == alert.kind && open.record.about == alert.about)
             {
-                Some(open) => *open = Incident { sent: open.sent.filter(|_| !alert.has_news), ..incident },
+                Some(open) => {
+                    let sent = open.sent.filter(|_| !alert.has_news && !open.is_inherited);
+                    *open = Incident { sent, ..incident };
+                }
                 None => self.open.push(incident),
             }
         }
@@ -151,7 +153,7 @@ impl Incident {
         let has_passed = |since: u64, seconds| now.saturating_sub(since) >= seconds;
         match (self.quiet_since, self.sent) {
             (Some(since), _) if has_passed(since, self.quiet_period()) => Some(Status::Resolved),
-            (_, None) if !self.is_inherited => Some(Status::Firing),
+            (_, None) => Some(Status::Firing),
             (_, Some(sent)) if self.holds && has_passed(sent, self.repeat_period()) => Some(Status::Firing),
             _ => None,
         }
@@ -190,7 +192,8 @@ impl Record {
     }
 
     fn is_hidden_by(&self, alert: &Alert) -> bool {
-        alert.kind == "node" || self.hidden_by.iter().any(|name| alert.is_named(name))
+        let is_named = self.hidden_by.iter().any(|name| alert.is_named(name));
+        alert.kind == "node" || (is_named && !alert.not_hiding.contains(&self.about))
     }
 
     fn notice(&self, status: Status, chain_id: &str) -> Notice {

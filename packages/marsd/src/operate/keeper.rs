@@ -80,7 +80,9 @@ impl Watch {
             alert: self.alert.into_iter().chain(self.arguments).collect(),
         };
         let nodes = context.globals.node.as_slice();
-        let folder = alert_folder(context, &outputs.alert)?;
+        let output =
+            if outputs.alert.is_empty() { outputs.metrics.as_slice() } else { outputs.alert.as_slice() };
+        let folder = alert_folder(context, output)?;
         let mut watcher =
             Watcher::new(network.clone(), nodes, self.max_block_age, outputs, Box::new(|text| say(text)))?;
         watcher.remember_alerts_in(folder);

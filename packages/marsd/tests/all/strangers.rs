@@ -1,6 +1,7 @@
 //! Lists that strangers have filled: the clients still find what matters, with about as many requests.
 
 mod faulty_node;
+mod holders;
 
 use std::fs;
 use std::sync::atomic::Ordering;
@@ -12,7 +13,7 @@ use mars_client::proto::cosmwasm::wasm::v1::{
     MsgInstantiateContract, QueryRawContractStateRequest, QueryRawContractStateResponse,
 };
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, invariants, message};
+use mars_client::{AccountId, Any, message};
 use serde_json::json;
 use tokio::runtime::Runtime;
 
@@ -232,42 +233,6 @@ fn dust_hides_neither_a_loan_nor_a_coin() {
         coins.len() < 110 && coins.contains(&json!({"denom": "uusdc", "amount": "5000000"})),
         "{account}"
     );
-    chain.stop();
-}
-
-#[test]
-fn the_backing_is_checked_however_many_holders_and_claims_there_are() {
-    let (mars, chain) = start();
-    let ((network, sender, send), runtime) = (stranger(&mars), Runtime::new().unwrap());
-    mars.run("tx treasury redeem 50000USDM --queue --from minter");
-    let check = |node: &str, name| {
-        runtime.block_on(invariants::bounded(&Chain::new(node).unwrap(), &network, name)).unwrap()
-    };
-    let (faulty, _) = faulty_node::start(&network);
-    for name in ["usdm", "xms", "treasury"] {
-        let (all, part) = (check(network.rpc().unwrap(), name), check(&faulty, name));
-        assert!(all.scope.is_none() && part.scope.is_some() && !part.invariants.is_empty(), "{name}");
-        assert_eq!([all.omits_some, part.omits_some], [false, true], "{name}");
-        for law in &all.invariants {
-            let is_of_money =
-                ["held", "backed", "minted", "accounted"].iter().any(|word| law.name.contains(word));
-            assert_eq!(part.invariants.contains(law), is_of_money, "{law:?}");
-        }
-    }
-
-    mars.run("tx treasury mint 100USDC --from trader");
-    mars.run("tx token from-coins 1USDM --from trader");
-    let usdm = &network.contract("usdm").unwrap().address;
-    for batch in 0..100 {
-        let transfer = |number| {
-            let recipient = AccountId::new("mars", &[[batch; 16], [number; 16]].concat()).unwrap();
-            let msg = json!({"transfer": {"recipient": recipient.to_string(), "amount": "1"}});
-            message::execute(&sender, usdm, &msg, vec![]).unwrap()
-        };
-        send((0..100).map(transfer).collect());
-    }
-    let found = mars.doctor_check("invariants of usdm");
-    assert_eq!(found["found"], "1 invariant holds for the bank coins; the holders are too many to add up");
     chain.stop();
 }
 

@@ -8,6 +8,7 @@ pub mod decimals;
 mod escrows;
 pub mod feeders;
 mod genesis;
+mod invariants;
 mod positions;
 pub mod probe;
 mod reserve_limits;
@@ -21,7 +22,6 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use mars_client::chain::{Chain, Status};
 use mars_client::coins::Coins;
 use mars_client::deploy::is_for_tests;
-use mars_client::invariants;
 use mars_client::network::{Api, Network};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use mars_client::queue::Waiting;
@@ -363,26 +363,6 @@ impl Checkup {
             Err(error) => Err(Failure::from(error).text()),
         };
         self.record("redemption queue", found);
-    }
-
-    async fn invariants(&mut self, chain: &Chain, network: &Network) {
-        for name in contracts(network) {
-            let answer = invariants::bounded(chain, network, name).await;
-            let found = answer.map_err(|error| Failure::from(error).text()).and_then(|response| {
-                let broken = response.invariants.iter().filter(|invariant| !invariant.holds);
-                let broken: Vec<&str> = broken.map(|invariant| invariant.name.as_str()).collect();
-                let scope = response.scope.map(|scope| format!(" for {scope}")).unwrap_or_default();
-                match broken.is_empty() {
-                    true => Ok(match response.invariants.len() {
-                        0 => format!("nothing to check yet{scope}"),
-                        1 => format!("1 invariant holds{scope}"),
-                        number => format!("{} hold{scope}", count(length(number), "invariant")),
-                    }),
-                    false => Err(format!("broken: {}", broken.join(", "))),
-                }
-            });
-            self.record(format!("invariants of {name}"), found);
-        }
     }
 
     fn outcome(self) -> Outcome {
