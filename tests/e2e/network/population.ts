@@ -18,8 +18,15 @@ export const privateKey = (index: number) => hash(`key ${index}`);
 /** Lower numbers belong to the test accounts, modules and contracts. */
 export const accountNumber = (index: number) => 1_000 + index;
 
+/** These addresses are evenly spread, in the order of their account numbers, so that the state is quick to build. */
+function keylessAddress(index: number, size: number): Buffer {
+  const address = hash(`address ${index}`).subarray(0, 20);
+  address.writeUInt32BE(Math.floor((2 ** 32 * index) / size));
+  return address;
+}
+
 export function account(index: number, size: number): { address: string; pubkey?: Uint8Array } {
-  if (!canSend(index, size)) return { address: toBech32(PREFIX, hash(`address ${index}`).subarray(0, 20)) };
+  if (!canSend(index, size)) return { address: toBech32(PREFIX, keylessAddress(index, size)) };
   const pubkey = Secp256k1.compressPubkey(Secp256k1.makeKeypair(privateKey(index)).pubkey);
   return { address: toBech32(PREFIX, rawSecp256k1PubkeyToRawAddress(pubkey)), pubkey };
 }
