@@ -135,6 +135,15 @@ fn regressions_stay_fixed() {
 }
 
 #[test]
+fn a_scenario_without_coins_can_follow_one_with_them() {
+    let mut world = World::new();
+    for (name, delegators) in [("gateway/deliver", 2), ("market/seconds", 0)] {
+        world.run(&Action::parse_all(name, &[name]));
+        assert_eq!(world.delegators.len(), delegators, "{name}");
+    }
+}
+
+#[test]
 fn every_message_of_every_contract_is_simulated() {
     for driver in drivers::all() {
         let known: BTreeSet<String> =

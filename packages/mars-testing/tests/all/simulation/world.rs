@@ -181,6 +181,11 @@ impl World {
         self.market = market.clone();
         self.seen = state.clone();
         self.auctioned.clear();
+        // Only scenarios with coins deploy these.
+        self.delegators.clear();
+        for contract in [&mut self.mars.gateway, &mut self.mars.outbox, &mut self.mars.delegator] {
+            *contract = Addr::unchecked("");
+        }
     }
 
     /// Adds coins, the gateway, delegators, and a surplus for them to stake.
