@@ -57,8 +57,12 @@ impl Gap {
                             | "bonus_is_held"
                     )
             }
-            Self::Pools { .. } => name.starts_with("reserves_of_"),
+            Self::Pools { .. } => self.omits_pools() && name.starts_with("reserves_of_"),
         }
+    }
+
+    fn omits_pools(self) -> bool {
+        matches!(self, Self::Pools { known, count } if u32::try_from(known) != Ok(count))
     }
 }
 
@@ -76,8 +80,23 @@ impl fmt::Display for Gap {
                 "the claims, the limits and the cost of positions, because the query ran out of gas",
             ),
             Self::Records(_) => f.write_str("the later records"),
-            Self::Pools { .. } => f.write_str("the other pools, and the times of price records"),
+            Self::Pools { .. } if self.omits_pools() => {
+                f.write_str("the other pools, and the times of price records")
+            }
+            Self::Pools { .. } => f.write_str("the times of price records"),
             Self::Proposals => f.write_str("the earlier proposals"),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_reserves_are_checked_in_full_if_every_pool_is_known() {
+        let gaps = [31, 32].map(|known| Gap::Pools { known, count: 32 });
+        assert_eq!(gaps.map(|gap| gap.weakens("reserves_of_native:sats_are_held")), [true, false]);
+        assert_eq!(gaps.map(|gap| gap.to_string().contains("other pools")), [true, false]);
     }
 }
