@@ -21,7 +21,7 @@ use crate::submit::{Draft, submit};
 
 #[derive(Debug, Args)]
 pub struct PauseAll {
-    /// Do not pause prices: if XMS has no price for a day while redemptions are queued, recovery starts
+    /// Do not pause the oracle's prices, so that feeders can still move them
     ///
     /// A price that depends on a pool is still missing while that pool is paused.
     #[arg(long)]
