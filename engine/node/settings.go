@@ -71,6 +71,8 @@ func appDefaults() appSettings {
 	settings.MinGasPrices = minGasPrices
 	// A block's gas. Without a limit, one query could read the whole state.
 	settings.QueryGasLimit = 50_000_000
+	// Nodes of each store's tree. On a large state, the SDK's 781,250 take gigabytes more, and save no time.
+	settings.IAVLCacheSize = 200_000
 	return settings
 }
 

@@ -18,7 +18,9 @@ func TestInitWritesTheSettingsOfTheMarsChain(t *testing.T) {
 	require.NoError(t, servercmd.Execute(root, "", home))
 
 	for file, lines := range map[string][]string{
-		"app.toml":    {`minimum-gas-prices = "0.02uusdm,0.08uxms"`, `query-gas-limit = "50000000"`, "urgent-payers = []"},
+		"app.toml": {
+			`minimum-gas-prices = "0.02uusdm,0.08uxms"`, `query-gas-limit = "50000000"`, "iavl-cache-size = 200000", "urgent-payers = []",
+		},
 		"config.toml": {`moniker = "alice"`, `timeout_commit = "1s"`, "max_txs_bytes = 67108864", "max_request_batch_size = 20"},
 	} {
 		text, err := os.ReadFile(filepath.Join(home, "config", file))
