@@ -38,9 +38,9 @@ const FIGURES: [Figure; 4] = [
         unit: ("", "×"),
     },
     Figure {
-        label: "Payments on the Mars chain with 200,000 accounts, on one validator with two cores",
+        label: "Payments on the Mars chain with a million accounts, on one validator with two cores",
         page: "docs/reference/speed.md",
-        cell: ("| 200000 | payment | per second |", "marschaind"),
+        cell: ("| 1000000 | payment | per second |", "marschaind"),
         unit: ("", " a second"),
     },
 ];
