@@ -59,6 +59,7 @@ COPY tests tests
 COPY tools tools
 COPY contracts contracts
 COPY packages packages
+COPY app/public/logos app/public/logos
 COPY --from=app /src/app/dist app/dist
 # Cargo trusts file times, and the cache may hold a later build of other sources.
 RUN --mount=type=cache,id=mars,target=/cache,sharing=locked find . -type f -exec touch {} + \
