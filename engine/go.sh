@@ -9,7 +9,7 @@ export CGO_ENABLED=1 LIBRARY_PATH=$root/engine/bin
 
 # Go's standard library decides some results of a block, so all validators need the same minor version. Any other Go
 # downloads this one.
-go_release=1.26.8
+go_release=1.26.12
 go_installed=$(cd / && go env GOVERSION 2>/dev/null) || true
 [[ $go_installed = go${go_release%.*}.* ]] || export GOTOOLCHAIN=go$go_release
 

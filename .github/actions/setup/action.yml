@@ -26,6 +26,8 @@ runs:
       uses: actions/setup-go@v6
       with:
         go-version: "1.26"
+        # The runner's own copy can be older than `go_release` in engine/go.sh, which ci/advisories checks.
+        check-latest: true
         cache: false
     # With it, ci/bootstrap/tools downloads the test tools instead of compiling them.
     - if: runner.os == 'Linux'
