@@ -9,19 +9,18 @@ const limits = {
   expect: { poll: { timeout: WAIT_LIMIT } },
 };
 
-const inBrowser = (name: string, files: string, globalSetup = "e2e/setup.ts") => ({
+const inBrowser = (name: string, files: string | string[], globalSetup = "e2e/setup.ts") => ({
   test: {
     name,
-    include: [files],
+    include: [files].flat(),
     globalSetup,
     ...limits,
     maxWorkers: 2,
-    tags: [{ name: "extended", description: "Runs in the job browser-extended, which .ci/run leaves out" }],
   },
 });
 
 const inEngine = (engine: "webkit" | "firefox") => ({
-  test: { ...inBrowser(engine, "e2e/engines/tour.ts").test, provide: { engine } },
+  test: { ...inBrowser(engine, ["e2e/engines/tour.ts", "e2e/night/tour.ts"]).test, provide: { engine } },
 });
 
 export default defineConfig({
@@ -38,7 +37,7 @@ export default defineConfig({
           ...limits,
         },
       },
-      inBrowser("browser", "e2e/*.test.ts"),
+      inBrowser("browser", ["e2e/*.test.ts", "e2e/night/*.test.ts"]),
       inEngine("webkit"),
       inEngine("firefox"),
       inBrowser("long-history", "e2e/long-history.ts"),

@@ -1,49 +1,13 @@
 // A phone's first page, Receive and the recipients of Send. If SCREENSHOTS names a folder, the screens are saved there.
 
-import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { press, sees, sign, type } from "./act";
 import { scan } from "./camera";
+import { stagedHome, watching } from "./home";
 import { speaker } from "./languages";
 import { inspectScreen, LOCALES } from "./screen";
-import { staged } from "./stage";
 
-const stage = staged();
-const marsd = async (line: string) => (await stage().chain.marsd(...line.split(" "))).trim();
-const give = (address: string, amount: string) =>
-  marsd(`tx bank send ${address} ${amount} --from minter --yes`);
-const source = () => `${stage().url}/rates.json`;
-
-beforeEach(async () => {
-  const file = await stage().chain.network();
-  await stage().chain.writeNetwork({
-    ...file,
-    mars: { ...file.mars, convert: true, rate_sources: [source()] },
-  });
-  await marsd("tx treasury mint 500USDC --from minter --yes");
-});
-
-/** Opens an empty wallet with its dialog Receive. */
-async function openReceive(locale = "en-US"): Promise<{ page: Page; address: string }> {
-  const page = await stage().open("/", { wallet: { account: "newcomer" }, width: 360, locale });
-  await page.getByRole("heading", { name: "0.00" }).waitFor();
-  await watching(page, () => press(page, speaker(locale)("Receive")));
-  return { page, address: await page.getByRole("dialog").locator(".address").innerText() };
-}
-
-/** Shows a request, and waits until it looks for payments. */
-const watching = (page: Page, show: () => Promise<void>) =>
-  Promise.all([
-    page.waitForRequest((sent) => /wasm\.to='\w+' AND tx\.height/.test(sent.postData() ?? "")),
-    show(),
-  ]);
-
-const publishRate = (page: Page, daysOld: number) =>
-  page.route(source(), (route) =>
-    route.fulfill({
-      json: { base: "USD", timestamp: Math.floor(Date.now() / 1000) - daysOld * 86_400, rates: { MXN: 18 } },
-    }),
-  );
+const { stage, marsd, give, openReceive, publishRate } = stagedHome();
 
 test.each(LOCALES)("a wallet receives, pays a shop, and sends to a friend again: %s", async (locale) => {
   const say = speaker(locale);
@@ -120,44 +84,6 @@ test("an earlier payment, dust, another asset and the account's own mint pay no 
   expect(await scan(page.locator(".qr"))).toContain("pay=19.999999USDM");
 });
 
-test("recipients come from the chain, and their names belong to one account", {
-  tags: "extended",
-}, async () => {
-  const friend = await stage().chain.addressOf("guardian");
-  await give(friend, "1USDM");
-  await marsd(`tx bank send ${friend} 1USDC --from trader --yes`);
-  const page = await stage().open(`/send?to=${friend}`);
-  await type(page, "Name (only on this device)", "<b>Ana");
-  await press(page, "Clear");
-  await sees(page, "<b>Ana");
-  await page.evaluate(
-    'window.script = { account: "trader" }; dispatchEvent(new Event("keplr_keystorechange"))',
-  );
-  await page.getByRole("button", { name: /^trader/ }).waitFor();
-  await sees(page, friend.slice(-8));
-  expect(await page.locator(".recipients").innerText()).not.toContain("Ana");
-});
-
-test("no source is asked before a currency is chosen, and a missing or old rate gives no figure", {
-  tags: "extended",
-}, async () => {
-  const asked: string[] = [];
-  const prepare = async (page: Page) => void page.on("request", (request) => asked.push(request.url()));
-  const page = await stage().open("/", { width: 360, prepare });
-  await publishRate(page, 0);
-  await press(page, "Show in my currency");
-  expect(asked).not.toContain(source());
-  const currency = page.getByLabel("Currency", { exact: true });
-  await currency.selectOption("JPY");
-  await sees(page, "No current rate for JPY");
-  await currency.selectOption("MXN");
-  await sees(page, "≈");
-  await publishRate(page, 8);
-  await page.reload();
-  await sees(page, "No current rate for MXN");
-  expect(await page.locator("main").innerText()).not.toContain("≈");
-});
-
 test("a name belongs to one memo, a filled-in memo to one address, and a typed memo stays", async () => {
   const exchange = await stage().chain.addressOf("guardian");
   const link = (memo: string) => `/send?pay=1USDM&to=${exchange}&memo=${memo}`;
@@ -194,63 +120,4 @@ test("a name belongs to one memo, a filled-in memo to one address, and a typed m
   await sees(page, "To My exchange");
   expect(await page.getByText("To My exchange").count()).toBe(1);
   await sees(page, `From …${exchange.slice(-5)}`);
-});
-
-test("a request that appears during an outage reports what arrived meanwhile", {
-  tags: "extended",
-}, async () => {
-  const { page, address } = await openReceive();
-  await page.route("**", (route) =>
-    route.request().method() === "POST"
-      ? route.fulfill({ body: "<html>Sign in to this Wi-Fi" })
-      : route.fallback(),
-  );
-  await type(page, "Amount in USDM (optional)", "5");
-  await sees(page, "The app cannot watch for payments now.");
-  await give(address, "5USDM");
-  await page.unroute("**");
-  await sees(page, "You received 5 USDM, but it may not be for this request.");
-});
-
-test("a buyer sees what they spent and a shop's owner their income, despite transfers of nothing", {
-  tags: "extended",
-}, async () => {
-  await marsd("keys add bakery");
-  await marsd("tx payments open Bakery --till bakery --from staker --yes");
-  const invoice = await marsd("invoice 4.5USDM --merchant 1 --id bun --till bakery --quiet");
-  const buyer = await stage().open("/pay", { wallet: { account: "trader" }, width: 360 });
-  await type(buyer, "Payment link", invoice);
-  await press(buyer, "Open");
-  await sign(buyer, "Pay 4.50 USDM");
-  await buyer.getByRole("link", { name: "Close" }).click();
-  await sees(buyer, /Bakery.*−4\.50 USDC/);
-
-  const transfer = { recipient: await stage().chain.addressOf("staker"), amount: "0" };
-  for (let sent = 0; sent < 5; sent++)
-    await marsd(`tx wasm execute usdm ${JSON.stringify({ transfer })} --from minter --yes`);
-  const owner = await stage().open("/", { wallet: { account: "staker" }, width: 360 });
-  await sees(owner, /Bakery.*Invoice bun.*\+4\.50 USDM/);
-  await owner.getByRole("link", { name: /Invoice bun/ }).click();
-  await sees(owner, "paid 4.5 USDM for invoice bun of shop no. 1");
-
-  await marsd("tx payments refund 1 bun 2USDM --from staker --yes");
-  await marsd(
-    `tx trade 6USDC USDM --recipient ${await stage().chain.addressOf("trader")} --from minter --yes`,
-  );
-  await buyer.reload();
-  await sees(buyer, /minted 6 USDM for 6 USDC.*\+6\.00 USDM/);
-  await sees(buyer, /Shop 1 refunded 2 USDM.*\+2\.00 USDM/);
-});
-
-test("the history lists what somebody took under an allowance", { tags: "extended" }, async () => {
-  const [owner, spender] = await Promise.all(["minter", "trader"].map((key) => stage().chain.addressOf(key)));
-  const amount = "7000000";
-  await marsd("tx token from-coins 7USDM --from minter --yes");
-  for (const [key, message] of [
-    ["minter", { increase_allowance: { spender, amount } }],
-    ["trader", { transfer_from: { owner, recipient: spender, amount } }],
-  ] as const)
-    await marsd(`tx wasm execute usdm ${JSON.stringify(message)} --from ${key} --yes`);
-  const page = await stage().open("/", { wallet: { account: "minter" }, width: 360 });
-  await sees(page, /To ….*−7\.00 USDM/);
 });

@@ -10,19 +10,13 @@ import { violations } from "./accessibility";
 import { press, sees, sign, type } from "./act";
 import { BROWSER_ARGUMENTS, browserPath } from "./browser";
 import { WAIT_LIMIT } from "./limits";
+import { connect, createWallet, hidePasskeys, opens } from "./passkey";
 import { openPhone, phoneStory } from "./phone";
 import { inspectScreen } from "./screen";
 import { staged } from "./stage";
 
 const stage = staged();
 const marsd = (line: string) => stage().chain.marsd(...line.split(" "));
-
-/** Leaves the account's dialog open, and returns its address. */
-async function createWallet(page: Page): Promise<string> {
-  await connect(page, "Create a wallet");
-  await press(page, /^Wallet [0-9A-F]{6}/);
-  return page.getByRole("dialog").locator(".address").innerText();
-}
 
 test("somebody without a wallet creates one, receives USDM, pays a till, loses the passkey, and pays again", async () => {
   const file = await stage().chain.network();
@@ -52,11 +46,6 @@ test("a second wallet leaves the first passkey alone, and signs only after a rev
   await sees(page, "Back up your wallet");
 });
 
-async function connect(page: Page, way: string): Promise<void> {
-  await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
-  await press(page, way);
-}
-
 async function enterWords(page: Page, words: string): Promise<void> {
   await type(page, "Your 24 words, in order", words);
   // A tap beside the dialog keeps them, and so does Escape.
@@ -64,18 +53,6 @@ async function enterWords(page: Page, words: string): Promise<void> {
   await page.keyboard.press("Escape");
   await press(page, "Continue");
 }
-
-const opens = (page: Page, address: string) =>
-  page
-    .getByRole("banner")
-    .getByText(`…${address.slice(-5)}`)
-    .waitFor({ state: "attached" });
-
-/** Until a reload, the phone creates passkeys but finds none. */
-const hidePasskeys = (page: Page) =>
-  page.evaluate(() => {
-    navigator.credentials.get = () => Promise.reject(new DOMException("", "NotAllowedError"));
-  });
 
 test("the words stay private, and a restored passkey asks for them in each browser", async () => {
   const { page, uses, clearStorage } = await openPhone(stage(), "/");
@@ -180,18 +157,6 @@ test("a restored wallet moves its money to a new one, and both still open", asyn
   expect(await page.getByText("Send one asset at a time").count()).toBe(0);
 });
 
-test("a retry continues with its passkey, unless the user starts over", { tags: "extended" }, async () => {
-  const { page, uses } = await openPhone(stage(), "/");
-  await hidePasskeys(page);
-  await connect(page, "Create a wallet");
-  await press(page, "Start over with a new passkey");
-  await expect.poll(uses).toEqual([1, 1]);
-  await sees(page, "press the button above to finish");
-  await page.reload();
-  await createWallet(page);
-  expect((await uses()).sort()).toEqual([1, 3]);
-});
-
 test("an account that is unused, unchecked or changed opens only after a warning", async () => {
   const { page, clearStorage } = await openPhone(stage(), "/");
   const address = await createWallet(page);
@@ -250,47 +215,6 @@ test("without a checked backup, Receive needs the passkey; the account's dialog 
   await losePasskeys();
   await page.reload();
   await sees(page, ADDRESS);
-});
-
-test("an owner keeps the wallet when no script but the first ones loads", { tags: "extended" }, async () => {
-  const { page } = await openPhone(stage(), "/");
-  const address = await createWallet(page);
-  const html = await (await fetch(stage().url)).text();
-  await page.route(
-    ({ pathname }) => pathname.endsWith(".js") && !html.includes(pathname),
-    (route) => route.abort(),
-  );
-  await page.reload();
-  await opens(page, address);
-  await page.close();
-  expect(stage().faults.splice(0)).toContainEqual(expect.stringContaining("ERR_FAILED"));
-});
-
-test("a chat app's browser sends people to their own", { tags: "extended" }, async () => {
-  const prepare = async (page: Page) => void (await page.addInitScript("delete window.PublicKeyCredential"));
-  const page = await stage().open(stage().namedUrl, { wallet: null, width: 360, prepare });
-  await press(page, "Connect wallet");
-  await sees(page, "Open this page in your browser");
-  await sees(page, "Copy the link");
-});
-
-test("without PRF, the app says so and offers Keplr", { tags: "extended" }, async () => {
-  const { page } = await openPhone(stage(), "/", { hasPrf: false });
-  await press(page, "Connect wallet");
-  await press(page, "Create a wallet");
-  await sees(page, "cannot keep a wallet in a passkey. You can use Keplr instead.");
-  await page.getByRole("link", { name: "Open in the Keplr app" }).waitFor();
-  expect(await page.evaluate(() => localStorage.getItem("mars.passkey"))).toBeNull();
-});
-
-test("the address that a local chain prints leads to one where passkeys work", {
-  tags: "extended",
-}, async () => {
-  const { page } = await openPhone(stage(), `${stage().url}/pools`);
-  await press(page, "Connect wallet");
-  await page.getByRole("link", { name: "Continue on localhost" }).click();
-  await page.waitForURL(`${stage().namedUrl}/pools`);
-  expect(await createWallet(page)).toMatch(/^mars1/);
 });
 
 test("the app can be installed, and runs only its own scripts", async () => {

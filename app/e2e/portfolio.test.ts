@@ -1,51 +1,14 @@
 import { expect, test } from "vitest";
 import { violations } from "./accessibility";
-import { press, sees, sign, type, wakeNextDay } from "./act";
+import { press, sees, sign, type } from "./act";
 import { scan } from "./camera";
-import { holdCalls } from "./hold";
+import { BORROWER, borrow } from "./loan";
 import { staged } from "./stage";
 
 const stage = staged();
-const marsd = (line: string) => stage().chain.marsd(...line.split(" "));
-const BORROWER = { wallet: { account: "trader" }, width: 360 };
-
-/** Opens two maturities, and lets the trader borrow against 0.1 BTC until the first, which it returns. */
-async function borrow(): Promise<string> {
-  const dates = (await marsd("query notes maturities")).match(/\d{4}-\d\d-\d\d/g)?.slice(-2) ?? [];
-  await marsd("tx treasury mint 50000USDC --from minter --yes");
-  for (const date of dates) await marsd(`tx notes provide ${date} 20000USDM --from minter --yes`);
-  await marsd(`tx notes borrow ${dates[0]} 3400USDM --collateral 0.1BTC --from trader --yes`);
-  return String(dates[0]);
-}
-
-async function pass(seconds: number, report?: string): Promise<void> {
-  await stage().chain.dev("increaseTime", { seconds });
-  await stage().chain.dev("mine", { blocks: 1 });
-  if (report) await marsd(`tx oracle feed ${report} --from feeder1 --from feeder2 --from feeder3 --yes`);
-}
-
-test("a borrower is warned at the first report of a crash, stays warned, and learns of the liquidation", async () => {
-  const date = await borrow();
-  const page = await stage().open("/portfolio", BORROWER);
-  await sees(page, /Health 1\.[34]\d/);
-  await pass(5, "BTC=40000");
-  await sees(page, /Health 0\.9\d/);
-  await sees(page, "BTC was last reported below your liquidation price.");
-  await pass(130);
-  await sees(page, "Last price of BTC");
-  expect(await page.locator(".loan").innerText()).toMatch(/Health 0\.9.*below your liquidation price/s);
-
-  // The speed limit catches up.
-  for (let round = 0; round < 15; round++) await pass(100, "BTC=40000");
-  await marsd(`tx notes liquidate ${date} BTC 2000USDM --borrower trader --from minter --yes`);
-  await page.reload();
-  const told = /^Your loan was liquidated: 0\.04\d+ BTC of your collateral repaid 1,7[\d.]+ USDM$/;
-  for (const place of [".loans", ".feed"]) await page.locator(place).getByText(told).waitFor();
-  expect(await violations(page)).toEqual([]);
-});
 
 test("a loan is topped up and extended from the portfolio", async () => {
-  await borrow();
+  await borrow(stage().chain);
   const page = await stage().open("/portfolio", BORROWER);
   await press(page, "Add collateral");
   await type(page, "You add", "0.1");
@@ -69,17 +32,4 @@ test("the code for receiving holds the account's address", async () => {
     await stage().chain.addressOf("trader"),
   );
   expect(await violations(page)).toEqual([]);
-});
-
-test("a page that wakes after a day calls its figures old until it has read them again", async () => {
-  const page = await stage().open("/portfolio");
-  await sees(page, "Your portfolio is worth");
-  const release = await holdCalls(page, stage().chain.rpc, "abci_query");
-  await wakeNextDay(page);
-  const notice = page.getByText("The figures may be out of date.");
-  await notice.waitFor();
-  await page.getByText("just now").waitFor();
-  expect(await notice.isVisible()).toBe(true);
-  release();
-  await notice.waitFor({ state: "detached" });
 });

@@ -1,7 +1,7 @@
 // What happens between the click and the block, when nodes and wallets take their time.
 
 import { expect, test } from "vitest";
-import { atStep, sees, sign, type } from "./act";
+import { atStep, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -67,4 +67,33 @@ test("a visit leaves a locked wallet alone, and no other account signs unseen", 
   await sign(page, "Mint 10 USDM");
   await sees(page, "Your wallet has switched to another account.");
   await account("trader");
+});
+
+test("without the receipt's script nothing is signed, and once it is signed no script is needed", async () => {
+  const page = await stage().open("/mint?pay=7USDC", {
+    prepare: async (page) =>
+      void (await page.route(/assets\/done-/, (route) => route.fulfill({ status: 404 }))),
+  });
+  let broadcasts = 0;
+  page.on("request", (request) => {
+    if (request.postData()?.includes("broadcast_tx")) broadcasts++;
+  });
+  await sign(page, "Mint 7 USDM");
+  await sees(page, "Nothing was sent.");
+  expect(broadcasts).toBe(0);
+
+  await page.unrouteAll();
+  await Promise.all([page.waitForEvent("load"), press(page, "Reload the page")]);
+  await page.evaluate("window.script = { reading: true }");
+  await sign(page, "Mint 7 USDM");
+  await atStep(page, "Confirm in your wallet");
+  await page.route("**/assets/**", (route) => route.fulfill({ status: 404 }));
+  await page.evaluate("window.script = {}");
+  await sees(page, "You minted 7 USDM");
+  await page.close();
+  expect(
+    stage()
+      .faults.splice(0)
+      .filter((fault) => !fault.includes("404")),
+  ).toEqual([]);
 });

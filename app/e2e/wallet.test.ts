@@ -4,27 +4,6 @@ import { staged } from "./stage";
 
 const stage = staged();
 
-test("without a wallet everything can be read, and Keplr is suggested", async () => {
-  const page = await stage().open("/mint?pay=5USDC", { wallet: null });
-  await sees(page, "Mint at the treasury");
-  await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
-  await sees(page, "No wallet was found in this browser.");
-});
-
-test("each step of connecting can be declined", async () => {
-  const page = await stage().open("/mint", { wallet: { reject: "suggest" } });
-  const connect = page.getByRole("banner").getByRole("button", { name: "Connect wallet" });
-  for (const reject of ["suggest", "enable"] as const) {
-    await page.evaluate((next) => {
-      window.script = { reject: next };
-    }, reject);
-    await connect.click();
-    await press(page, "Keplr");
-    await sees(page, "Keplr could not be connected.");
-    await press(page, "Close");
-  }
-});
-
 test("a slow wallet is waited for, and shows a new token after the first mint", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { slow: 1_500, reading: true } });
   await sign(page, "Mint 100 USDM");
@@ -44,13 +23,6 @@ test("after declining in the wallet, one can try again", async () => {
   });
   await sign(page, "Mint 100 USDM");
   await sees(page, "You minted 100 USDM for 100 USDC.");
-});
-
-test("a locked wallet gives its reason", async () => {
-  const page = await stage().open("/mint", { wallet: { locked: true } });
-  await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
-  await sees(page, "Keplr could not be connected.");
-  await sees(page, "Key store locked");
 });
 
 test("a hardware wallet signs, and may change the fee", async () => {

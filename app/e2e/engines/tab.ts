@@ -5,18 +5,18 @@ import type { Driver } from "./driver";
 
 /** What a person does on a page. Every step fails as soon as the page has had an error. */
 export class Tab {
-  private readonly driver: Driver;
+  private readonly driver: () => Driver;
 
-  constructor(driver: Driver) {
+  constructor(driver: () => Driver) {
     this.driver = driver;
   }
 
   /** Loads the page anew, even if only its fragment differs. */
   async open(url: string): Promise<void> {
     // Until the next page is there, `until` must not look at this one.
-    await this.driver.execute("delete window.faults", []);
-    if (url.includes("#")) await this.driver.go("about:blank");
-    await this.driver.go(url);
+    await this.driver().execute("delete window.faults", []);
+    if (url.includes("#")) await this.driver().go("about:blank");
+    await this.driver().go(url);
   }
 
   /** Runs `attempt` in the page until it returns true. */
@@ -25,7 +25,11 @@ export class Tab {
       ? [(${attempt})(...arguments), window.faults, document.body.innerText]
       : [false, [], "nothing yet"]`;
     for (const deadline = Date.now() + WAIT_LIMIT; ; await sleep(100)) {
-      const [isDone, faults, text] = (await this.driver.execute(script, args)) as [boolean, string[], string];
+      const [isDone, faults, text] = (await this.driver().execute(script, args)) as [
+        boolean,
+        string[],
+        string,
+      ];
       // The app catches some errors, and shows them.
       if (faults.length > 0 || /\wError: /.test(text))
         throw new Error(`${faults.join("\n")}\nThe page shows:\n${text}`);

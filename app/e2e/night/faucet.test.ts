@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { press, sees } from "./act";
-import { staged } from "./stage";
+import { press, sees } from "../act";
+import { staged } from "../stage";
 
 const stage = staged();
 

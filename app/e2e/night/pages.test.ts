@@ -1,10 +1,12 @@
+// What all pages have in common: accessibility, layout, navigation, language and loading.
+
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 
-import { violations } from "./accessibility";
-import { atStep, press, sees, sign } from "./act";
-import { PAGES } from "./pages";
-import { staged, type Visitor } from "./stage";
+import { violations } from "../accessibility";
+import { press, sees } from "../act";
+import { PAGES } from "../pages";
+import { staged, type Visitor } from "../stage";
 
 const stage = staged();
 
@@ -21,16 +23,15 @@ async function visitAll(options: Visitor, check: (page: Page) => Promise<void>):
   }
 }
 
-test("every page is accessible", { tags: "extended" }, () => visitAll({}, async () => {}));
+test("every page is accessible", () => visitAll({}, async () => {}));
 
-test("every page is accessible in dark mode, and fits on a phone", { tags: "extended" }, () =>
+test("every page is accessible in dark mode, and fits on a phone", () =>
   visitAll({ theme: "dark", width: 360 }, async (page) => {
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(width, page.url()).toBeLessThanOrEqual(360);
-  }),
-);
+  }));
 
-test("the asset list, the review and the list of pages are accessible", { tags: "extended" }, async () => {
+test("the asset list, the review and the list of pages are accessible", async () => {
   const page = await stage().open("/mint?pay=5USDC", { width: 360 });
   for (const name of [/^You pay: asset/, "Mint 5 USDM", "More"]) {
     await press(page, name);
@@ -40,7 +41,7 @@ test("the asset list, the review and the list of pages are accessible", { tags: 
   }
 });
 
-test("links lead to the top of a page, and the way back to where one was", { tags: "extended" }, async () => {
+test("links lead to the top of a page, and the way back to where one was", async () => {
   const page = await stage().open("/treasury", { width: 360 });
   await sees(page, PAGES["/treasury"]);
   const position = () => page.evaluate(() => scrollY);
@@ -55,7 +56,7 @@ test("links lead to the top of a page, and the way back to where one was", { tag
   await expect.poll(position).toBe(before);
 });
 
-test("the browser's language is used, and can be changed", { tags: "extended" }, async () => {
+test("the browser's language is used, and can be changed", async () => {
   const page = await stage().open("/mint?pay=4.5USDC", { locale: "es-ES" });
   await sees(page, "Emitir 4,5 USDM");
   await sees(page, "Traducción automática");
@@ -79,36 +80,7 @@ test("a part or a page whose script cannot be loaded says so, and the rest still
   stage().faults.length = 0;
 });
 
-test("without the receipt's script nothing is signed, and once it is signed no script is needed", async () => {
-  const page = await stage().open("/mint?pay=7USDC", {
-    prepare: async (page) =>
-      void (await page.route(/assets\/done-/, (route) => route.fulfill({ status: 404 }))),
-  });
-  let broadcasts = 0;
-  page.on("request", (request) => {
-    if (request.postData()?.includes("broadcast_tx")) broadcasts++;
-  });
-  await sign(page, "Mint 7 USDM");
-  await sees(page, "Nothing was sent.");
-  expect(broadcasts).toBe(0);
-
-  await page.unrouteAll();
-  await Promise.all([page.waitForEvent("load"), press(page, "Reload the page")]);
-  await page.evaluate("window.script = { reading: true }");
-  await sign(page, "Mint 7 USDM");
-  await atStep(page, "Confirm in your wallet");
-  await page.route("**/assets/**", (route) => route.fulfill({ status: 404 }));
-  await page.evaluate("window.script = {}");
-  await sees(page, "You minted 7 USDM");
-  await page.close();
-  expect(
-    stage()
-      .faults.splice(0)
-      .filter((fault) => !fault.includes("404")),
-  ).toEqual([]);
-});
-
-test("the trade form is centered under its tabs, with its notes below", { tags: "extended" }, async () => {
+test("the trade form is centered under its tabs, with its notes below", async () => {
   const page = await stage().open("/mint?pay=100USDC");
   await sees(page, "Mint 100 USDM");
   const box = (part: string): Promise<DOMRect> =>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
-import { sees } from "./act";
-import { Stage } from "./stage";
+import { sees } from "../act";
+import { Stage } from "../stage";
 
 /** Below the range that the system hands out, so that no other process gets them while the node is down. */
 const PORTS = { rpc: 29_007, rest: 3_667 };
