@@ -1,8 +1,12 @@
 // What each release left in a browser still opens. Never change a file in test/stored; add one for a new format.
 
 import { type RemoteRoute, remoteRoute } from "mars-sdk/hyperlane";
+import { render } from "preact";
+import { act } from "preact/test-utils";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import listed from "../../packages/mars-client/tests/stored/0.21.0/network.json";
 import { marsChain, network as routed } from "../../sdk/test/hyperlane";
+import { OldWalletWarning } from "./features/account/old-wallet-warning";
 import { ShowToken } from "./features/account/show-token";
 import { PaidPrice } from "./features/activity/shop-payment";
 import { ReturnList } from "./features/hyperlane/return-list";
@@ -15,14 +19,18 @@ import LocalValue from "./features/wallet/local-value";
 import Compose from "./pages/compose";
 import Till from "./pages/till";
 import BackupNotice from "./shell/backup-notice";
-import { Footer } from "./shell/footer";
+import { Footer, Provenance } from "./shell/footer";
+import { RestoredNotice } from "./shell/restored-notice";
+import { type App, AppContext } from "./state/hooks";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
+import { ADDRESS } from "./test/passkey";
 import { markupOf, textOf } from "./test/render";
 import first from "./test/stored/0.16.0.json";
 import addedIn18 from "./test/stored/0.18.0.json";
 import addedIn19 from "./test/stored/0.19.0.json";
 import addedIn20 from "./test/stored/0.20.0.json";
+import addedIn21 from "./test/stored/0.21.0.json";
 import { WalletLink } from "./wallet/link";
 import { passkeyWallet } from "./wallet/passkey/wallet";
 import { chosenAccount } from "./wallet/test-account";
@@ -215,4 +223,56 @@ test("0.20.0: recipients, local prices and the wallet's currency", () => {
   );
   const loads = { "local rate": { currency: "MXN", value: "18" } };
   expect(textOf(all, { ...scene, loads })).toMatch(/Ana .* Memo: 7 81\.00 MXN ≈ 36\.00 MXN/);
+});
+
+/** The page *New proposal*, with nothing drawn. */
+const ComposeEffects = () => Compose() && null;
+
+describe("0.21.0", () => {
+  beforeEach(() => restore(addedIn21));
+
+  test("the old address of a moved wallet points to the new one, once that has a backup", () => {
+    const warning = () => textOf(<OldWalletWarning address={ADDRESS} />, scene);
+    expect(warning()).toContain("Have them sent to Wallet CC4A06 instead");
+    localStorage.removeItem("mars.backed-up.mars15d7vrdy80j2mjk7xk58t2qyennmuv75zdyrlrd");
+    expect(warning()).toBe("");
+  });
+
+  test("the dismissed notice about a restored wallet", () => {
+    expect(textOf(<RestoredNotice id="ff00" />, scene)).toBe("");
+    expect(textOf(<RestoredNotice id="0304" />, scene)).toContain("Your lost passkey still works");
+  });
+
+  /** Opens and leaves that page after its transaction has succeeded. Static markup would run no effects. */
+  async function finishProposal(): Promise<void> {
+    for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
+    vi.stubGlobal("document", { addEventListener });
+    const done = { stage: "done" };
+    const transactions = { watch: () => () => undefined, progress: () => done };
+    const app = { network, live: connectTo({}), transactions };
+    const page = (
+      <AppContext value={app as unknown as App}>
+        <ComposeEffects />
+      </AppContext>
+    );
+    const parent = { childNodes: [] } as unknown as Element;
+    await act(() => render(page, parent));
+    await act(() => render(null, parent));
+  }
+
+  test("a draft that was on its way is discarded once it is proposed", async () => {
+    const draft = () => localStorage.getItem("mars.draft.mars-test-1");
+    await finishProposal();
+    expect(draft()).toBeNull();
+    // Without the tab's entry, it may be the draft of another tab.
+    restore();
+    await finishProposal();
+    expect(draft()).toContain("Unbond in eight days");
+  });
+
+  test("the operator and the source in a network file", () => {
+    const { website, codebase } = listed;
+    const html = markupOf(<Provenance file={{ ...network.file, ...{ website, codebase } }} />, scene);
+    expect(html).toMatch(/Operator: example.org.*href="https:\/\/git.example.org\/mars"/);
+  });
 });

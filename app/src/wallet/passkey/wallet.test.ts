@@ -6,10 +6,13 @@ import { network } from "../../test/network";
 import { ADDRESS, OTHER, PHRASE, SECRET } from "../../test/passkey";
 import released from "../../test/stored/0.19.0.json";
 import withRestored from "../../test/stored/0.20.0.json";
+import withMoved from "../../test/stored/0.21.0.json";
 import type { Doubt, Locked } from "./open";
 import type { Usage } from "./usage";
 
 const THIRD = SECRET.map((byte) => byte + 1);
+/** What `sign` gives with the key of `ADDRESS`. */
+const SIGNATURE = "6/S/Edy6SWZlpSYPZHxTvO5aCVQ0yn73lf7cajs+eI4y/EseqR2CPoOyTCEwoQ2f8HpLvcJLp0eHBlnFovR0RA==";
 const RELEASED = released.localStorage["mars.passkey"];
 const RESTORED = { id: "0304", user: JSON.parse(withRestored.localStorage["mars.passkey"]).restored.user };
 
@@ -113,15 +116,24 @@ test.each([
   async (_, file, secret, reason) => {
     stored = new Map(Object.entries(file.localStorage));
     answering(secret, secret, THIRD, THIRD);
-    expect(await sign()).toBe(
-      "6/S/Edy6SWZlpSYPZHxTvO5aCVQ0yn73lf7cajs+eI4y/EseqR2CPoOyTCEwoQ2f8HpLvcJLp0eHBlnFovR0RA==",
-    );
+    expect(await sign()).toBe(SIGNATURE);
     expect(await app.recoveryPhrase(network, ADDRESS)).toBe(PHRASE);
     await expect(sign()).rejects.toMatchObject({ reason });
     await expect(app.recoveryPhrase(network, ADDRESS)).rejects.toMatchObject({ reason });
     expect(Object.fromEntries(stored)).toEqual(file.localStorage);
   },
 );
+
+test("the moved wallet of 0.21.0 opens, and still signs for its old account", async () => {
+  stored = new Map(Object.entries(withMoved.localStorage));
+  const { bech32Address: moved } = await shown();
+  expect(moved).toBe("mars15d7vrdy80j2mjk7xk58t2qyennmuv75zdyrlrd");
+  answering(THIRD, OTHER);
+  expect(await app.recoveryPhrase(network, moved)).toMatch(/^absurd avoid scissors anxiety /);
+  expect(app.relatedWallet("successor", ADDRESS)).toEqual(app.currentPasskey());
+  app.keep(app.relatedWallet("predecessor", moved) ?? expect.unreachable());
+  expect(await sign()).toBe(SIGNATURE);
+});
 
 test("a chain with another coin type has the account that 0.19.0 derived", async () => {
   answering(SECRET, SECRET);
