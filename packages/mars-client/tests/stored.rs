@@ -147,11 +147,18 @@ fn network_file_with_another_chain_and_a_rate_source() {
     assert_eq!(injective.other["extra_codecs"], json!(["injective"]));
 }
 
-/// Saving it again must keep them.
 #[test]
 fn network_file_with_peers() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-        .join("../marsd/tests/stored/0.19.0/mars-chain/network.json");
+    assert_saved_unchanged("../marsd/tests/stored/0.19.0/mars-chain/network.json");
+}
+
+#[test]
+fn network_file_with_its_operator_logos_and_price_ids() {
+    assert_saved_unchanged("tests/stored/0.21.0/network.json");
+}
+
+fn assert_saved_unchanged(network_file: &str) {
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(network_file);
     let folder = tempfile::tempdir().unwrap();
     let copy = folder.path().join("network.json");
     Network::load(&path).unwrap().save(&copy).unwrap();

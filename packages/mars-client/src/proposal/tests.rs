@@ -95,7 +95,14 @@ fn templates_have_valid_messages() {
 
 /// The drops that a template creates.
 fn drops_of(kind: &str) -> Vec<membership::Drop> {
-    let (_, text) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();
+    drops_in(text_of(TEMPLATES, kind))
+}
+
+fn text_of<'a>(templates: &[(&str, &'a str)], kind: &str) -> &'a str {
+    templates.iter().find(|(of, _)| *of == kind).unwrap().1
+}
+
+fn drops_in(text: &str) -> Vec<membership::Drop> {
     let created = |message: CosmosMsg| {
         let CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) = message else { panic!("a call") };
         let Ok(membership::ExecuteMsg::CreateDrop { drop }) = cosmwasm_std::from_json(msg) else {
@@ -234,24 +241,72 @@ fn read(contract: &str, msg: &str) -> Result<Value> {
 const IN_BASE_UNITS: &str = include_str!("../../tests/stored/0.19.0/templates.txt");
 
 /// The kind and text of each template of a release.
-fn stored_templates(file: &str) -> Vec<(&str, &str)> {
+fn stored_templates(file: &str, count: usize) -> Vec<(&str, &str)> {
     let templates: Vec<_> = file.split("### ").filter_map(|template| template.split_once('\n')).collect();
-    assert_eq!(templates.len(), 37);
+    assert_eq!(templates.len(), count);
     templates
 }
 
 #[test]
 fn files_with_the_units_of_0_20_keep_their_meaning() {
-    let with_units = stored_templates(include_str!("../../tests/stored/0.20.0/templates.txt"));
-    for (kind, bare) in stored_templates(IN_BASE_UNITS) {
-        let (_, saved) = with_units.iter().find(|(of, _)| *of == kind).unwrap();
-        assert_eq!(messages(saved).unwrap(), messages(bare).unwrap(), "{kind}");
+    let with_units = stored_templates(include_str!("../../tests/stored/0.20.0/templates.txt"), 37);
+    for (kind, bare) in stored_templates(IN_BASE_UNITS, 37) {
+        assert_eq!(messages(text_of(&with_units, kind)).unwrap(), messages(bare).unwrap(), "{kind}");
+    }
+}
+
+const WITH_COLLECTION: &str = include_str!("../../tests/stored/0.21.0/templates.txt");
+
+#[test]
+fn files_of_0_21_keep_their_meaning() {
+    let saved = stored_templates(WITH_COLLECTION, 40);
+    for (kind, bare) in stored_templates(IN_BASE_UNITS, 37) {
+        let saved = text_of(&saved, kind);
+        if kind == "drop" {
+            // Only its picture differs.
+            let art = drops_in(saved).remove(0).art;
+            assert_eq!(drops_in(saved), [membership::Drop { art, ..drops_in(bare).remove(0) }]);
+        } else {
+            assert_eq!(messages(saved).unwrap(), messages(bare).unwrap(), "{kind}");
+        }
     }
 }
 
 #[test]
+fn the_files_of_the_collection_of_0_21_keep_their_meaning() {
+    let saved = stored_templates(WITH_COLLECTION, 40);
+    let drops = drops_in(text_of(&saved, "collection"));
+    let terms: Vec<Value> = drops.iter().map(|drop| json!([drop.name, drop.supply, drop.price])).collect();
+    let expected = [
+        json!(["Boarding Pass", 1000, null]),
+        json!(["Captain", 100, null]),
+        json!(["Spacecraft", 100, {"usdm": "100000000"}]),
+        json!(["Oxygen Cylinder", 500, {"usdm": "20000000"}]),
+        json!(["Towel", 2000, {"usdm": "5000000"}]),
+        json!(["Speaker", 1000, {"usdm": "10000000"}]),
+        json!(["Skateboard", 250, {"usdm": "40000000"}]),
+    ];
+    assert_eq!(terms, expected);
+
+    let call = |kind| -> (String, Value) {
+        let message = messages(text_of(&saved, kind)).unwrap().remove(0);
+        let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { panic!("a call") };
+        (contract_addr, serde_json::from_slice(&msg).unwrap())
+    };
+    let list = json!({"update_drop": {"drop": 0, "list": {"root": "0".repeat(64), "start": 0}}});
+    assert_eq!(call("drop-list"), ("mars1membership".into(), list));
+    let (token, sent) = call("drop-reward");
+    let Ok(Cw20ExecuteMsg::Send { contract, amount, msg }) = serde_json::from_value(sent) else {
+        panic!("a send")
+    };
+    assert_eq!((&*token, &*contract, amount.u128()), ("mars1xms", "mars1membership", 1_000_000_000));
+    let reward = json!({"reward": {"drop": 0, "each": "10000000", "until": 1_956_528_000}});
+    assert_eq!(serde_json::from_slice::<Value>(&msg).unwrap(), reward);
+}
+
+#[test]
 fn templates_give_the_messages_of_0_19_in_both_spellings() {
-    for (kind, old) in stored_templates(IN_BASE_UNITS) {
+    for (kind, old) in stored_templates(IN_BASE_UNITS, 37) {
         let (_, new) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();
         let old = &match old.lines().find(|line| line.starts_with("art = ")) {
             // The picture has been redrawn.
