@@ -1,8 +1,9 @@
 //! This marsd works with the contracts and the files of every release, which are in `tests/stored`.
 
 mod cases;
-mod earlier;
+mod collection;
 mod mars_chain;
+mod night;
 mod upgrade;
 
 use std::fs;
@@ -17,8 +18,8 @@ use self::cases::{Case, cases};
 use crate::bench::{Home, text};
 use crate::start::Running;
 
-/// The chains of all other releases are tested in [`earlier`].
-const LAST: &str = "0.20.0";
+/// The chains of all other releases are tested in [`night`].
+const LAST: &str = "0.21.0";
 
 fn stored(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(path)

@@ -26,6 +26,10 @@ fn numbers(version: &str) -> Vec<u32> {
     version.split('.').map(|number| number.parse().unwrap()).collect()
 }
 
+pub fn is_before(release: &str, other: &str) -> bool {
+    numbers(release) < numbers(other)
+}
+
 impl Case {
     /// `results` are those of the commands so far.
     pub fn arguments(&self, results: &[Value]) -> Vec<String> {
@@ -40,7 +44,7 @@ impl Case {
 
     /// The exit code, and a part of the output.
     pub fn expected(&self, release: &str) -> (i32, String) {
-        let later = self.earlier.iter().filter(|(version, _)| numbers(release) < numbers(version));
+        let later = self.earlier.iter().filter(|(version, _)| is_before(release, version));
         let result =
             later.min_by_key(|(version, _)| numbers(version)).map_or(self.result, |(_, result)| *result);
         let error = result.strip_prefix("error ").and_then(|error| error.split_once(": "));

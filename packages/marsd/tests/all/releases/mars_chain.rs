@@ -48,6 +48,7 @@ fn the_chain_file_gives_the_same_chain() {
     assert_collects("0.18.0", &[]);
     assert_collects("0.19.0", &[]);
     assert_collects("0.20.0", &[]);
+    assert_collects("0.21.0", &[]);
 }
 
 fn assert_collects(release: &str, changed: &[&str]) {
@@ -69,10 +70,10 @@ fn assert_collects(release: &str, changed: &[&str]) {
     assert_eq!(compare("network.json", &read(&path("network.json"))), [""; 0], "{release}");
 }
 
-#[test]
-fn the_network_file_gives_the_files_of_the_registry() {
+/// Exports a network file. Returns the registry's `chain.json` and `assetlist.json`.
+fn registry_of(network: &Path) -> [Value; 2] {
     let home = Home::empty();
-    let (network, out) = (stored("0.16.0/mars-chain/network.json"), home.folder.path());
+    let out = home.folder.path();
     home.result(&[
         "chain",
         "registry",
@@ -81,7 +82,24 @@ fn the_network_file_gives_the_files_of_the_registry() {
         "--out",
         out.to_str().unwrap(),
     ]);
-    let chain = read(&out.join("chain.json"));
+    ["chain.json", "assetlist.json"].map(|file| read(&out.join(file)))
+}
+
+#[test]
+fn the_network_file_gives_the_files_of_the_registry() {
+    let network = stored("0.16.0/mars-chain/network.json");
+    let [chain, _] = registry_of(&network);
     assert_eq!(chain["fees"], read(&network)["fees"]);
     assert_eq!(chain["apis"]["rpc"][0]["address"], "https://rpc.example.org");
+}
+
+#[test]
+fn the_registry_gets_the_name_logos_and_price_ids_of_a_network_file() {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../mars-client/tests/stored/0.21.0/network.json");
+    let [chain, list] = registry_of(&file);
+    assert_eq!(chain["pretty_name"], "Mars Ecosystem");
+    assert_eq!(chain["logo_URIs"]["png"], "https://example.org/chain.png");
+    let xms = &list["assets"][0];
+    assert_eq!(xms["logo_URIs"]["png"], "https://example.org/xms.png");
+    assert_eq!(xms["coingecko_id"], "example-xms");
 }

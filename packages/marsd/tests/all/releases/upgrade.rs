@@ -4,6 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
+use super::cases::is_before;
 use super::{LAST, open_in, stored};
 use crate::protocol::Protocol;
 
@@ -49,7 +50,7 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
     for id in 1..=proposals {
         mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
         mars.run("tx gov propose upgrade.toml --from deployer");
-        if release == LAST {
+        if !is_before(release, "0.20.0") {
             let report = mars.run(&format!("query gov rehearse {id}"));
             assert_eq!([&report["warnings"], &report["unreleased_codes"]], [&json!([]); 2]);
         }

@@ -1,4 +1,4 @@
-//! The chains of the releases before the last.
+//! The chains of the releases before the last. Like every module of this name, it runs only at night.
 
 mod long_proposals;
 mod upgrade;
@@ -13,7 +13,7 @@ fn commands_work_on_the_chain_of_every_earlier_release() {
         fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let releases: Vec<String> =
         folders.filter(|name| name != LAST && stored(name).join("chain.dump").exists()).collect();
-    assert!(releases.len() >= 5, "{releases:?}");
+    assert!(releases.len() >= 6, "{releases:?}");
     let failures: Vec<String> = thread::scope(|scope| {
         let runs: Vec<_> = releases.iter().map(|release| scope.spawn(move || failures(release))).collect();
         runs.into_iter().flat_map(|run| run.join().unwrap()).collect()
@@ -24,4 +24,9 @@ fn commands_work_on_the_chain_of_every_earlier_release() {
 #[test]
 fn a_hyperlane_route_in_base_units_is_still_described_by_its_files() {
     assert_route_is_unchanged("0.19.0");
+}
+
+#[test]
+fn the_hyperlane_route_of_release_0_20_is_still_described_by_its_files() {
+    assert_route_is_unchanged("0.20.0");
 }

@@ -37,6 +37,11 @@ fn production_of_release_0_19_upgrades_with_its_loans_and_auction() {
     upgrade_production("0.19.0", "XMS=0.25", Limits::SetAtLaunch, 2);
 }
 
+#[test]
+fn production_of_release_0_20_upgrades_with_its_loans_and_auction() {
+    upgrade_production("0.20.0", "XMS=0.25", Limits::SetAtLaunch, 2);
+}
+
 fn upgrade(release: &str) {
     let (home, chain) = open(release);
     let mars = Protocol::new(home);
