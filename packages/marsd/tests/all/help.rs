@@ -2,6 +2,9 @@
 
 use std::fmt::Write;
 
+use clap::{Command, CommandFactory};
+use marsd::tested::Cli;
+
 use crate::bench::{Home, text};
 
 const SNAPSHOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/all/tree.txt");
@@ -23,10 +26,19 @@ fn listed(help: &str) -> Vec<(String, String, String)> {
     commands
 }
 
+/// The help of a command. Only `marsd` can divide a group's commands by role, so clap renders just the others here.
+fn quick_help(home: &Home, cli: &mut Command, path: &[&str]) -> String {
+    let command = path.iter().fold(&*cli, |group, name| group.find_subcommand(name).unwrap());
+    if command.has_subcommands() {
+        return help(home, path);
+    }
+    cli.try_get_matches_from_mut([&["marsd"], path, &["--help"]].concat()).unwrap_err().to_string()
+}
+
 /// Writes every command below `path` with its usage, its first line of help and its options. Global options
 /// are only listed once.
-fn tree(home: &Home, path: &mut Vec<String>, out: &mut String) {
-    let help = help(home, &path.iter().map(String::as_str).collect::<Vec<_>>());
+fn tree(home: &Home, cli: &mut Command, path: &mut Vec<String>, out: &mut String) {
+    let help = quick_help(home, cli, &path.iter().map(String::as_str).collect::<Vec<_>>());
     let usage = help.lines().find_map(|line| line.strip_prefix("Usage: ")).unwrap();
     writeln!(out, "{usage}\n    {}", help.lines().next().unwrap()).unwrap();
     let mut section = "";
@@ -43,7 +55,7 @@ fn tree(home: &Home, path: &mut Vec<String>, out: &mut String) {
     }
     for (_, command, _) in listed(&help).into_iter().filter(|(_, command, _)| command != "help") {
         path.push(command);
-        tree(home, path, out);
+        tree(home, cli, path, out);
         path.pop();
     }
 }
@@ -51,7 +63,8 @@ fn tree(home: &Home, path: &mut Vec<String>, out: &mut String) {
 #[test]
 fn command_tree_matches_its_snapshot() {
     let mut found = String::new();
-    tree(&Home::empty(), &mut Vec::new(), &mut found);
+    // The width that marsd uses without a terminal.
+    tree(&Home::empty(), &mut Cli::command().term_width(100), &mut Vec::new(), &mut found);
     if std::env::var_os("UPDATE_SNAPSHOTS").is_some() {
         std::fs::write(SNAPSHOT, &found).unwrap();
     }

@@ -3,10 +3,13 @@
 use std::collections::BTreeSet;
 
 use mars_client::AccountId;
+use mars_client::keyring::{Backend, Keyring};
+use mars_types::payments::Invoice;
 use serde_json::{Value, json};
 
 use crate::bench::Home;
 use crate::protocol::Protocol;
+use crate::sender::Sender;
 use crate::start::Running;
 
 #[test]
@@ -19,21 +22,32 @@ fn a_list_is_complete_or_says_that_there_is_more() {
     mars.run("dev mine");
     mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
     mars.run("tx treasury mint 200000USDC --from minter");
+    mars.run("tx token from-coins 200000USDM --from minter");
 
     mars.run("keys add till");
     mars.run("tx payments open Cafe --till till --from staker");
-    for order in 0..103 {
-        let link = mars.text(&format!("invoice 1USDM --merchant 1 --id order-{order} --till till --quiet"));
-        mars.run(&format!("tx payments pay {} --from minter", link.trim()));
+    let minter = Sender::new(&mars, "minter");
+    let till = Keyring::new(&mars.path("."), Backend::Test).open("till", None).unwrap();
+    let pay = |order| {
+        let (id, expiry) = (format!("order-{order}"), u32::MAX.into());
+        let invoice = Invoice { merchant: 1, id, usdm: 1_000_000_u128.into(), expiry };
+        let signed = invoice.signed_text(&minter.network.chain_id, minter.contract("payments"));
+        let signature = hex::encode(till.sign(signed.as_bytes()));
+        let hook = json!({"pay": {"invoice": invoice, "signature": signature, "deadline": expiry}});
+        minter.pay_usdm("payments", 1, &hook)
+    };
+    for batch in Vec::from_iter((0..103).map(pay)).chunks(50) {
+        minter.send(batch);
     }
     assert_lists(&mars, "query payments list 1", ["payments", "payment"], 103);
 
-    for number in 0..33 {
-        let account = AccountId::new("mars", &[number; 20]).unwrap();
-        mars.run(&format!("tx token increase-allowance {account} 1USDM --from minter"));
-        let usdm = if number == 0 { 100_000 } else { 1_000 };
-        mars.run(&format!("tx treasury redeem {usdm}USDM --queue --from minter"));
-    }
+    let allow = |number| {
+        let spender = AccountId::new("mars", &[number; 20]).unwrap().to_string();
+        minter.execute("usdm", &json!({"increase_allowance": {"spender": spender, "amount": "1000000"}}))
+    };
+    minter.send(&Vec::from_iter((0..33).map(allow)));
+    minter.send(&[minter.redeem(100_000)]);
+    minter.send(&vec![minter.redeem(1_000); 32]);
     assert_lists(&mars, "query token allowances minter USDM", ["allowances", "spender"], 33);
     assert_lists(&mars, "query treasury claims", ["claims", "id"], 33);
 

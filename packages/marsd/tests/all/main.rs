@@ -27,6 +27,7 @@ mod proxy;
 mod refunds;
 mod rehearsal;
 mod releases;
+mod sender;
 mod start;
 mod strangers;
 mod stub;

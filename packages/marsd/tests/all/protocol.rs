@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use assert_cmd::assert::Assert;
+use mars_client::network::Network;
 use serde_json::Value;
 
 use crate::bench::{Home, text};
@@ -62,6 +63,10 @@ impl Protocol {
 
     pub fn path(&self, name: &str) -> PathBuf {
         self.home.folder.path().join(name)
+    }
+
+    pub fn network(&self) -> Network {
+        Network::load(&self.path("network.json")).unwrap()
     }
 
     fn succeeds(&self, line: &str) -> Assert {

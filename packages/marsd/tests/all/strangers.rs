@@ -6,21 +6,21 @@ mod holders;
 use std::fs;
 use std::sync::atomic::Ordering;
 
-use mars_client::chain::{Chain, Included};
-use mars_client::keyring::{Backend, Keyring};
-use mars_client::network::Network;
+use mars_client::chain::Chain;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::proto::cosmwasm::wasm::v1::{
     MsgInstantiateContract, QueryRawContractStateRequest, QueryRawContractStateResponse,
 };
-use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
 use mars_client::{AccountId, Any, message};
+use mars_types::AssetUnchecked;
 use serde_json::json;
 use tokio::runtime::Runtime;
 
-use crate::bench::{HANG, Home};
+use crate::bench::Home;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
 use crate::rehearsal::call;
+use crate::sender::Sender;
 use crate::start::Running;
 
 const KEEPER: &str = r#"
@@ -51,43 +51,27 @@ fn requests(mars: &Protocol, chain: &Running, line: &str) -> u64 {
     total() - before
 }
 
-/// The network, the address of `trader`, and a function that sends its messages.
-fn stranger(mars: &Protocol) -> (Network, String, impl Fn(Vec<Any>) -> Included) {
-    let network = Network::load(&mars.path("network.json")).unwrap();
-    let key = Keyring::new(&mars.path("."), Backend::Test).open("trader", None).unwrap();
-    let sender = key.public().address("mars").unwrap().to_string();
-    let signer =
-        Signer::new(Chain::new(network.rpc().unwrap()).unwrap(), &network.chain_id, "mars", key).unwrap();
-    let runtime = Runtime::new().unwrap();
-    let fee = FeeChoice::AtPrice("0.03umars".parse().unwrap());
-    let options = TxOptions { gas: Gas::Exactly(20_000_000), fee, note: String::new() };
-    let send =
-        move |messages: Vec<Any>| runtime.block_on(signer.send(&messages, &options, HANG, &|_| ())).unwrap();
-    (network, sender, send)
-}
-
 /// `trader` pairs each of 50 new tokens with USDC and with USDM, in both orders. Returns the last token.
 fn add_pools(mars: &Protocol) -> String {
-    let (network, sender, send) = stranger(mars);
+    let trader = Sender::new(mars, "trader");
     let token = MsgInstantiateContract {
-        sender: sender.clone(),
+        sender: trader.address.clone(),
         code_id: mars.run("query swap config")["lp_code_id"].as_u64().unwrap(),
         label: "mine".into(),
-        msg: json!({"name": "Mine", "symbol": "MLP-254", "minter": sender}).to_string().into(),
+        msg: json!({"name": "Mine", "symbol": "MLP-254", "minter": trader.address}).to_string().into(),
         ..Default::default()
     };
-    let made = send(vec![Any::from_msg(&token).unwrap(); 50]);
+    let made = trader.send(&vec![Any::from_msg(&token).unwrap(); 50]);
     let tokens: Vec<&str> = made.attributes("instantiate", "_contract_address").collect();
-    let address = |name| &network.contract(name).unwrap().address;
-    for known in [json!({"native": "uusdc"}), json!({"cw20": address("usdm")})] {
+    for known in [json!({"native": "uusdc"}), json!({"cw20": trader.contract("usdm")})] {
         for side in [0, 1] {
             let create = |token| {
                 let mut assets = [known.clone(), json!({"cw20": token})];
                 assets.rotate_left(side);
                 let msg = json!({"create_pool": {"pool": {"constant_product": {}}, "assets": assets}});
-                message::execute(&sender, address("swap"), &msg, vec![]).unwrap()
+                trader.execute("swap", &msg)
             };
-            send(tokens.iter().map(create).collect());
+            trader.send(&Vec::from_iter(tokens.iter().map(create)));
         }
     }
     tokens[49].into()
@@ -197,25 +181,36 @@ fn a_creation_fee_is_paid_only_up_to_the_maximum() {
 #[test]
 fn dust_hides_neither_a_loan_nor_a_coin() {
     let (mars, chain) = start();
-    let maturity = mars.run("query notes maturities")["can_open"][1].to_string();
+    let maturity = mars.run("query notes maturities")["can_open"][1].clone();
     mars.run(&format!("tx notes provide {maturity} 50000USDM --from minter"));
     // Addresses that start with `mars1q` come before those with `mars1z`.
-    let borrower = |first: u8, number: u8| {
-        let account = AccountId::new("mars", &[[first; 10], [number; 10]].concat()).unwrap();
-        mars.run(&format!("dev set-balance {account} 100MARS,1BTC"));
-        format!("--from {account} --impersonate")
-    };
-    for number in 0..65 {
-        mars.run(&format!("tx notes add {maturity} 1sats {}", borrower(0, number)));
-    }
+    let account =
+        |first: u8, number: u8| AccountId::new("mars", &[[first; 10], [number; 10]].concat()).unwrap();
+    let dust = (0..65).map(|number| (account(0, number), 1, "0"));
     // The first is older than the transactions that give hints, so only reading on finds it.
-    for number in 0..32 {
-        mars.run(&format!(
-            "tx notes borrow {maturity} 100USDM --collateral 0.01BTC {}",
-            borrower(16, number)
-        ));
+    let loans = (0..32).map(|number| (account(16, number), 1_000_000, "100000000"));
+    let borrowers: Vec<_> = dust.chain(loans).collect();
+
+    mars.run("dev set-balance trader 1000MARS,1BTC");
+    let trader = Sender::new(&mars, "trader");
+    let coin = |amount: u128, denom: &str| Coin { denom: denom.into(), amount: amount.to_string() };
+    let fund = |(account, sats, _): &(AccountId, u128, &str)| {
+        message::bank_send(
+            &trader.address,
+            account.as_ref(),
+            vec![coin(*sats, "sats"), coin(1_000_000, "umars")],
+        )
+    };
+    trader.send(&Vec::from_iter(borrowers.iter().map(fund)));
+    mars.run("dev impersonate --everyone");
+    for (account, sats, notes) in borrowers {
+        let (borrower, btc) = (Sender::unsigned(&mars, &account), AssetUnchecked::Native("sats".into()));
+        let borrow =
+            json!({"date": maturity, "asset": btc, "notes": notes, "min_out": "0", "deadline": u32::MAX});
+        borrower.send(&[borrower.pay("fixed-income", &btc, sats, &json!({"borrow": borrow}))]);
     }
-    let (node, searches) = faulty_node::start(&stranger(&mars).0);
+    mars.run("dev impersonate --everyone --stop");
+    let (node, searches) = faulty_node::start(&mars.network());
     mars.run(&format!("tx notes lend {maturity} 100USDM --from minter --node {node}"));
     assert_eq!(searches.load(Ordering::Relaxed), 1, "a hint is not worth a second attempt");
 
@@ -246,7 +241,7 @@ fn the_storage_that_clients_read_keeps_its_keys() {
     mars.run("tx swap pause swap:5 --from guardian");
     mars.run("tx swap pause provide:6 --from guardian");
     mars.run("tx payments open Cafe --till trader --from minter");
-    let (network, runtime) = (stranger(&mars).0, Runtime::new().unwrap());
+    let (network, runtime) = (mars.network(), Runtime::new().unwrap());
     let node = Chain::new(network.rpc().unwrap()).unwrap();
     let address = |name: &str| network.contract(name).unwrap().address.clone();
     let stored = |name: &str, key: &str| {

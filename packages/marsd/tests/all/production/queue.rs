@@ -1,12 +1,13 @@
 //! The keeper and the redemption queue. This scenario runs among the bad days.
 
 use mars_client::chain::Chain;
-use mars_client::network::Network;
 use mars_client::queue::{Standstill, Waiting};
+use serde_json::json;
 use tokio::runtime::Runtime;
 
 use super::bad_days::{assert_says, pass};
 use crate::protocol::{Protocol, units};
+use crate::sender::Sender;
 
 pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
     let queue = || mars.run("query treasury queue");
@@ -19,14 +20,15 @@ pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
     pass(mars, "3m", 60_000);
     let first = queue()["next"].as_u64().unwrap();
     redeem(26_000);
-    for _ in 0..62 {
-        redeem(10);
+    let minter = Sender::new(mars, "minter");
+    for _ in 0..2 {
+        minter.send(&vec![minter.redeem(10); 31]);
     }
     redeem(5_000);
     // One small claim stays, between two pages of gaps.
-    for id in (first..=first + 62).filter(|id| *id != first + 31) {
-        mars.run(&format!("tx treasury cancel {id} --from minter"));
-    }
+    let cancel = |id| minter.execute("treasury", &json!({"cancel": {"id": id}}));
+    minter.send(&Vec::from_iter((first..first + 31).map(cancel)));
+    minter.send(&Vec::from_iter((first + 32..=first + 62).map(cancel)));
     pass(mars, "1s", 60_000);
     assert_eq!(mars.doctor_check("redemption queue")["found"], "no payment is overdue");
 
@@ -34,7 +36,7 @@ pub fn cancelled_claims_do_not_stop_the_keeper(mars: &Protocol) {
     let check = mars.doctor_check("redemption queue");
     assert!(check["ok"] == true && check["found"].to_string().contains("warning: 5010 USDM wait"), "{check}");
 
-    let (network, runtime) = (Network::load(&mars.path("network.json")).unwrap(), Runtime::new().unwrap());
+    let (network, runtime) = (mars.network(), Runtime::new().unwrap());
     let (chain, mut standstill) = (Chain::new(network.rpc().unwrap()).unwrap(), Standstill::default());
     let mut fourth_round = || {
         let waiting =

@@ -2,14 +2,15 @@
 
 use cosmwasm_std::to_json_binary;
 use mars_client::chain::Chain;
-use mars_client::{AccountId, invariants, message};
+use mars_client::{AccountId, invariants};
 use serde_json::json;
 use tokio::runtime::Runtime;
 
-use super::{faulty_node, start, stranger};
+use super::{faulty_node, start};
 use crate::bench::text;
 use crate::keeper::service::Service;
 use crate::protocol::Protocol;
+use crate::sender::Sender;
 
 fn watch(mars: &Protocol, more: &[&str]) -> Service {
     let usual = ["keeper", "watch", "--max-block-age", "36500d", "--metrics", "127.0.0.1:0"];
@@ -27,7 +28,7 @@ fn alerts_at(watcher: &Service, metric: &str) -> Vec<String> {
 #[test]
 fn a_query_without_enough_gas_alerts_and_the_backing_is_still_checked() {
     let (mars, chain) = start();
-    let (network, runtime) = (stranger(&mars).0, Runtime::new().unwrap());
+    let (network, runtime) = (mars.network(), Runtime::new().unwrap());
     mars.run("tx treasury redeem 50000USDM --queue --from minter");
     let check = |node: &str, name| {
         runtime.block_on(invariants::bounded(&Chain::new(node).unwrap(), &network, name)).unwrap()
@@ -58,23 +59,22 @@ fn a_query_without_enough_gas_alerts_and_the_backing_is_still_checked() {
 #[test]
 fn many_holders_neither_raise_nor_end_an_alert() {
     let (mars, chain) = start();
-    let (network, sender, send) = stranger(&mars);
-    let usdm = &network.contract("usdm").unwrap().address;
+    let trader = Sender::new(&mars, "trader");
     let set_balance = |holder: &str, amount: &str| {
         let (key, value) = (hex::encode(format!("\0\x07balance{holder}")), to_json_binary(amount).unwrap());
         mars.run(&format!("dev set-state usdm {key} {value}"));
         mars.run("dev mine");
     };
-    set_balance(&sender, "10000");
+    set_balance(&trader.address, "10000");
     watch(&mars, &[]).logs("alert: invariant usdm balances_are_the_supply");
 
     for batch in 0..100 {
         let transfer = |number| {
             let recipient = AccountId::new("mars", &[[batch; 16], [number; 16]].concat()).unwrap();
             let msg = json!({"transfer": {"recipient": recipient.to_string(), "amount": "1"}});
-            message::execute(&sender, usdm, &msg, vec![]).unwrap()
+            trader.execute("usdm", &msg)
         };
-        send((0..100).map(transfer).collect());
+        trader.send(&Vec::from_iter((0..100).map(transfer)));
     }
     let found = "1 invariant holds for the bank coins; not checked: balances_are_the_supply, because the holders \
                  are too many to add up";
@@ -89,7 +89,7 @@ fn many_holders_neither_raise_nor_end_an_alert() {
         [r#"about="usdm balances_are_the_supply",kind="invariant""#]
     );
 
-    set_balance(usdm, "1");
+    set_balance(trader.contract("usdm"), "1");
     other().logs("alert: invariant usdm coins_are_backed");
     assert_eq!(mars.doctor_check(check)["found"], "broken: coins_are_backed");
     chain.stop();
