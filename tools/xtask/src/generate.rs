@@ -107,7 +107,7 @@ impl Generate {
             let differing: Vec<&str> = differing.map(String::as_str).collect();
             ensure!(
                 packed == contracts,
-                "this machine builds other files from the same source: {differing:?}"
+                "these prebuilt contracts are not what the sources build: {differing:?}"
             );
             return Ok(());
         }

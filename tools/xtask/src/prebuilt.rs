@@ -47,26 +47,36 @@ pub fn current(workspace: &Workspace) -> Result<Files> {
         read(workspace.root.join(SOURCES))? == hash_sources(workspace)?.as_bytes(),
         "the sources of the contracts differ from those of {ARCHIVE}"
     );
-    let contracts = unpack(workspace).with_context(|| format!("{ARCHIVE} cannot be unpacked"))?;
+    let unreadable = || format!("{ARCHIVE} cannot be unpacked");
+    let tar = decompress(workspace).with_context(unreadable)?;
+    let contracts = archive::unpack(&tar).with_context(unreadable)?;
     require_listed(workspace, &contracts, Path::new(ARCHIVE))?;
+    // Otherwise another program, such as the images' `tar`, could find other contracts in it.
+    ensure!(tar == to_tar(&contracts)?, "{ARCHIVE} holds more than the contracts");
     Ok(contracts)
 }
 
 pub fn pack(workspace: &Workspace, contracts: &Files) -> Result<()> {
+    let tar = to_tar(contracts)?;
     // Another version of xz would write other bytes for the same contracts.
-    if !unpack(workspace).is_ok_and(|packed| packed == *contracts) {
-        let tar = tempfile::NamedTempFile::new()?;
-        write(&tar, &archive::pack(contracts, |_| false)?)?;
-        let packed = workspace.command("xz").args(["--stdout", "--threads=1"]).arg(tar.path()).bytes()?;
+    if !decompress(workspace).is_ok_and(|packed| packed == tar) {
+        let file = tempfile::NamedTempFile::new()?;
+        write(&file, &tar)?;
+        let packed = workspace.command("xz").args(["--stdout", "--threads=1"]).arg(file.path()).bytes()?;
         write(workspace.root.join(ARCHIVE), &packed)?;
     }
     write(workspace.root.join(SOURCES), hash_sources(workspace)?.as_bytes())
 }
 
-fn unpack(workspace: &Workspace) -> Result<Files> {
+fn to_tar(contracts: &Files) -> Result<Vec<u8>> {
+    archive::pack(contracts, |_| false)
+}
+
+/// Reads all streams of the archive, as `xz` does.
+fn decompress(workspace: &Workspace) -> Result<Vec<u8>> {
     let mut tar = Vec::new();
-    XzReader::new(read(workspace.root.join(ARCHIVE))?.as_slice(), false).read_to_end(&mut tar)?;
-    archive::unpack(&tar)
+    XzReader::new(read(workspace.root.join(ARCHIVE))?.as_slice(), true).read_to_end(&mut tar)?;
+    Ok(tar)
 }
 
 fn require_listed(workspace: &Workspace, contracts: &Files, origin: &Path) -> Result<()> {
