@@ -23,11 +23,12 @@ trap 'kill -TERM -- "${lanes[@]/#/-}" 2>/dev/null || true; wait; rm -rf "$scratc
 # shows all failures.
 check() { (step "$@") || echo "$*" >>"$scratch/failed"; }
 
-# lane COMMAND: starts a function or script in the background, in a process group that the trap can stop as a whole.
+# lane COMMAND...: starts a function or script in the background, in a process group that the trap can stop as a whole.
 lane() {
+    local name=$*
     set -m
-    "$1" >"$scratch/${1//\//-}.log" 2>&1 </dev/null &
-    lanes[$1]=$!
+    "$@" >"$scratch/${name//\//-}.log" 2>&1 </dev/null &
+    lanes[$name]=$!
     set +m
 }
 

@@ -20,12 +20,14 @@ die() { say "$*"; exit 1; }
 # misuse TEXT: reports a wrong command line and exits with code 2.
 misuse() { say "$* (see --help)"; exit 2; }
 
-# step COMMAND...: runs a command and reports its time, or exits if it fails.
+# step COMMAND...: runs a command and reports its elapsed and processor time, or exits if it fails.
 step() {
-    local started=$SECONDS
+    local started=$SECONDS used
     say "$*"
-    "$@" || die "failed: $*"
-    say "$* took $((SECONDS - started)) s"
+    # In a subshell, `times` counts this command and its children, but nothing that runs beside it.
+    { used=$("$@" >&7 7>&- && times); } 7>&1 || die "failed: $*"
+    used=$(awk -F '[ms]' '{ seconds += 60 * $1 + $2 + 60 * $3 + $4 } END { printf "%.0f", seconds }' <<<"$used")
+    say "$* took $((SECONDS - started)) s, and $used s of processor time"
 }
 
 # The next three replace tools that macOS lacks, for scripts/start and the scripts that it calls.

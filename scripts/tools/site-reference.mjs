@@ -2,7 +2,6 @@
 // that MARSD names, and the jobs from the headers of their scripts. scripts/site runs it, through book.toml.
 
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 
 /** Groups of options that hundreds of commands share. The page shows them once, with this command. */
@@ -66,17 +65,19 @@ function commands() {
 }
 
 function jobs() {
-  const required = ["standard", ...readFileSync("ci/required", "utf8").trim().split("\n")];
-  const others = readdirSync("ci/jobs").filter((name) => !required.includes(name));
-  /** @param {string[]} names */
-  const table = (names) => {
+  /** @param {string} tier */
+  const table = (tier) => {
+    const names = execFileSync("ci/tiers", ["jobs", tier], { encoding: "utf8" }).trim().split(/\s+/);
     const rows = names.map((name) => {
       const header = execFileSync(`ci/jobs/${name}`, ["--help"], { encoding: "utf8" });
       return `| \`${name}\` | ${wordsOf(header).replaceAll("|", "\\|")} |`;
     });
     return ["| Job | What it does |", "|---|---|", ...rows].join("\n");
   };
-  return ["## Required of every change", table(required), "## Other jobs", table(others.sort())].join("\n\n");
+  const headings = { test: "A newcomer's tests", gate: "The gate", night: "The night" };
+  return Object.entries(headings)
+    .map(([tier, heading]) => `## ${heading}\n\n${table(tier)}`)
+    .join("\n\n");
 }
 
 /** @type {Record<string, () => string>} */

@@ -3,9 +3,10 @@
 //!
 //! `scripts/generate messages` updates the page; otherwise it is only compared.
 
+mod long;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
-use std::{env, fs};
 
 use cosmwasm_schema::schemars::schema::Schema;
 use cosmwasm_schema::schemars::{JsonSchema, schema_for};
@@ -16,8 +17,6 @@ use mars_types::{
     hyperlane, incentives, membership, oracle, outbox, payments, sale, staking, swap, token, treasury,
     vesting,
 };
-
-use super::audit::root;
 
 const HEAD: &str = "\
 # Messages and events
@@ -508,8 +507,7 @@ fn write_events(page: &mut String, manual: &Manual) {
     }
 }
 
-#[test]
-fn the_reference_page_matches_the_contracts() {
+fn page() -> String {
     let manual = Manual::generate();
     assert_as_expected(&manual.entries);
     let (mut page, chapters) = (HEAD.to_string(), chapters());
@@ -523,16 +521,5 @@ fn the_reference_page_matches_the_contracts() {
     let emitted: BTreeSet<&str> = manual.emitters.keys().map(String::as_str).collect();
     assert_eq!(emitted, EVENTS.iter().map(|event| event.name).collect());
     write_events(&mut page, &manual);
-
-    let path = root().join("docs/reference/messages.md");
-    if env::var_os("UPDATE_SNAPSHOTS").is_some() {
-        fs::write(path, page).unwrap();
-        return;
-    }
-    let committed = fs::read_to_string(path).unwrap_or_default();
-    let stale = committed.lines().zip(page.lines()).find(|(there, here)| there != here);
-    assert!(
-        committed == page,
-        "docs/reference/messages.md is out of date; run scripts/generate messages and review the changes. First difference: {stale:?}"
-    );
+    page
 }

@@ -22,11 +22,11 @@
 //! After every tenth step and at the end, each stored total must equal the sum over its accounts
 //! (`totals.rs`).
 //!
-//! Finally, every user withdraws their funds. `simulation/profit.rs` adds an attacker with a billion of
-//! every asset, who must never gain anything except earned rewards.
+//! Finally, every user withdraws their funds. `simulation/long/profit.rs` adds an attacker with a billion
+//! of every asset, who must never gain anything except earned rewards.
 //!
-//! CI uses a fixed seed. The job `standard` runs the regressions and 2,000 steps on a chain with bank
-//! coins, the gateway and delegators. `long-tests` adds the attacker, and 17,000 steps with cw20 tokens.
+//! CI uses a fixed seed. `scripts/test` runs the regressions and 2,000 steps on a chain with bank
+//! coins, the gateway and delegators. The gate adds the attacker, and 17,000 steps with cw20 tokens.
 //! A longer run uses every core, with consecutive seeds:
 //!
 //! ```text
@@ -43,7 +43,7 @@ mod exit;
 mod invariants;
 mod launch;
 mod loans;
-mod profit;
+mod long;
 pub mod search;
 mod world;
 
@@ -53,12 +53,11 @@ use proptest::prelude::*;
 
 use action::Action;
 use drivers::{CATALOGUE, Driver, WITH_COINS};
-use search::{Log, Simulator, Tallies, quietly, runner, scenario, simulate, table};
+use search::{Log, Simulator, Tallies, scenario, simulate, table};
 use world::World;
 pub use world::{DAY, Outcome};
 
 /// Default number of steps.
-const STEPS: u64 = 17_000;
 const STEPS_WITH_COINS: u64 = 2_000;
 
 impl Simulator for World {
@@ -101,12 +100,6 @@ fn possible(drivers: &'static [Driver]) -> BTreeSet<&'static str> {
         driver.actions.iter().map(|(name, _)| *name).filter(move |name| !never(name))
     };
     drivers.iter().flat_map(possible).collect()
-}
-
-#[test]
-fn invariants_always_hold_and_every_message_succeeds_at_least_once() {
-    let (_, tallies) = simulate(STEPS, |seed, steps| run_scenarios(seed, steps, any_action(CATALOGUE)));
-    assert_all_succeeded(CATALOGUE, &tallies);
 }
 
 #[test]

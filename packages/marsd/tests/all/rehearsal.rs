@@ -1,7 +1,6 @@
 //! `marsd query gov rehearse`, and what else a voter is shown of a proposal.
 
-mod accidents;
-mod templates;
+mod night;
 
 use std::fs;
 

@@ -2,7 +2,7 @@
 
 use mars_client::AccountId;
 
-use super::{FEEDERS, action, call, production};
+use crate::rehearsal::{FEEDERS, action, call, production};
 
 #[test]
 fn mistaken_messages_warn() {

@@ -16,9 +16,9 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestError;
 
-use super::action::Dice;
-use super::world::{DAY, MILLION, ONE, Outcome, THOUSAND, World};
-use super::{Tallies, quietly, runner, simulate};
+use crate::simulation::action::Dice;
+use crate::simulation::search::{Tallies, quietly, runner, simulate};
+use crate::simulation::world::{DAY, MILLION, ONE, Outcome, THOUSAND, World};
 use crate::totals::assert_totals;
 
 /// Default number of steps, too few for every action to succeed.
@@ -403,7 +403,7 @@ impl Attack {
                 let amounts = vec![Uint128::new(dice.part(20 * THOUSAND)); 2];
                 let deadline = mars.now();
                 let deposit = ExecuteMsg::Deposit {
-                    pool: super::world::USDC_BUSD,
+                    pool: crate::simulation::world::USDC_BUSD,
                     amounts,
                     min_lp: Uint128::zero(),
                     deadline,

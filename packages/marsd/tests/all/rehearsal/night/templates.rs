@@ -5,9 +5,9 @@ use std::fs;
 
 use mars_client::proposal::TEMPLATES;
 
-use super::{FEEDERS, call, production};
 use crate::bench::text;
 use crate::protocol::{Protocol, units};
+use crate::rehearsal::{FEEDERS, call, production};
 
 /// These need a bond, another DAO or source of votes, Hyperlane, an older release or a launch that is still ahead.
 const DO_NOT_APPLY: [&str; 6] = ["bond", "delegator", "vote", "hyperlane", "migrate", "launch"];

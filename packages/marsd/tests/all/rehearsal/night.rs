@@ -1,0 +1,4 @@
+//! Rehearsals of many proposals on production's deployment.
+
+mod accidents;
+mod templates;
