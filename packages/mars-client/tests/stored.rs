@@ -147,20 +147,14 @@ fn network_file_with_another_chain_and_a_rate_source() {
     assert_eq!(injective.other["extra_codecs"], json!(["injective"]));
 }
 
+/// Saving a file again must keep its peers, and the operator, logos and price ids of 0.21.0.
 #[test]
 fn network_file_with_peers() {
-    assert_saved_unchanged("../marsd/tests/stored/0.19.0/mars-chain/network.json");
-}
-
-#[test]
-fn network_file_with_its_operator_logos_and_price_ids() {
-    assert_saved_unchanged("tests/stored/0.21.0/network.json");
-}
-
-fn assert_saved_unchanged(network_file: &str) {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(network_file);
-    let folder = tempfile::tempdir().unwrap();
-    let copy = folder.path().join("network.json");
-    Network::load(&path).unwrap().save(&copy).unwrap();
-    assert_eq!(fs::read_to_string(copy).unwrap(), fs::read_to_string(path).unwrap());
+    for file in ["../marsd/tests/stored/0.19.0/mars-chain/network.json", "tests/stored/0.21.0/network.json"] {
+        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(file);
+        let folder = tempfile::tempdir().unwrap();
+        let copy = folder.path().join("network.json");
+        Network::load(&path).unwrap().save(&copy).unwrap();
+        assert_eq!(fs::read_to_string(copy).unwrap(), fs::read_to_string(path).unwrap(), "{file}");
+    }
 }
