@@ -101,7 +101,7 @@ pub struct Tallies {
     pub circulating: Option<Votes>,
 }
 
-/// Light proposals and those submitted before 0.16.0 have no circulating tally.
+/// A proposal that needs no staker majority has no circulating tally.
 impl From<Votes> for Tallies {
     fn from(all: Votes) -> Self {
         Self { all, circulating: None }
