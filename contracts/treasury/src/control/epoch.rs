@@ -2,15 +2,15 @@ use cosmwasm_std::{Decimal, Deps, DepsMut, Env, Event, Response, Storage, Uint12
 use mars_math::{Ceiling, CeilingRules};
 use mars_types::oracle::Market;
 use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, ReserveLimits, DAY};
-use mars_types::{events, token, Bps, Epoch, RefusalCode, TokenBucket};
+use mars_types::{events, token, Asset, Bps, Epoch, RefusalCode, TokenBucket};
 
-use crate::control::recovery::{self, Change, RecoveryInputs};
+use crate::control::recovery::{self, Change, PegReading, RecoveryInputs};
 use crate::control::{budget, control_ratio, queue, reserve_limits};
 use crate::error::ContractError;
 use crate::state::{Closing, State, CLOSING, DAY_BUDGET, EPOCH_BUDGET, MINT_LIMIT};
 use crate::valuation::assets::External;
 use crate::valuation::circulating;
-use crate::valuation::prices::Prices;
+use crate::valuation::prices::{self, Prices};
 use crate::valuation::supplies::Supplies;
 
 /// Initial state: the previous epoch counts as closed, with a cap of 0 and the minimum ceiling.
@@ -111,11 +111,7 @@ impl Control {
         }
         let now = env.block.time.seconds();
         let mut closing = close_epochs(deps, now, state, supplies, self.closing.clone(), prices.market())?;
-        let peg = prices.peg();
-        let external = match (self.recovery, peg) {
-            (Some(_), None) => Some(External::query(deps, state, &supplies.totals)?.low),
-            _ => None,
-        };
+        let peg = self.read_peg(deps, state, prices, supplies)?;
         let inputs = RecoveryInputs {
             now,
             last: self.closing.closed_at,
@@ -123,14 +119,35 @@ impl Control {
             reserve: state.books.reserve,
             user_owned: closing.user_owned,
             market: prices.market(),
-            paused: prices.has_market_error(RefusalCode::Paused),
+            market_paused: prices.has_market_error(RefusalCode::Paused),
             peg,
-            external,
         };
         let (clocks, change) = inputs.advance(closing.clocks, self.recovery)?;
         closing.clocks = clocks;
         let recovery = change.map_or(self.recovery, Change::running);
         Self { closing, closed_now: true, recovery, change, ..self }.resized(&state.params, now)
+    }
+
+    /// Reads USDM's price. Without one, it makes further queries only if a timer depends on their responses.
+    fn read_peg(
+        &self,
+        deps: Deps,
+        state: &State,
+        prices: &Prices,
+        supplies: &Supplies,
+    ) -> Result<PegReading, ContractError> {
+        if let Some(peg) = prices.peg() {
+            return Ok(PegReading::Priced(peg));
+        }
+        let has_timer = self.recovery.is_some() || self.closing.clocks.depeg.is_some();
+        if has_timer && prices::is_paused(deps, &state.config.oracle, Asset::Cw20(state.config.usdm.clone()))
+        {
+            return Ok(PegReading::Paused);
+        }
+        Ok(match self.recovery {
+            Some(_) => PegReading::Backing(External::query(deps, state, &supplies.totals)?.low),
+            None => PegReading::Unknown,
+        })
     }
 
     /// Loads the stored state and refills the mint limit, without closing the epoch.

@@ -111,6 +111,17 @@ impl Change {
     }
 }
 
+/// What an epoch close knows about USDM's price.
+#[derive(Clone, Copy)]
+pub enum PegReading {
+    Priced(Peg),
+    /// A pause keeps the pools from pricing USDM.
+    Paused,
+    /// No pool prices USDM during a recovery. Holds the external assets at the low price, in µUSD.
+    Backing(Uint128),
+    Unknown,
+}
+
 /// Inputs for evaluating the recovery conditions at an epoch close.
 pub struct RecoveryInputs<'a> {
     pub now: u64,
@@ -121,15 +132,13 @@ pub struct RecoveryInputs<'a> {
     pub user_owned: Uint128,
     pub market: Option<Market>,
     /// Whether market data is unavailable because of a pause.
-    pub paused: bool,
-    pub peg: Option<Peg>,
-    /// External assets at the low price, in µUSD. Only set during recovery when no pool provides the USDM
-    /// price.
-    pub external: Option<Uint128>,
+    pub market_paused: bool,
+    pub peg: PegReading,
 }
 
 impl RecoveryInputs<'_> {
-    /// Advances the timers and reports whether recovery starts or ends.
+    /// Advances the timers and reports whether recovery starts or ends. A pause resets the timers that need
+    /// the paused price. If it only froze them, the guardian could lift it for each close and so run them out.
     pub fn advance(
         &self,
         clocks: Clocks,
@@ -144,7 +153,7 @@ impl RecoveryInputs<'_> {
             Clocks {
                 shortage: self.update_timer(clocks.shortage, self.has_reserve_shortfall()?),
                 depeg: self.update_timer(clocks.depeg, self.is_depegged()),
-                no_price: self.update_timer(clocks.no_price, self.has_unpriced_claims()),
+                no_price: self.update_timer(clocks.no_price, Some(self.has_unpriced_claims())),
                 healed: None,
             }
         };
@@ -196,28 +205,34 @@ impl RecoveryInputs<'_> {
     }
 
     fn has_reserve_shortfall(&self) -> Result<Option<bool>, ContractError> {
+        if self.market_paused {
+            return Ok(Some(false));
+        }
         Ok(self.reserve_value()?.map(|reserve_value| self.queue.waiting > reserve_value))
     }
 
-    /// Whether claims are queued while XMS has no price. Unknown during a pause. Otherwise the guardian, who
-    /// cannot declare recovery, could start it by pausing the price.
-    fn has_unpriced_claims(&self) -> Option<bool> {
-        (!self.paused).then(|| self.market.is_none() && !self.queue.waiting.is_zero())
+    /// Whether claims are queued while XMS has no price, for a reason other than a pause.
+    fn has_unpriced_claims(&self) -> bool {
+        !self.market_paused && self.market.is_none() && !self.queue.waiting.is_zero()
     }
 
     /// Whether USDM is depegged. Unknown until its pool is a day old.
     fn is_depegged(&self) -> Option<bool> {
-        self.peg.filter(|peg| peg.age >= DAY).map(|peg| peg.twap_30m < DEPEG_PRICE)
+        match self.peg {
+            PegReading::Priced(peg) => (peg.age >= DAY).then(|| peg.twap_30m < DEPEG_PRICE),
+            PegReading::Paused => Some(false),
+            PegReading::Backing(_) | PegReading::Unknown => None,
+        }
     }
 
     /// Whether the conditions for ending recovery hold. If no pool prices USDM because the treasury withdrew
     /// its liquidity, coverage replaces the peg check, since USDM can be exchanged for the assets.
     fn has_recovered(&self) -> Result<bool, ContractError> {
         let part = |bps: Bps| mars_math::bps_of_ceil(self.user_owned.u128(), bps.u128()).map(Uint128::new);
-        let at_peg = match (self.peg, self.external) {
-            (Some(peg), _) => peg.twap_30m >= REPEG_PRICE,
-            (None, Some(external)) => external >= part(MIN_COVERAGE)?,
-            (None, None) => false,
+        let at_peg = match self.peg {
+            PegReading::Priced(peg) => peg.twap_30m >= REPEG_PRICE,
+            PegReading::Backing(external) => external >= part(MIN_COVERAGE)?,
+            PegReading::Paused | PegReading::Unknown => false,
         };
         let min = self.queue.waiting.max(part(MIN_RESERVE)?);
         Ok(at_peg && self.reserve_value()?.is_some_and(|reserve_value| reserve_value >= min))

@@ -26,6 +26,13 @@ pub fn last_known(deps: Deps, oracle: &Addr, asset: &Asset) -> Option<Price> {
     Some(price?.at_least(anchor))
 }
 
+/// Whether the oracle refuses to price `asset` because the price, or a pool that it comes from, is paused.
+pub fn is_paused(deps: Deps, oracle: &Addr, asset: Asset) -> bool {
+    let Prices(response) = Prices::query(deps, oracle, vec![asset], None);
+    let refusal = response.ok().and_then(|mut response| response.prices.pop()?.refusal);
+    refusal.is_some_and(|refusal| refusal.code == RefusalCode::Paused)
+}
+
 /// The oracle's response, or the query error.
 pub struct Prices(Result<PricesResponse, Refusal>);
 

@@ -14,7 +14,7 @@ pub struct Clock {
 }
 
 /// Timers for the conditions that start or end recovery automatically. A timer is unset while its condition
-/// does not hold.
+/// does not hold, or a pause hides the price that it needs.
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct Clocks {
