@@ -33,7 +33,7 @@ fn assert_treasury_accepts(deps: Deps, env: &Env, asset: &Asset) -> Result<(), C
     Ok(())
 }
 
-fn assert_unpaused_in_treasury(
+pub fn assert_unpaused_in_treasury(
     deps: Deps,
     env: &Env,
     treasury: &Addr,

@@ -156,8 +156,8 @@ pub enum ExecuteMsg {
     /// overdue and its collateral must have no price. Bid with [`Cw20HookMsg::Liquidate`].
     Auction { date: u64, asset: AssetUnchecked, borrower: String },
     /// Anyone: cancels a loan's debt and sets aside the collateral that it buys for that maturity's
-    /// noteholders. With a price, the loan must be 30 days late, or 30 days past maturity in a recovery.
-    /// Without one, its auction must have run for 168 hours.
+    /// noteholders. With a price, the loan must be 30 days late, or 30 days past maturity in a recovery,
+    /// and the treasury must not have paused the asset. Without one, its auction must have run for 168 hours.
     Foreclose { date: u64, asset: AssetUnchecked, borrower: String },
     /// Lender: claims the sender's share of one foreclosed collateral asset. Liquidity providers first send
     /// `Claim` to convert their pool shares into notes. Cannot be paused.
