@@ -73,7 +73,7 @@ pub fn pauses(deps: Deps, env: &Env) -> Result<PausesResponse<Switch>, ContractE
     channels.dedup();
     let switches =
         channels.into_iter().flat_map(|channel| [Switch::Out(channel.clone()), Switch::Home(channel)]);
-    Ok(mars_control::query_pauses(deps.storage, env, switches)?)
+    Ok(mars_control::query_pauses(deps.storage, env, switches)?.without_cooldowns())
 }
 
 /// Checks that each token's balance covers its escrow and unpaid refunds.

@@ -165,7 +165,7 @@ contracts! {
         role: Some(Role::Payments),
         light: &["set_fee", "pause", "unpause"],
     }
-    /// A light `unpause` could open the escrow to a chain that forges vouchers, while the guardian cannot pause again.
+    /// A light `unpause` could open the escrow to a chain that forges vouchers.
     Bridge {
         key: "bridge",
         name: "mars:bridge",

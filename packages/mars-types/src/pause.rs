@@ -5,8 +5,8 @@ pub const GUARDIAN_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, re
 /// Guardian pause limits for new stakes: 72 hours, then a 7-day cooldown, so that the guardian cannot keep
 /// voters out. Contracts before 0.17.0 also apply them to redemption and prices.
 pub const GUARDIAN_EXIT_PAUSE: GuardianPause = GuardianPause { lapse: 72 * 3_600, rest: 7 * 86_400 };
-/// Guardian pause limits for inbound transfers: 14 days, then a 7-day cooldown. A hostile chain
-/// must stay blocked for the 8 days that a DAO proposal takes.
+/// Guardian pause limits for inbound transfers in a bridge before 0.22.0: 14 days, then a 7-day cooldown.
+/// Later bridges use [`GUARDIAN_PAUSE`].
 pub const GUARDIAN_BRIDGE_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 7 * 86_400 };
 /// Seconds until the guardian's `unpause` takes effect. Without a delay, the guardian could unpause, trade
 /// alone and pause again in one transaction.
@@ -133,7 +133,7 @@ impl PauseSwitch {
         Some(Self { pause: Some(Pause { until: Some(until), ..pause }), ..self })
     }
 
-    /// Drops the cooldown that a version before 0.17.0 may have stored for a renewable switch.
+    /// Drops the cooldown that an earlier version may have stored for a renewable switch.
     pub fn without_cooldown(self) -> Self {
         Self { guardian_rests_until: 0, ..self }
     }
