@@ -236,13 +236,17 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const { network } = useApp();
   const params = useAnswer(network.query("governance", { config: {} })).value?.params;
   const weight = useAnswer(network.query("governance", { weight: { messages } })).value;
-  if (params === undefined || weight === undefined) return null;
+  const current = useRelease("governance", "0.22.0");
+  if (params === undefined || weight === undefined || current === undefined) return null;
+  const hasOneQuorum = params.quorum === params.heavy_quorum;
+  // Earlier contracts require this majority only of heavy proposals, whatever the quorums.
+  const needsMajority = weight.heavy || (hasOneQuorum && current);
   const needs = percent(weight.heavy ? params.heavy_quorum : params.quorum);
   const numbers = listOf(weight.heavy_messages.map(String));
   return (
     <p>
       {t("To propose, you need the votes of {share} of all XMS.", { share: percent(params.threshold) })}{" "}
-      {weight.heavy ? (
+      {needsMajority ? (
         rich(
           "<b>To pass, it needs {needs} of all XMS in favor</b> and a majority of the circulating votes.",
           { needs },
@@ -251,6 +255,7 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
         <b>{t("To pass, it needs {needs} of all XMS in favor.", { needs })}</b>
       )}{" "}
       {numbers !== "" &&
+        !hasOneQuorum &&
         t("{count, plural, one {Message {numbers} raises} other {Messages {numbers} raise}} the quorum.", {
           count: weight.heavy_messages.length,
           numbers,

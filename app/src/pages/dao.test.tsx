@@ -15,6 +15,7 @@ const votes = (votesFor: number, against: number) => ({
 const proposal = {
   proposal: 1,
   status: "active",
+  heavy: false,
   proposer: "mars1ada",
   title: "Remove the admin",
   description: "Why",
@@ -35,7 +36,7 @@ const answers = (tally: unknown) => ({
   },
 });
 
-test("a proposal that only vesting XMS supports is shown as failing", () => {
+test("even a light proposal is shown as failing if it needs the stakers and only vesting XMS supports it", () => {
   const scene = { answers: answers(votes(0, 48)), now };
   expect(textOf(<Dao />, scene)).toContain("Failing: no majority of circulating XMS");
   const text = textOf(<Proposal />, scene);
@@ -124,12 +125,32 @@ test("fee income includes exits where the treasury counts them", () => {
   expect(page()).toContain("From minting $2.00 Next payout");
 });
 
-test("a new proposal tells the proposer's threshold from the quorum", () => {
+/** The page for a new proposal, where the heavy quorum is 10%. */
+function preview(quorum: number, heavy: boolean, version: string): string {
   const governance = {
-    config: { params: { threshold: 25, quorum: 250 } },
-    weight: { heavy: false, heavy_messages: [] },
+    config: { params: { threshold: 25, quorum, heavy_quorum: 1_000 } },
+    weight: { heavy, heavy_messages: heavy ? [1] : [] },
   };
-  expect(textOf(<Compose />, { answers: { governance }, now })).toContain(
+  return textOf(<Compose />, { answers: { governance }, now, version });
+}
+
+test.each([
+  { version: "0.22.0", quorum: 1_000, heavy: false, majority: true, raised: false },
+  { version: "0.21.0", quorum: 1_000, heavy: false, majority: false, raised: false },
+  { version: "0.22.0", quorum: 999, heavy: false, majority: false, raised: false },
+  { version: "0.22.0", quorum: 1_000, heavy: true, majority: true, raised: false },
+  { version: "0.21.0", quorum: 1_000, heavy: true, majority: true, raised: false },
+  { version: "0.22.0", quorum: 250, heavy: true, majority: true, raised: true },
+  { version: "0.21.0", quorum: 250, heavy: true, majority: true, raised: true },
+])("what a new proposal needs in $version: quorum $quorum, heavy $heavy", (each) => {
+  const text = preview(each.quorum, each.heavy, each.version);
+  expect(text).toContain("To pass, it needs");
+  expect(text.includes("and a majority of the circulating votes")).toBe(each.majority);
+  expect(text.includes("Message 1 raises the quorum")).toBe(each.raised);
+});
+
+test("a new proposal tells the proposer's threshold from the quorum", () => {
+  expect(preview(250, false, "0.21.0")).toContain(
     "To propose, you need the votes of 0.25 % of all XMS. To pass, it needs 2.5 % of all XMS in favor.",
   );
 });

@@ -99,20 +99,38 @@ test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) 
   expect(page("24000")).not.toContain("Insolvent");
 });
 
-test("a lender is offered the foreclosures that the contract allows", () => {
+/** A lender's page with two late loans against BTC. */
+function lateLoans(simulate_foreclose: object, version: string): string {
   const late = {
     ...income,
     dates: { dates: [date(-40, 580)], can_open: [] },
-    loans: { loans: [income.loan] },
+    loans: { loans: [income.loan, { ...income.loan, borrower: "mars1ada" }] },
+    simulate_foreclose,
   };
-  const page = (simulate_foreclose: object) =>
-    textOf(<Notes />, {
-      answers: { "fixed-income": { ...late, simulate_foreclose } },
-      now: NOW,
-      address: YOU,
-    });
-  expect(page({ receipt: { taken: "2000000", written_off: "0" } })).toContain("Foreclose on 0.02 BTC");
-  expect(page({ refusal: { code: "too_early" } })).not.toContain("Foreclose on");
+  return textOf(<Notes />, { answers: { "fixed-income": late }, now: NOW, address: YOU, version });
+}
+
+test.each(["0.21.0", "0.22.0"])("a lender is offered the foreclosures that %s allows", (version) => {
+  const receipt = { taken: "2000000", written_off: "0" };
+  expect(lateLoans({ receipt }, version)).toContain("Foreclose on 0.02 BTC");
+  expect(lateLoans({ refusal: { code: "too_early" } }, version)).not.toMatch(/Foreclos(e|ure) on/);
+});
+
+test.each([
+  ["0.22.0", "a collateral asset is paused in the treasury", "owner", "The MarsDAO can unpause it."],
+  ["0.21.0", "the price is paused", `${NOW + DAY}`, "It unpauses by itself on"],
+])("a lender reads once why foreclosure waits in %s: %s", (version, message, limit, advice) => {
+  const text = lateLoans({ refusal: { code: "paused", message, value: "BTC", limit } }, version);
+  expect(text).not.toContain("Foreclose on");
+  expect(text.match(/Foreclosure on BTC must wait/g)).toHaveLength(1);
+  expect(text).toContain(`so its value is uncertain. ${advice}`);
+});
+
+test("lenders are told in advance that paused collateral delays foreclosure, from 0.22.0", () => {
+  const rules = (version: string) =>
+    textOf(<Notes />, { answers: { "fixed-income": income }, now: NOW, path: "/notes?way=lend", version });
+  expect(rules("0.22.0")).toContain("collateral here. You must wait while that collateral");
+  expect(rules("0.21.0")).toMatch(/collateral here\.(?! You must wait)/);
 });
 
 test("without any date, the first provider is invited", () => {

@@ -134,6 +134,7 @@ const WORDS: Record<Way, string> = {
 
 function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefined }) {
   const current = useRelease("fixed-income", "0.17.0");
+  const waitsForPause = useRelease("fixed-income", "0.22.0");
   return (
     <section className="stack">
       <h2>{t("How it works")}</h2>
@@ -154,7 +155,8 @@ function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefi
       ) : (
         <p className="dim">
           {t("A note pays 1 USDM at maturity.")}{" "}
-          {current && t("If a loan is 30 days late, you can foreclose on its collateral here.")}
+          {current && t("If a loan is 30 days late, you can foreclose on its collateral here.")}{" "}
+          {waitsForPause && t("You must wait while that collateral or its price is paused.")}
         </p>
       )}
     </section>

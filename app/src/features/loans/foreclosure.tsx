@@ -5,15 +5,16 @@ import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
 import type { ReactNode } from "preact/compat";
 import { useState } from "preact/compat";
 import { claimTerms } from "../../actions/claim";
+import { explain } from "../../actions/explain";
 import { usdm } from "../../actions/notes";
 import { formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
-import { useAnswer, useAnswers, useApp } from "../../state/hooks";
+import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
 import { ActionButton } from "../forms/action-button";
 
 const PAGE = 10;
 
-/** A button for each loan of a maturity that the contract would foreclose now. */
+/** A button for each loan of a maturity that the contract would foreclose now, and a note for each paused asset. */
 export function Foreclosable({
   date,
   after = null,
@@ -22,6 +23,7 @@ export function Foreclosable({
   after?: LoanKeyUnchecked | null;
 }): ReactNode {
   const { network } = useApp();
+  const now = useNow();
   const [more, showMore] = useState(false);
   const loans =
     useAnswer(network.query("fixed-income", { loans: { date, start_after: after, limit: PAGE } })).value
@@ -29,6 +31,12 @@ export function Foreclosable({
   const keys = loans.map(({ asset, borrower }) => ({ asset, borrower }));
   const results = useAnswers(
     keys.map((key) => network.query("fixed-income", { simulate_foreclose: { date, ...key } })),
+  );
+  const paused = new Map(
+    keys.flatMap(({ asset }, at) => {
+      const refusal = results[at]?.value?.refusal;
+      return refusal?.code === "paused" ? [[network.assetOf(asset).symbol, refusal] as const] : [];
+    }),
   );
   const last = keys[PAGE - 1];
   return (
@@ -55,6 +63,15 @@ export function Foreclosable({
           </ActionButton>
         );
       })}
+      {[...paused].map(([symbol, refusal]) => (
+        <p key={symbol} className="note warn">
+          {t(
+            "Foreclosure on {symbol} must wait. Mars has paused this coin or its price, so its value is uncertain.",
+            { symbol },
+          )}{" "}
+          {explain(refusal, now).advice}
+        </p>
+      ))}
       {last &&
         (more ? (
           <Foreclosable date={date} after={last} />
