@@ -1,8 +1,10 @@
 //! Foreclosure at the oracle price.
 
 use mars_testing::refused;
+use mars_testing::Actor::{Guardian, Owner};
 use mars_testing::Token::Btc;
 use mars_types::fixed_income::{ExecuteMsg, ForeclosedResponse, QueryMsg};
+use mars_types::treasury::{self, SwitchUnchecked};
 use mars_types::{InvariantsResponse, RefusalCode};
 
 use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
@@ -85,6 +87,44 @@ fn a_loan_that_is_thirty_days_late_is_foreclosed_without_a_bonus_or_late_fees() 
     world.set_time(from);
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
     assert_eq!(claim(&mut world, "lender"), BTC * 6 / 10);
+}
+
+fn pause_btc() -> treasury::ExecuteMsg {
+    treasury::ExecuteMsg::Pause { switch: SwitchUnchecked::Asset(btc().into()) }
+}
+
+/// The coin may have failed while feeders still price the real one.
+#[test]
+fn foreclosure_waits_while_the_treasury_has_paused_the_collateral() {
+    let mut world = in_recovery_at(FORECLOSURE - 1);
+    world.mars.tell_treasury(Guardian, &pause_btc()).unwrap();
+    let end = FORECLOSURE - 1 + 14 * DAY;
+    refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, FORECLOSURE - 1, FORECLOSURE);
+    world.set_time(end - 1);
+    refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::Paused, btc(), end);
+    world.set_time(end);
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
+}
+
+#[test]
+fn delisted_collateral_is_still_foreclosed() {
+    let mut world = in_recovery_at(FORECLOSURE);
+    let delist = treasury::ExecuteMsg::UpdateAsset { asset: btc().into(), cap: None, listed: Some(false) };
+    world.mars.tell_treasury(Owner, &delist).unwrap();
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
+}
+
+/// An auction trusts no price.
+#[test]
+fn paused_collateral_without_a_price_is_still_foreclosed_after_its_auction() {
+    let mut world = World::with_market();
+    world.set_loan("ada", &btc(), 2 * BTC, 60_000 * ONE);
+    world.mars.tell_treasury(Owner, &pause_btc()).unwrap();
+    world.set_time(MATURITY + 8 * DAY);
+    world.expire_price(Btc);
+    world.mars.advance(DAY);
+    world.run_auction("ada", 168);
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), 2 * BTC);
 }
 
 #[test]

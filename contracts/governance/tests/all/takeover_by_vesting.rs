@@ -1,12 +1,12 @@
-//! XMS that is still vesting tries to pass a heavy proposal against the holders of circulating XMS.
+//! XMS that is still vesting tries to pass a proposal against the holders of circulating XMS.
 
 use mars_governance::state::{Votes, SOURCES};
 use mars_storage::PackedMap;
 use mars_testing::Actor::{self, Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Bill, Mars};
-use mars_types::governance::{Choice, ExecuteMsg, Status};
+use mars_types::governance::{Choice, ConfigResponse, ExecuteMsg, Params, QueryMsg, Status};
 use mars_types::vesting::{self, Schedule, Start};
-use mars_types::{treasury, RefusalCode};
+use mars_types::{treasury, Bps, RefusalCode};
 
 use super::{DAY, MILLION};
 
@@ -76,12 +76,55 @@ fn it_counts_towards_the_quorum_but_does_not_break_a_tie() {
     assert_eq!(mars.status(id), Status::Defeated, "48 M on each side");
 }
 
+fn light(mars: &Mars) -> Bill {
+    Bill::of(vec![mars.call(&mars.treasury, &treasury::ExecuteMsg::Poke {})])
+}
+
+/// The heavy quorum stays at 10%.
+fn set_quorum(mars: &mut Mars, bps: u16) {
+    let config: ConfigResponse = mars.ask_governance(&QueryMsg::Config {});
+    let params = Params { quorum: Bps(bps), ..config.params };
+    mars.tell_governance(mars.governance.clone(), &ExecuteMsg::UpdateParams { params }).unwrap();
+}
+
 #[test]
-fn it_decides_light_proposals_like_any_other_vote() {
+fn it_decides_light_proposals_if_their_quorum_is_any_lower() {
     let mut mars = team_in_vesting();
-    let bill = Bill::of(vec![mars.call(&mars.treasury, &treasury::ExecuteMsg::Poke {})]);
+    set_quorum(&mut mars, 999);
+    let bill = light(&mars);
     let id = decide(&mut mars, bill, &[Attacker], &[Trader]);
     assert_eq!((mars.status(id), mars.circulating_votes(id)), (Status::Succeeded, None));
+}
+
+#[test]
+fn with_equal_quorums_light_proposals_and_polls_need_the_stakers_too() {
+    let mut mars = team_in_vesting();
+    set_quorum(&mut mars, 1_000);
+    for bill in [light(&mars), Bill::of(vec![])] {
+        for (supporters, opponents, status) in [
+            (&[Attacker][..], &[][..], Status::Defeated),
+            (&[Attacker], &[Trader], Status::Defeated),
+            (&[Attacker, Minter], &[Trader], Status::Succeeded),
+        ] {
+            let id = decide(&mut mars, bill.clone(), supporters, opponents);
+            assert_eq!((mars.status(id), mars.proposal(id).heavy), (status, false));
+        }
+    }
+}
+
+#[test]
+fn an_open_proposal_keeps_its_terms_when_the_quorums_change() {
+    for (before, after, status) in [(250, 1_000, Status::Succeeded), (1_000, 250, Status::Defeated)] {
+        let mut mars = team_in_vesting();
+        set_quorum(&mut mars, before);
+        let id = mars.propose(Attacker, light(&mars)).unwrap();
+        set_quorum(&mut mars, after);
+        mars.until_vote(id);
+        mars.vote(Attacker, id, Choice::For).unwrap();
+        mars.vote(Trader, id, Choice::Against).unwrap();
+        mars.until_decided(id);
+        assert_eq!(mars.status(id), status);
+    }
 }
 
 #[test]

@@ -68,6 +68,7 @@ mod queue;
 mod queue_jump;
 mod recovery;
 mod recovery_claims;
+mod recovery_pauses;
 mod redeem;
 mod reserve_drain;
 mod reserve_limits;
