@@ -3,7 +3,8 @@
 //! five feeders, runs the genesis event, and uses the keeper's own guard. At any time, the DAO may start
 //! stage 2 with the real proposal template. In each scenario, some feeders, the guardian or the DAO's
 //! majority may be dishonest; users always are. The chain also halts, feeders go offline, prices jump,
-//! USDC loses its peg, and coins are frozen.
+//! USDC loses its peg, and coins are frozen. Each scenario begins with a light quorum of 2.5%, and the DAO
+//! may restore the file's. So the laws are tried against a light majority too.
 //!
 //! `law.rs` splits the guarantees into laws. Each is checked only while the parties that it trusts are
 //! honest, and a run fails if it never reaches a law. Write a new law from the guarantee's words,
@@ -55,6 +56,7 @@ mod loans;
 mod losses;
 mod minting;
 mod pools;
+mod recovery;
 mod reserve;
 mod scenarios;
 mod stage;
@@ -99,10 +101,12 @@ const ACTIONS: &[(&str, usize, Act)] = &[
     ("guardian/pause", 8, guardian::pause),
     ("guardian/lift", 20, guardian::lift),
     ("guardian/lower_limits", 1, guardian::lower_limits),
+    ("guardian/time_pauses", 1, recovery::time_pauses),
     ("dao/vote", 6, dao::vote),
     ("dao/execute", 16, dao::execute),
     ("dao/delegate", 3, dao::delegate),
     ("dao/stake", 3, dao::move_stake),
+    ("dao/quorum", 3, dao::change_quorum),
     ("dao/stage_2", 1, stage::enter_second),
     ("notes/borrow", 12, loans::borrow),
     ("notes/trade", 20, loans::trade),

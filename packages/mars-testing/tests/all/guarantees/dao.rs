@@ -6,7 +6,7 @@ use mars_testing::Token::{Btc, Usdc};
 use mars_testing::{Bill, Mars, USDM_USDC, XMS_USDC};
 use mars_types::governance::Choice::{Abstain, Against, For};
 use mars_types::governance::Status;
-use mars_types::{AssetAmount, vesting};
+use mars_types::{AssetAmount, Bps, vesting};
 use serde_json::{Value, json};
 
 use super::deployment::VALIDATOR;
@@ -18,7 +18,9 @@ use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
 use crate::{MILLION, THOUSAND};
 
-/// The initial stakes: two equal ones that each reach the light quorum, and the majority.
+/// Every scenario begins with this quorum for light proposals, so that a small majority can try them.
+pub const LOW_QUORUM: Bps = Bps(250);
+/// The initial stakes: two equal ones that each reach that quorum, and the majority.
 pub const STAKERS: [(Actor, u128); 3] =
     [(Attacker, 30 * MILLION), (Trader, 30 * MILLION), (MAJORITY, 110 * MILLION)];
 pub const MAJORITY: Actor = Minter;
@@ -176,14 +178,29 @@ pub fn vote(world: &mut World, dice: &mut Dice) -> Outcome {
     }
     feeders::wait_until(world, proposal.ends);
     let (status, outcome) = (world.mars.status(id), Outcome::from(world.mars.queue(id)));
-    if !matches!(effect, Effect::Light | Effect::Pause { is_heavy: false }) && staked_for <= staked_against {
+    let is_heavy = !matches!(effect, Effect::Light | Effect::Pause { is_heavy: false });
+    if (is_heavy || world.scene.has_full_quorum) && staked_for <= staked_against {
         let facts = format_args!("{status:?} with {staked_for} staked for and {staked_against} against");
-        world.check(Law::STAKERS_REFUSE, status == Status::Defeated && !outcome.is_done(), facts);
+        let law = if is_heavy { Law::STAKERS_REFUSE } else { Law::ONE_MAJORITY };
+        world.check(law, status == Status::Defeated && !outcome.is_done(), facts);
     }
     if outcome.is_done() {
         world.scene.passed.push(Passed { id, at: proposal.ends, effect });
     }
     outcome
+}
+
+pub fn set_quorum(mars: &mut Mars, quorum: Bps) {
+    let dao = mars.governance.clone();
+    let patch = json!({"patch_params": {"contract": dao, "params": {"quorum": quorum}}});
+    mars.transact(&dao, vec![mars.call(&dao, &patch)]).unwrap();
+}
+
+/// The DAO returns to the quorum of the deployment file, or lowers it again.
+pub fn change_quorum(world: &mut World, _: &mut Dice) -> Outcome {
+    world.scene.has_full_quorum ^= true;
+    set_quorum(&mut world.mars, if world.scene.has_full_quorum { world.quorum } else { LOW_QUORUM });
+    Outcome::Done
 }
 
 /// Passes a proposal with the votes of one staker, and queues it.

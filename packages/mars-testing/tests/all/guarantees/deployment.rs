@@ -1,5 +1,5 @@
 //! Deploys `deploy/mainnet.toml` on the test chain, with the parser of `marsd deploy`. The sale stays unfunded.
-//! Rewards and fee routes wait for [`start_income`], because only the losses from light proposals depend on them.
+//! Rewards and fee routes wait for [`start_income`], because only the search of light proposals depends on them.
 
 use std::collections::BTreeMap;
 use std::fs;

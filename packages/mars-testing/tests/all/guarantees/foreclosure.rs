@@ -1,6 +1,7 @@
 //! G8: from any state, nobody repays or liquidates a loan, and its lenders help themselves without capital.
 
 use mars_testing::Actor::Stranger;
+use mars_types::RefusalCode;
 use mars_types::fixed_income::ExecuteMsg;
 
 use super::feeders;
@@ -31,6 +32,12 @@ pub fn with_price(world: &mut World, dice: &mut Dice) -> Outcome {
             if world.inspect(key.token).price.unwrap().median != world.seen(key.token).last().median {
                 feeders::wait(world, 120);
             }
+        }
+        if Switch::Asset(key.token).is_paused(&world.mars) {
+            let outcome = world.tell(Stranger, key.message(&world.mars, "foreclose"));
+            let holds = matches!(&outcome, Outcome::Refused(refusal) if refusal.code == RefusalCode::Paused);
+            world.check(Law::PAUSED_COLLATERAL, holds, format_args!("{outcome:?}"));
+            return outcome;
         }
         let (loan, band) = (key.load(&world.mars), world.seen(key.token).last().band);
         let Some(taken) = foreclose(world, key, Law::PRICED_FORECLOSURE) else { return Outcome::Idle };

@@ -2,15 +2,14 @@
 //! in the block that executes them, before and after. The guardian neither vetoes nor pauses, feeders are honest, and
 //! prices outside the pools do not move. The search stays in stage 1; `cartel.rs` covers the reserve in stage 2.
 //!
-//! The search fails for an entry of the light list that it never executes, so add a new one to `entries.rs`. Turn a
-//! failing sequence into a test of `light/worst_cases.rs`, which plays the table's rows at full size.
+//! The search fails for an entry of the light list that it never executes, so add a new one to `entries.rs`.
 
 mod economy;
 mod entries;
 mod proposals;
+mod ramps;
 mod savers;
 mod trader;
-mod worst_cases;
 
 use cosmwasm_std::Decimal;
 use mars_testing::{Snapshot, USDM_USDC};

@@ -25,6 +25,8 @@ pub struct Side {
 }
 
 impl Side {
+    pub const USDM_FOR_USDC: Self = Self { pool: USDM_USDC, offer: 0 };
+
     pub fn any(dice: &mut Dice) -> Self {
         Self { pool: dice.choose(&[USDM_USDC, XMS_USDC]), offer: dice.below(2) }
     }

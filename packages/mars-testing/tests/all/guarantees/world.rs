@@ -6,10 +6,10 @@ use cosmwasm_std::{Addr, CosmosMsg, Decimal, Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
 use mars_client::deploy::DeploymentFile;
 use mars_testing::{Mars, Snapshot, Token, Who};
-use mars_types::{Asset, fixed_income, treasury};
+use mars_types::{Asset, Bps, fixed_income, governance, treasury};
 use serde::Serialize;
 
-use super::dao::Passed;
+use super::dao::{self, Passed};
 use super::feeders::Feeders;
 use super::guard::Guard;
 use super::guardian::Switch;
@@ -33,6 +33,8 @@ pub struct Scene {
     pub stage: Stage,
     pub dishonest: Vec<Party>,
     pub has_hostile_majority: bool,
+    /// Whether the DAO has the quorum of the deployment file, instead of a lower one.
+    pub has_full_quorum: bool,
     pub feeders: Feeders,
     pub guard: Guard,
     /// The switches that the guardian keeps paused, and when it last paused each.
@@ -55,6 +57,8 @@ pub struct World {
     /// The treasury's parameters at deployment.
     pub params: treasury::Params,
     pub loan_terms: fixed_income::Params,
+    /// The quorum of light proposals at deployment.
+    pub quorum: Bps,
     /// The end of the guardian's term.
     pub sunset: u64,
     beginning: Snapshot,
@@ -87,6 +91,8 @@ impl World {
     pub fn new(file: &DeploymentFile, laws: Vec<Law>, log: Log) -> Self {
         let mut mars = deployment::deploy(file);
         launch::distribute_xms(&mut mars);
+        let dao: governance::ConfigResponse = mars.ask_governance(&governance::QueryMsg::Config {});
+        dao::set_quorum(&mut mars, dao::LOW_QUORUM);
         let config = mars.config();
         let loans: fixed_income::ConfigResponse = mars.ask_fixed_income(&fixed_income::QueryMsg::Config {});
         Self {
@@ -95,6 +101,7 @@ impl World {
             scene: Scene::default(),
             params: config.params,
             loan_terms: loans.params,
+            quorum: dao.params.quorum,
             sunset: config.guardian.unwrap().sunset,
             laws,
             tallies: Tallies::new(),

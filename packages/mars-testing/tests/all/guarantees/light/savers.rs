@@ -39,7 +39,7 @@ pub fn repay_in_time(world: &mut World) {
 }
 
 /// Closes the loans that mature by `time`.
-pub fn repay_until(world: &mut World, time: u64) {
+fn repay_until(world: &mut World, time: u64) {
     for key in world.scene.loans.clone().into_iter().filter(|key| key.date <= time) {
         let (loan, asset) = (key.load(&world.mars), world.mars.unchecked(key.token));
         let take =

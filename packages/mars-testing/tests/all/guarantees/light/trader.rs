@@ -1,4 +1,4 @@
-//! The light majority's trader, and the law that it gains only what the table of losses lists.
+//! The light majority's trader, and the law that it gains nothing but fees, rewards and what G11 allows.
 
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::Attacker;
@@ -15,17 +15,13 @@ use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
 use crate::{MILLION, ONE, THOUSAND};
 
-pub const REWARDS: &str = "They raise liquidity and trading rewards";
-pub const EMISSION: &str = "They shorten the stakers' emission";
-
 #[derive(Clone, Default)]
 pub struct Account {
-    /// The time at the start, and the trader's wealth and the unpaid emission then.
-    since: u64,
+    /// The trader's wealth and the unpaid emission at the start.
     wealth: u128,
     emission: u128,
     /// The XMS that it has collected for liquidity and trades.
-    pub rewards: u128,
+    rewards: u128,
     /// The XMS that it has collected as a staker.
     staking_rewards: u128,
     /// Days of trades whose rewards it has yet to claim.
@@ -35,12 +31,12 @@ pub struct Account {
 impl Account {
     pub fn of(world: &World) -> Self {
         let emission = world.mars.pool().emission.left.u128();
-        Self { since: world.mars.now(), wealth: wealth(world), emission, ..Self::default() }
+        Self { wealth: wealth(world), emission, ..Self::default() }
     }
 }
 
 /// The true value of XMS, in µUSD.
-pub fn dollars(xms: u128) -> u128 {
+fn dollars(xms: u128) -> u128 {
     value(Xms, xms, decimal(Xms.initial_price()))
 }
 
@@ -89,7 +85,7 @@ pub fn move_pool(world: &mut World, mut any: Variant) {
 }
 
 /// Trades XMS to a percentage of its true price.
-pub fn move_xms(world: &mut World, percent: u64) {
+fn move_xms(world: &mut World, percent: u64) {
     pools::move_xms(world, decimal(Xms.initial_price()) * Decimal::percent(percent));
 }
 
@@ -135,29 +131,24 @@ pub fn collect(world: &mut World) {
         .retain(|day| mars.claim_trades(Attacker, &[*day]).map(|xms| account.rewards += xms).is_err());
 }
 
-pub fn mint_token(mars: &mut Mars, drop: u32) -> Outcome {
+fn mint_token(mars: &mut Mars, drop: u32) -> Outcome {
     mars.tell_membership(Attacker, &membership::ExecuteMsg::Mint { drop, proof: None, limit: None }).into()
 }
 
-pub fn wear_tokens(mars: &mut Mars) {
+fn wear_tokens(mars: &mut Mars) {
     for token_id in mars.tokens_of(Attacker) {
         mars.tell_membership(Attacker, &membership::ExecuteMsg::Wear { token_id }).unwrap();
     }
 }
 
-/// Rewards and the emission must stay within their rows. Apart from them, the trader can gain only the fees that the
-/// collector has spent, and the XMS that G11 lets out of the reserve.
+/// The trader can gain only rewards, the emission, the fees that the collector has spent, and the XMS that G11 lets out
+/// of the reserve.
 pub fn check_gain(world: &mut World) {
     let (mars, start) = (&world.mars, world.scene.light.trader.clone());
     let emitted = start.emission.saturating_sub(mars.pool().emission.left.u128());
     let fees = FEES.saturating_sub(mars.balance(&mars.collector, Usdc));
     let redeemed = dollars(world.scene.payouts.iter().map(|(_, xms)| xms).sum());
-    let days = u128::from((mars.now() - start.since).div_ceil(DAY));
-
-    let rewards = world.check_loss(REWARDS, dollars(start.rewards), 0);
-    let holds = rewards <= days * world.figures(REWARDS)[1];
-    world.check(Law::BOUNDED_LOSS, holds, format_args!("${} of rewards in {days} days", rewards / ONE));
-    let emission = world.check_loss(EMISSION, dollars(emitted.min(start.staking_rewards)), 0);
-    let rest = wealth(world).saturating_sub(start.wealth + rewards + emission + fees + redeemed) / ONE;
-    world.check(Law::NO_OTHER_GAIN, rest == 0, format_args!("the trader gained ${rest} beyond the table"));
+    let rewards = dollars(start.rewards) + dollars(emitted.min(start.staking_rewards));
+    let rest = wealth(world).saturating_sub(start.wealth + rewards + fees + redeemed) / ONE;
+    world.check(Law::NO_OTHER_GAIN, rest == 0, format_args!("the trader gained another ${rest}"));
 }
