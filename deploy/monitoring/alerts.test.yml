@@ -38,6 +38,7 @@ tests:
       - { series: 'mars_keeper_alert{kind="report"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="role"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="client"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="light_proposal"}', values: 1+0x15 }
       - { series: 'up{job="mars-keeper"}', values: 0+0x15 }
       - { series: mars_keeper_check_timestamp_seconds, values: 0+0x15 }
       - { series: 'mars_keeper_price_usd{asset="BTC",source="a"}', values: 60000+0x15 }
@@ -79,6 +80,7 @@ tests:
           - { labels: '{alertname="MarsPricesNotReported",kind="report"}', value: 1 }
           - { labels: '{alertname="MarsPricesNotReported",kind="role"}', value: 1 }
           - { labels: '{alertname="MarsKeeperNeedsAttention",kind="client"}', value: 1 }
+          - { labels: '{alertname="MarsKeeperNeedsAttention",kind="light_proposal"}', value: 1 }
           - { labels: '{alertname="MarsKeeperDown"}', value: 1 }
           - { labels: '{alertname="MarsChecksStalled"}', value: 1 }
           - { labels: '{alertname="MarsSourcesDisagree"}', value: 1 }

@@ -163,7 +163,7 @@ impl Incident {
     fn quiet_period(&self) -> u64 {
         match self.record.kind.as_str() {
             // The chain records their end.
-            "pause" | "pause_ending" | "proposal" | "recovery" => 0,
+            "light_proposal" | "pause" | "pause_ending" | "proposal" | "recovery" => 0,
             // After a restart, their checks need 15 minutes and an hour to find them again.
             "transit" if self.is_inherited => 25 * MINUTE,
             "vote" if self.is_inherited => 70 * MINUTE,
@@ -175,8 +175,11 @@ impl Incident {
     }
 
     fn repeat_period(&self) -> u64 {
-        // Proposals stay open for weeks.
-        if self.record.kind == "proposal" { 24 * HOUR } else { HOUR }
+        match self.record.kind.as_str() {
+            // They stay open for weeks.
+            "light_proposal" | "proposal" => 24 * HOUR,
+            _ => HOUR,
+        }
     }
 }
 
@@ -263,8 +266,9 @@ mod tests {
     #[test]
     fn alerts_are_repeated_every_hour_and_proposals_every_day() {
         let incidents = &mut Incidents::new("c");
-        let found = [alert("pause"), alert("proposal"), alert("pause")];
-        assert_eq!([0, 59, 60, 1_440].map(|minute| round(incidents, minute, &found).len()), [2, 0, 1, 2]);
+        let found = ["pause", "proposal", "light_proposal", "pause"].map(alert);
+        assert_eq!([0, 59, 60, 1_440].map(|minute| round(incidents, minute, &found).len()), [3, 0, 1, 3]);
+        assert_eq!(round(incidents, 1_441, &[]).len(), 3, "the chain records their end");
     }
 
     #[test]

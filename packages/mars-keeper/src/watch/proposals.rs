@@ -1,4 +1,4 @@
-//! Proposals that can change what USDM is worth, and the votes of delegators.
+//! Proposals of the DAO and of the chain, and the votes of delegators.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ const MAX_UNCAST: u64 = 3_600;
 
 #[derive(Debug, Default)]
 pub struct Proposals {
-    /// All of the DAO's proposals with a lower id are light or closed, and are not read again.
+    /// All of the DAO's proposals with a lower id are closed, and are not read again.
     first: u64,
     /// Since when each vote of a delegator has been missing, by its description.
     uncast: BTreeMap<String, u64>,
@@ -27,16 +27,21 @@ pub struct Proposals {
 }
 
 impl Proposals {
-    /// An alert for each heavy proposal that can still be executed.
+    /// An alert for each open proposal.
     pub async fn of_dao(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
         let dao = view.address("governance")?;
         let mut found = list::proposals(view.chain, dao, self.first..u64::MAX, usize::MAX).await?;
+        self.retain_open(&mut found, view.now);
+        let heavy = found.iter().filter(|summary| summary.heavy);
+        metrics.replace(gauges::PROPOSAL_END, heavy.map(|it| (it.proposal, it.eta.unwrap_or(it.ends))));
+        Ok(found.iter().filter_map(|summary| notice(summary, view.now)).collect())
+    }
+
+    /// Drops the closed proposals, and notes where the next round can begin. `found` has the newest first.
+    fn retain_open(&mut self, found: &mut Vec<ProposalSummary>, now: u64) {
         let next = found.first().map_or(self.first, |newest| newest.proposal.saturating_add(1));
-        found.retain(|summary| notice(summary).is_some());
+        found.retain(|summary| notice(summary, now).is_some());
         self.first = found.last().map_or(next, |oldest| oldest.proposal);
-        metrics
-            .replace(gauges::PROPOSAL_END, found.iter().map(|it| (it.proposal, it.eta.unwrap_or(it.ends))));
-        Ok(found.iter().filter_map(notice).collect())
     }
 
     /// The chain's own governance can replace any contract.
@@ -68,21 +73,25 @@ impl Proposals {
 
 /// The status is part of the subject, so that each step is announced at once. The title is a stranger's text: it
 /// comes last and in quotes, and stays out of the subject, which becomes a label.
-fn notice(summary: &ProposalSummary) -> Option<Alert> {
-    let ProposalSummary { proposal, status, title, heavy, ends, eta, .. } = summary;
+fn notice(summary: &ProposalSummary, now: u64) -> Option<Alert> {
+    let ProposalSummary { proposal, status, title, heavy, ends, eta, expires, .. } = summary;
     let next = match (status, eta) {
-        _ if !heavy => return None,
         (Status::Pending | Status::Active, _) => format!("is up for a vote until {}", utc(*ends)),
-        (Status::Succeeded, _) => "has passed, and anyone can queue it".into(),
+        (Status::Succeeded, _) if *heavy => "has passed, and anyone can queue it".into(),
+        // A proposal without messages keeps this status forever.
+        (Status::Succeeded, _) if now <= *expires => {
+            "has passed, and anyone can queue it if it has messages".into()
+        }
         (Status::Queued | Status::Ready, Some(eta)) => format!("can be executed from {}", utc(*eta)),
         _ => return None,
     };
+    let (kind, weight) = if *heavy { ("proposal", "heavy") } else { ("light_proposal", "light") };
     let text = format!(
-        "a heavy proposal {next}; see marsd query gov proposal {proposal}; try it on a copy with marsd query \
-         gov rehearse {proposal}; its author calls it {}",
+        "a {weight} proposal {next}; see marsd query gov proposal {proposal}; try it on a copy with marsd \
+         query gov rehearse {proposal}; its author calls it {}",
         quoted(title)
     );
-    Some(Alert::new("proposal", format!("{proposal} {status}"), text))
+    Some(Alert::new(kind, format!("{proposal} {status}"), text))
 }
 
 /// Has none of a stranger's text, and is short enough to leave room for the list of messages.
@@ -130,9 +139,43 @@ mod tests {
     use mars_client::proto::Timestamp;
     use mars_client::proto::cosmos::gov::v1 as gov;
     use mars_client::proto::traits::Message;
+    use serde_json::json;
 
     use super::*;
     use crate::alerts::Severity;
+
+    const EXPIRES: u64 = 1_000;
+
+    fn light(proposal: u64, status: &str) -> ProposalSummary {
+        let summary = json!({"proposal": proposal, "status": status, "proposer": "a", "title": "<!here>",
+            "heavy": false, "tally": {"votes_for": "0", "against": "0", "abstain": "0"}, "quorum": "1",
+            "starts": 0, "ends": 60, "eta": 120, "expires": EXPIRES});
+        serde_json::from_value(summary).unwrap()
+    }
+
+    #[test]
+    fn a_light_proposal_is_a_warning_of_its_own_kind() {
+        for status in ["pending", "active", "succeeded", "queued", "ready"] {
+            for (heavy, kind, start) in [(false, "light_proposal", "a light"), (true, "proposal", "a heavy")]
+            {
+                let alert = notice(&ProposalSummary { heavy, ..light(7, status) }, 0).unwrap();
+                assert_eq!((alert.kind, alert.severity), (kind, Severity::Warning));
+                assert_eq!(alert.about, format!("7 {status}"));
+                assert!(alert.text.starts_with(start), "{}", alert.text);
+                assert!(alert.text.ends_with(r#"calls it "\u{3c}!here\u{3e}""#), "{}", alert.text);
+            }
+        }
+    }
+
+    #[test]
+    fn a_passed_text_proposal_is_not_read_again_once_it_expires() {
+        let mut watch = Proposals::default();
+        for (now, open, first) in [(EXPIRES, 1, 2), (EXPIRES + 1, 0, 4)] {
+            let mut found = vec![light(3, "defeated"), light(2, "succeeded"), light(1, "executed")];
+            watch.retain_open(&mut found, now);
+            assert_eq!((found.len(), watch.first), (open, first));
+        }
+    }
 
     #[test]
     fn a_proposal_of_the_chain_has_its_deadline_command_and_messages() {

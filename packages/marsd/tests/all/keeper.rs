@@ -144,6 +144,7 @@ fn dangers_to_the_protocol(home: &Home) -> String {
     let crash = watcher.metrics();
     let expected = [
         "coverage",
+        "light_proposal",
         "loan",
         "mint_limit",
         "pause",
@@ -156,7 +157,7 @@ fn dangers_to_the_protocol(home: &Home) -> String {
     let received = watcher.until("the last alert", || {
         fs::read_to_string(own.folder.path().join("alerts"))
             .ok()
-            .filter(|all| all.contains("Fine") && all.ends_with('\n'))
+            .filter(|all| all.matches("Fine").count() == 2 && all.ends_with('\n'))
     });
     assert!(!received.contains("secret") && !crash.contains("Fine"));
     let alerts: Vec<Value> = received.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -165,14 +166,17 @@ fn dangers_to_the_protocol(home: &Home) -> String {
         "severity": "critical", "status": "firing", "chain_id": "mars-local-1",
         "key": "mars-local-1/pause/treasury \"allocate\""})
     ));
-    let notice = alerts.last().unwrap()["text"].as_str().unwrap();
-    assert!(notice.ends_with(r#"calls it "Fine\"\nalert: \u{202e}$(id)""#), "{notice}");
-    assert_eq!(crash.matches("kind=\"proposal\"").count(), 1, "the second is light");
+    for (kind, id, has_deadline) in [("proposal", 1, true), ("light_proposal", 2, false)] {
+        let notice = alerts.iter().find(|alert| alert["kind"] == kind).unwrap()["text"].as_str().unwrap();
+        assert!(notice.contains(&format!("gov proposal {id};")), "{notice}");
+        assert!(notice.ends_with(r#"calls it "Fine\"\nalert: \u{202e}$(id)""#), "{notice}");
+        assert_eq!(crash.contains(&format!("timestamp_seconds{{proposal=\"{id}\"}}")), has_deadline);
+    }
 
     wait(home, "3m");
     let outage = watch(home).1.metrics();
     assert!(outage.contains(r#"mars_keeper_alert{about="USDC",kind="unpriced"} 1"#), "{outage}");
-    assert!(!kinds(&outage).contains(&"coverage") && !kinds(&outage).contains(&"proposal"), "{outage}");
+    assert!(!kinds(&outage).contains(&"coverage") && !outage.contains("proposal\"} 1"), "{outage}");
     crash + &outage
 }
 
