@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use cosmwasm_std::{CosmosMsg, Decimal, Uint128, WasmMsg};
+use cosmwasm_std::{CosmosMsg, Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::chain::Chain;
 use mars_types::governance::{ConfigResponse, Params, QueryMsg, TimelockResponse, WeightResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::voting::VotingPowerResponse;
-use serde_json::Value;
 use tokio::time::sleep;
 
+use super::quorums::{self, ONE_MAJORITY_SINCE};
 use super::show::timelock_text;
 use crate::context::names::{DAO, STAKING};
 use crate::context::{Context, ask};
@@ -27,6 +27,7 @@ pub struct Hurdles {
     /// Votes in favor, in uxms.
     pub quorum: Uint128,
     pub timelock: Option<TimelockResponse>,
+    needs_staker_majority: bool,
     params: Params,
 }
 
@@ -43,10 +44,15 @@ impl Hurdles {
         let TokenInfoResponse { total_supply, .. } =
             chain.smart(xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
         let usual = if weight.heavy { params.heavy_quorum } else { params.quorum };
-        let share =
-            messages.iter().filter_map(|message| new_quorum(context, message)).fold(usual.0.into(), u64::max);
+        // A proposal that raises the heavy quorum must reach the new one.
+        let raised = quorums::proposed(context, messages, "heavy_quorum");
+        let share = raised.into_iter().fold(usual.0.into(), u64::max);
         let quorum = total_supply.checked_mul_ceil(Decimal::bps(share)).unwrap_or(Uint128::MAX);
-        Ok(Self { weight, quorum, timelock: timelock.filter(|_| !messages.is_empty()), params })
+        let dao = &context.network()?.contract(DAO)?.address;
+        let needs_staker_majority = params.needs_staker_majority(weight.heavy)
+            && (weight.heavy || !chain.predates(dao, ONE_MAJORITY_SINCE).await?);
+        let timelock = timelock.filter(|_| !messages.is_empty());
+        Ok(Self { weight, quorum, timelock, needs_staker_majority, params })
     }
 
     /// Seconds from submission until the proposal can be executed.
@@ -58,12 +64,11 @@ impl Hurdles {
     /// `power` is the proposer's.
     pub fn text(&self, context: &Context, power: Option<Uint128>) -> Result<String, Failure> {
         let quorum = token(context, "xms", self.quorum)?;
-        let mut lines = vec![match self.weight.heavy {
-            true => format!(
-                "heavy: needs the high quorum, {quorum} in favor, and a majority of the circulating votes"
-            ),
-            false => format!("light: needs the low quorum, {quorum} in favor"),
-        }];
+        let (weight, level) = if self.weight.heavy { ("heavy", "high ") } else { ("light", "low ") };
+        let level = if self.params.quorum == self.params.heavy_quorum { "" } else { level };
+        let majority =
+            if self.needs_staker_majority { ", and a majority of the circulating votes" } else { "" };
+        let mut lines = vec![format!("{weight}: needs the {level}quorum, {quorum} in favor{majority}")];
         if let Some(power) = power.filter(|power| *power < self.quorum) {
             let power = token(context, "xms", power)?;
             lines.push(format!(
@@ -78,13 +83,6 @@ impl Hurdles {
         lines.extend(self.timelock.iter().map(|timelock| format!("timelock: {}", timelock_text(timelock))));
         Ok(lines.join("\n"))
     }
-}
-
-/// A proposal that raises the heavy quorum must reach the new one.
-fn new_quorum(context: &Context, message: &CosmosMsg) -> Option<u64> {
-    let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { return None };
-    let call: Value = serde_json::from_slice(msg).ok().filter(|_| context.name(contract_addr) == DAO)?;
-    call.as_object()?.values().next()?.pointer("/params/heavy_quorum")?.as_u64()
 }
 
 /// An account's votes for a new proposal. Stake counts from the next block, so this waits for that if it is near.

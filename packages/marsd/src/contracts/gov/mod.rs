@@ -5,6 +5,7 @@ mod hurdles;
 pub mod open;
 mod propose;
 pub mod query;
+pub mod quorums;
 pub mod rehearse;
 pub mod schedule;
 pub mod show;

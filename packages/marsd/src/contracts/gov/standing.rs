@@ -64,7 +64,7 @@ impl Standing {
             }
             Status::Defeated => match self.circulating.filter(|_| tally.votes_for >= tally.against) {
                 Some(circulating) => format!(
-                    "{ended}, but a heavy proposal also needs a majority of the circulating votes, which were {}",
+                    "{ended}, but it also needed a majority of the circulating votes, which were {}",
                     votes(circulating)?
                 ),
                 None => format!("{ended}, so it had no majority"),

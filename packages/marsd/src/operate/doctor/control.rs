@@ -1,4 +1,4 @@
-//! Checks who controls the contracts: wasm admins, owners, guardians, and the pace of the MarsDAO.
+//! Checks who controls the contracts: wasm admins, owners, guardians, and the pace and quorums of the MarsDAO.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +15,7 @@ use serde_json::json;
 use super::Checkup;
 use super::code::Deployed;
 use crate::context::names::{BRIDGE, DAO, HYPERLANE};
+use crate::contracts::gov::quorums::{ONE_MAJORITY_SINCE, QUORUMS_DIFFER};
 use crate::local::test_accounts;
 use crate::output::figures::{span, utc};
 
@@ -50,10 +51,34 @@ impl Checkup {
             Ok(config) => {
                 self.has_test_pace = config.pace == Pace::Test;
                 self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params));
+                if !self.has_test_pace {
+                    self.quorums(chain, address, &config.params).await;
+                }
             }
             Err(error) => self.record("pace", Err(error.to_string())),
         }
         self.guardians(chain, network, deployed, &dao.info.creator, now).await;
+    }
+
+    /// The warnings have no figures, or the rehearsal of any change of a quorum would report them as new.
+    async fn quorums(&mut self, chain: &Chain, dao: &str, params: &Params) {
+        const NAME: &str = "quorums";
+        let mut warnings = vec![];
+        if params.quorum != params.heavy_quorum {
+            warnings.push(QUORUMS_DIFFER);
+        }
+        match chain.predates(dao, ONE_MAJORITY_SINCE).await {
+            Ok(false) => {}
+            Ok(true) => warnings.push(
+                "until the MarsDAO is upgraded to 0.22.0, equal quorums do not give light proposals \
+                 the stakers' tally",
+            ),
+            Err(error) => return self.record(NAME, Err(error.to_string())),
+        }
+        match warnings.is_empty() {
+            true => self.record(NAME, Ok("equal, so every proposal needs the stakers' majority".into())),
+            false => self.record_warning(NAME, warnings.join("; ")),
+        }
     }
 
     fn admins(&mut self, deployed: &[Deployed<'_>], dao: &str) {

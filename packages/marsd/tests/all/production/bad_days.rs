@@ -8,6 +8,7 @@ use super::{approve, queue, reserve};
 use crate::bench::Home;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
+use crate::rehearsal::call;
 use crate::start::Running;
 
 const KEEPER: &str = r#"
@@ -58,12 +59,13 @@ fn stage_one_survives_bad_days() {
         a_fixed_price_is_an_assumption,
         half_a_pause_of_a_pool_gets_a_warning,
         a_proposed_ramp_is_heavy_and_can_start_on_its_last_day,
+        unequal_quorums_get_warnings,
         queue::cancelled_claims_do_not_stop_the_keeper,
         reserve::clients_show_the_daily_limit,
         reserve::other_limits_are_proposed,
         reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 18]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 19]);
     chain.stop();
 }
 
@@ -338,6 +340,42 @@ fn a_depeg_and_a_short_lie_raise_alerts(mars: &Protocol) {
     assert_redemption_is_paused(mars);
     assert_says(mars, "tx treasury exit 1000USDM --from minter", "999.5 USDC");
     assert!(keeper.logs("alert: spike BTC").contains("from 60000 to 54000 USD"));
+}
+
+fn unequal_quorums_get_warnings(mars: &Protocol) {
+    let warning = "quorums differ, so a light proposal can pass against the stakers";
+    let patch = |params: &str| {
+        call("governance", &format!("patch_params = {{ contract = '${{governance}}', params = {params} }}"))
+    };
+    let preview = |messages: &str| {
+        mars.draft(messages);
+        mars.text("tx gov propose p.toml --from deployer --dry-run")
+    };
+    for (params, warns) in [
+        ("{ quorum = '5%' }", true),
+        ("{ heavy_quorum = '11%' }", true),
+        ("{ quorum = '11%', heavy_quorum = '11%' }", false),
+        ("{ quorum = '10%', voting = '7d' }", false),
+    ] {
+        assert_eq!(preview(&patch(params)).contains(warning), warns, "{params}");
+    }
+    mars.assert_warns(&patch("{ quorum = '5%' }"), "doctor, quorums", warning);
+
+    let doctor = || {
+        let output = mars.home.run(&["doctor"]).output().unwrap();
+        (output.status.code(), crate::bench::text(&output.stderr).contains(warning))
+    };
+    let (code, warns) = doctor();
+    assert!(!warns);
+    let mut params = mars.run("query gov config")["params"].clone();
+    params["quorum"] = 250.into();
+    as_dao(mars, "governance", &json!({"update_params": {"params": params}}));
+    assert_eq!((doctor(), problem(mars, "quorums")), ((code, true), String::new()));
+    let light = preview(&call("treasury", "pause.switch = 'mint'"));
+    assert!(light.contains("light: needs the low quorum, 25,000,000 XMS in favor\n"), "{light}");
+    let closer = patch("{ quorum = '5%' }");
+    assert!(!preview(&closer).contains(warning));
+    assert_eq!(mars.rehearse(&closer)["warnings"], json!([]));
 }
 
 fn a_proposed_ramp_is_heavy_and_can_start_on_its_last_day(mars: &Protocol) {

@@ -1,0 +1,37 @@
+//! The DAO's two quorums. While they are equal, light proposals also need the stakers' majority.
+
+use cosmwasm_std::{CosmosMsg, WasmMsg};
+use mars_client::chain::Chain;
+use mars_types::governance::{ConfigResponse, QueryMsg};
+use serde_json::Value;
+
+use crate::context::names::DAO;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+
+/// An earlier DAO asks for the stakers' majority only in heavy proposals, whatever its quorums.
+pub const ONE_MAJORITY_SINCE: [u32; 3] = [0, 22, 0];
+
+pub const QUORUMS_DIFFER: &str =
+    "the MarsDAO's quorums differ, so a light proposal can pass against the stakers";
+
+/// The values, in basis points, that the messages give to `quorum` or `heavy_quorum`.
+pub fn proposed(context: &Context, messages: &[CosmosMsg], name: &str) -> Vec<u64> {
+    let value = |message: &CosmosMsg| {
+        let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { return None };
+        let call: Value = serde_json::from_slice(msg).ok().filter(|_| context.name(contract_addr) == DAO)?;
+        call.as_object()?.values().next()?.get("params")?.get(name)?.as_u64()
+    };
+    messages.iter().filter_map(value).collect()
+}
+
+/// Whether the quorums are equal now, and differ after these messages.
+pub async fn are_split_by(context: &Context, chain: &Chain, messages: &[CosmosMsg]) -> Result<bool, Failure> {
+    let [light, heavy] = ["quorum", "heavy_quorum"].map(|name| proposed(context, messages, name).pop());
+    if light == heavy {
+        return Ok(false);
+    }
+    let ConfigResponse { params, .. } = ask(context, chain, DAO, &QueryMsg::Config {}).await?;
+    let current = u64::from(params.quorum.0);
+    Ok(params.quorum == params.heavy_quorum && light.unwrap_or(current) != heavy.unwrap_or(current))
+}
