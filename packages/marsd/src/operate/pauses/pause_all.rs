@@ -87,7 +87,7 @@ async fn mention_other_pools(context: &Context, chain: &Chain, covered: &[Switch
     Ok(())
 }
 
-/// Lifts every pause that the guardian can lift and set again.
+/// Lifts every pause that the guardian can lift, except those of inbound transfers.
 pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
     let (mut liftable, mut has_fixed) = (vec![], false);
     for switch in switches::all(context, &context.chain()?).await?.into_iter().filter(|switch| switch.paused)
@@ -95,11 +95,13 @@ pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
         let why = if !switch.is_adjustable(context).await? {
             has_fixed = true;
             "the guardian cannot lift it"
-        } else if switch.is_inbound() {
-            "it could not be paused again for weeks; marsd tx bridge unpause lifts it anyway"
-        } else {
+        } else if !switch.is_inbound() {
             liftable.push(switch);
             continue;
+        } else if switch.has_cooldown(context).await? {
+            "it could not be paused again for weeks; marsd tx bridge unpause lifts it anyway"
+        } else {
+            "it keeps forged vouchers from the escrow; marsd tx bridge unpause lifts it anyway"
         };
         context.warn(format!(
             "{}: stays paused until {}, because {why}",

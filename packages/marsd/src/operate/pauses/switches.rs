@@ -48,8 +48,13 @@ impl Switch {
         if !self.paused {
             return Ok(self.state.guardian_rests_until <= now);
         }
-        // These two cannot be renewed, even if an earlier release paused them without a cooldown.
-        Ok(self.contract != STAKING && !self.is_inbound() && self.is_adjustable(context).await?)
+        Ok(!self.has_cooldown(context).await? && self.is_adjustable(context).await?)
+    }
+
+    /// Whether the guardian must wait between two pauses, and so cannot renew one. The stored state does not
+    /// tell, because another release may have written it.
+    pub async fn has_cooldown(&self, context: &Context) -> Result<bool, Failure> {
+        Ok(self.contract == STAKING || (self.is_inbound() && self.predates(context, [0, 22, 0]).await?))
     }
 
     /// Whether it stops transfers that arrive over the bridge.
@@ -59,8 +64,12 @@ impl Switch {
 
     /// Whether it has a pause whose end the guardian can move. Contracts before 0.17.0 do not allow that.
     pub async fn is_adjustable(&self, context: &Context) -> Result<bool, Failure> {
+        Ok(self.end().is_some() && !self.predates(context, [0, 17, 0]).await?)
+    }
+
+    async fn predates(&self, context: &Context, release: [u32; 3]) -> Result<bool, Failure> {
         let address = &context.network()?.contract(self.contract)?.address;
-        Ok(self.end().is_some() && !context.chain()?.predates(address, [0, 17, 0]).await?)
+        Ok(context.chain()?.predates(address, release).await?)
     }
 
     /// Its message with this name: `pause` or `unpause`.
