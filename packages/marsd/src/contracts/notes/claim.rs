@@ -1,5 +1,7 @@
 //! Claims the payout for notes at maturity: USDM and any foreclosed collateral.
 
+use std::collections::BTreeSet;
+
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
 use mars_client::{debts, message};
@@ -8,10 +10,11 @@ use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
     SALE_AFTER,
 };
-use mars_types::{Asset, AssetUnchecked, Simulation};
+use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
 
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
+use crate::failure::refusal::refusal_text;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, event};
 use crate::submit::flags::TxArgs;
@@ -85,10 +88,13 @@ async fn in_kind(
         .into_iter()
         .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
     let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
+    let mut pauses = BTreeSet::new();
     for loan in debts::loans(chain, contract, date).await? {
         let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
         let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
         let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+        let pause = simulated.refusal.filter(|refusal| refusal.code == RefusalCode::Paused);
+        pauses.extend(pause.map(|pause| context.with_symbols(&refusal_text(&pause))));
         let taken = simulated.receipt.map_or(Uint128::zero(), |receipt| receipt.taken);
         if !share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
             foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });
@@ -99,6 +105,9 @@ async fn in_kind(
         if foreclosures.len() == MAX_FORECLOSURES {
             break;
         }
+    }
+    for pause in pauses {
+        context.note(format!("an unpaid loan cannot be foreclosed now, because {pause}"));
     }
     Ok((foreclosures, assets))
 }
