@@ -1,6 +1,6 @@
 //! The command line on `deploy/mainnet.toml`, where USDC has an `erc20:` denom.
 
-mod bad_days;
+pub mod bad_days;
 mod queue;
 mod reserve;
 

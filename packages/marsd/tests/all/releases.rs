@@ -4,6 +4,7 @@ mod cases;
 mod collection;
 mod mars_chain;
 mod night;
+mod under_way;
 mod upgrade;
 
 use std::fs;

@@ -8,6 +8,9 @@ use super::cases::is_before;
 use super::{LAST, open_in, stored};
 use crate::protocol::Protocol;
 
+/// The stored chains have a loan against BTC with this maturity.
+pub const LATE: &str = "2030-02-15";
+
 /// Where the reserve's limits come from.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Limits {
@@ -28,7 +31,7 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
     let folder = stored(release).join("mainnet");
     let (home, chain) = open_in(release, &folder);
     let mars = Protocol::new(home);
-    let (late, running) = ("2030-02-15", "2030-05-16");
+    let (late, running) = (LATE, "2030-05-16");
     let books = || {
         let debts =
             [late, running].map(|maturity| mars.run(&format!("query notes date {maturity}"))["debt"].clone());
@@ -47,6 +50,8 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
     fs::write(mars.path("deploy/launch.toml"), format!("{key}{file}")).unwrap();
     let found = if limits == Limits::SetAtLaunch { "100,000 XMS a day" } else { "upgrade the treasury" };
     assert_limits_check(&mars, true, found);
+    let quorums = || mars.doctor_check("quorums")["found"].to_string();
+    assert_eq!(quorums().contains("until the MarsDAO is upgraded"), is_before(release, "0.22.0"));
     for id in 1..=proposals {
         mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
         mars.run("tx gov propose upgrade.toml --from deployer");
@@ -68,6 +73,7 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
     }
     assert_nothing_is_left(&mars, "launch");
     assert_eq!(books(), before);
+    assert!(!quorums().contains("upgraded"));
 
     let auction = format!("notes auction {late} BTC");
     mars.run(&format!("tx {auction} --borrower trader --from keeper"));

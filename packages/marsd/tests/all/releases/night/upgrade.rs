@@ -6,11 +6,8 @@ use serde_json::{Value, json};
 use crate::protocol::{DAY, Protocol};
 use crate::releases::open;
 use crate::releases::upgrade::{
-    Limits, assert_limits_check, assert_nothing_is_left, upgrade_production, use_deployment_of,
+    LATE, Limits, assert_limits_check, assert_nothing_is_left, upgrade_production, use_deployment_of,
 };
-
-/// The stored chain has a loan of 1,000 USDM against BTC with this maturity.
-const LATE: &str = "2030-02-15";
 
 #[test]
 fn release_0_15_upgrades_through_the_dao() {
