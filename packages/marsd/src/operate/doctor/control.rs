@@ -1,4 +1,4 @@
-//! Checks who controls the contracts: wasm admins, owners, guardians, and the pace and quorums of the MarsDAO.
+//! Checks who controls the contracts: wasm admins, owners, guardians, and the MarsDAO's pace and quorums.
 
 use std::collections::BTreeMap;
 
