@@ -527,7 +527,7 @@ fn loans() -> Vec<Row> {
             .given(collateral_has_no_price)
             .stopped_by(&[TRADE_NOTES], TooEarly)
             .in_recovery(TooEarly),
-        row("foreclose").given(loan_can_be_foreclosed).paused_by(&[PRICES]),
+        row("foreclose").given(loan_can_be_foreclosed).paused_by(&[ASSET, PRICES]),
         row("list_collateral").untried(&["cap"], SETTING),
         row("update_collateral").untried(&["cap"], SETTING),
         row("lower_cap").untried(&["cap"], SETTING),
