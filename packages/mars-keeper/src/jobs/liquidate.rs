@@ -94,11 +94,14 @@ fn is_bonus_growing(troubled: &Troubled, receipt: &LiquidateReceipt) -> bool {
 /// delisted, such as a stranded IBC coin, may be worth far less than its price.
 async fn may_hold(view: View<'_>, asset: &Asset, taken: Uint128, covers_debt: bool) -> Result<bool> {
     let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
-    let pauses: PausesResponse<Switch> = view.ask("treasury", &treasury::QueryMsg::Pauses {}).await?;
-    let is_paused =
-        pauses.pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Asset(asset.clone()));
+    let is_paused = is_paused_in_treasury(view, asset).await?;
     let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset);
     Ok(!is_paused && entry.is_some_and(|entry| covers_debt || entry.cap.saturating_sub(entry.held) < taken))
+}
+
+pub(super) async fn is_paused_in_treasury(view: View<'_>, asset: &Asset) -> Result<bool> {
+    let pauses: PausesResponse<Switch> = view.ask("treasury", &treasury::QueryMsg::Pauses {}).await?;
+    Ok(pauses.pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Asset(asset.clone())))
 }
 
 /// The largest payment up to `max` that the contract accepts.

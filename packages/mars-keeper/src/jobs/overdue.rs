@@ -8,6 +8,7 @@ use mars_types::fixed_income::{
     SALE_AFTER, SALE_TIME,
 };
 
+use super::liquidate::is_paused_in_treasury;
 use super::{Call, View};
 use crate::loans::CONTRACT;
 
@@ -45,6 +46,11 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
     let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
+        // The contract allows it after an auction, and before 0.22.0. But if the coin has failed, foreclosure costs
+        // lenders the loss reserve, so the choice is theirs.
+        if is_paused_in_treasury(view, &loan.asset).await? {
+            return Ok(None);
+        }
         let why =
             format!("the loan of {} is long overdue, and its collateral goes to the lenders", loan.borrower);
         return Call::new(

@@ -27,6 +27,10 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     mars.run("tx treasury pause BTC --from guardian");
     let foreclose = format!("tx notes foreclose {LATE} BTC --borrower trader --from keeper");
     mars.run(&format!("{foreclose} --dry-run"));
+    // Without a section for it, a keeper only forecloses. It waits even where the contract would not.
+    let settings = include_str!("keeper.toml").split("[guard]").next().unwrap();
+    fs::write(mars.path("keeper.toml"), settings).unwrap();
+    assert_eq!(mars.run("keeper once liquidate"), json!([]));
     let proposals = open_proposals(&mars);
     let state = || {
         let terms = proposals.each_ref().map(|id| {
@@ -161,9 +165,6 @@ fn the_loan_waits_for_its_collateral(mars: &Protocol, foreclose: &str) {
     assert!(refusal.contains(reason) && refusal.contains("once the pause has ended"), "{refusal}");
     let claim = format!("tx notes claim {LATE} --from minter --dry-run");
     assert_says(mars, &claim, &format!("cannot be foreclosed now, because {reason}"));
-    // Without a section for it, a keeper only forecloses.
-    let settings = include_str!("keeper.toml").split("[guard]").next().unwrap();
-    fs::write(mars.path("keeper.toml"), settings).unwrap();
     assert_eq!(mars.run("keeper once liquidate"), json!([]));
 
     mars.run("tx treasury unpause BTC --from governance --impersonate");
