@@ -100,14 +100,19 @@ test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) 
 });
 
 /** A lender's page with two late loans against BTC. */
-function lateLoans(simulate_foreclose: object, version: string): string {
+function lateLoans(simulate_foreclose: object, version: string, pauses: object[] = []): string {
   const late = {
     ...income,
     dates: { dates: [date(-40, 580)], can_open: [] },
     loans: { loans: [income.loan, { ...income.loan, borrower: "mars1ada" }] },
     simulate_foreclose,
   };
-  return textOf(<Notes />, { answers: { "fixed-income": late }, now: NOW, address: YOU, version });
+  return textOf(<Notes />, {
+    answers: { "fixed-income": late, treasury: { pauses: { pauses } } },
+    now: NOW,
+    address: YOU,
+    version,
+  });
 }
 
 test.each(["0.21.0", "0.22.0"])("a lender is offered the foreclosures that %s allows", (version) => {
@@ -124,6 +129,18 @@ test.each([
   expect(text).not.toContain("Foreclose on");
   expect(text.match(/Foreclosure on BTC must wait/g)).toHaveLength(1);
   expect(text).toContain(`so its value is uncertain. ${advice}`);
+});
+
+test("a lender is warned before foreclosing on a paused coin, where the contract allows it", () => {
+  const warnings = (simulation: object, asset: object, paused: boolean) =>
+    lateLoans(simulation, "0.22.0", [{ switch: { asset }, paused, state: {} }]).match(
+      /without the loss reserve/g,
+    );
+  const allowed = { receipt: { taken: "2000000", written_off: "0" } };
+  expect(warnings(allowed, income.loan.asset, true)).toHaveLength(1);
+  expect(warnings(allowed, income.loan.asset, false)).toBeNull();
+  expect(warnings(allowed, { native: "uusdc" }, true)).toBeNull();
+  expect(warnings({ refusal: { code: "too_early" } }, income.loan.asset, true)).toBeNull();
 });
 
 test("lenders are told in advance that paused collateral delays foreclosure, from 0.22.0", () => {

@@ -2,7 +2,7 @@
 
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
-use mars_types::{Contract, airdrop};
+use mars_types::{Asset, Contract, airdrop, treasury};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -53,6 +53,14 @@ pub async fn watched(chain: &Chain, network: &Network, name: &str) -> Result<Vec
         Some(Contract::Swap) => untyped(pools::watched_switches(chain, network).await?),
         _ => query(chain, network, name).await,
     }
+}
+
+/// Whether the treasury has paused this asset, which may then be worth far less than its price.
+pub async fn is_asset_paused(chain: &Chain, network: &Network, asset: &Asset) -> Result<bool> {
+    let address = &network.contract("treasury")?.address;
+    let PausesResponse { pauses } = chain.smart(address, &treasury::QueryMsg::Pauses {}).await?;
+    let switch = treasury::Switch::Asset(asset.clone());
+    Ok(pauses.iter().any(|entry: &PauseEntry<treasury::Switch>| entry.paused && entry.switch == switch))
 }
 
 fn untyped<S: Serialize>(entries: impl IntoIterator<Item = PauseEntry<S>>) -> Result<Vec<PauseEntry<Value>>> {

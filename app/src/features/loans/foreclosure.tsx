@@ -38,9 +38,25 @@ export function Foreclosable({
       return refusal?.code === "paused" ? [[network.assetOf(asset).symbol, refusal] as const] : [];
     }),
   );
+  // The contract forecloses these after an auction, and before 0.22.0.
+  const allowed = keys.filter((_, at) => results[at]?.value?.receipt).map(({ asset }) => assetKey(asset));
+  const treasury = useAnswer(allowed.length > 0 ? network.query("treasury", { pauses: {} }) : undefined);
+  const doubtful = (treasury.value?.pauses ?? []).flatMap((entry) =>
+    entry.paused && typeof entry.switch === "object" && allowed.includes(assetKey(entry.switch.asset))
+      ? network.assetOf(entry.switch.asset).symbol
+      : [],
+  );
   const last = keys[PAGE - 1];
   return (
     <>
+      {doubtful.map((symbol) => (
+        <p key={symbol} className="note warn">
+          {t(
+            "Mars has paused {symbol}. If this coin has failed, foreclosure leaves every lender without the loss reserve, so wait for its new price.",
+            { symbol },
+          )}
+        </p>
+      ))}
       {keys.map((key, at) => {
         const receipt = results[at]?.value?.receipt;
         if (!receipt) return null;

@@ -4,12 +4,11 @@
 use cosmwasm_std::{Addr, Uint128};
 use mars_client::coins::Coins;
 use mars_client::route::{self, Goal};
-use mars_client::{Error, Result, pools};
+use mars_client::{Error, Result, pauses, pools};
 use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
-use mars_types::pause::PausesResponse;
 use mars_types::swap::{self, SwapReceipt};
-use mars_types::treasury::{self, AssetsResponse, MintReceipt, Switch};
+use mars_types::treasury::{self, AssetsResponse, MintReceipt};
 use mars_types::{Asset, RefusalCode, Simulation};
 
 use super::{Call, Message, View};
@@ -94,14 +93,9 @@ fn is_bonus_growing(troubled: &Troubled, receipt: &LiquidateReceipt) -> bool {
 /// delisted, such as a stranded IBC coin, may be worth far less than its price.
 async fn may_hold(view: View<'_>, asset: &Asset, taken: Uint128, covers_debt: bool) -> Result<bool> {
     let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
-    let is_paused = is_paused_in_treasury(view, asset).await?;
+    let is_paused = pauses::is_asset_paused(view.chain, view.network, asset).await?;
     let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset);
     Ok(!is_paused && entry.is_some_and(|entry| covers_debt || entry.cap.saturating_sub(entry.held) < taken))
-}
-
-pub(super) async fn is_paused_in_treasury(view: View<'_>, asset: &Asset) -> Result<bool> {
-    let pauses: PausesResponse<Switch> = view.ask("treasury", &treasury::QueryMsg::Pauses {}).await?;
-    Ok(pauses.pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Asset(asset.clone())))
 }
 
 /// The largest payment up to `max` that the contract accepts.

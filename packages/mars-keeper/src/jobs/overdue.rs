@@ -2,13 +2,12 @@
 //! reserve.
 
 use cosmwasm_std::Uint128;
-use mars_client::{Result, debts, list};
+use mars_client::{Result, debts, list, pauses};
 use mars_types::fixed_income::{
     AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
     SALE_AFTER, SALE_TIME,
 };
 
-use super::liquidate::is_paused_in_treasury;
 use super::{Call, View};
 use crate::loans::CONTRACT;
 
@@ -48,7 +47,7 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
         // The contract allows it after an auction, and before 0.22.0. But if the coin has failed, foreclosure costs
         // lenders the loss reserve, so the choice is theirs.
-        if is_paused_in_treasury(view, &loan.asset).await? {
+        if pauses::is_asset_paused(view.chain, view.network, &loan.asset).await? {
             return Ok(None);
         }
         let why =

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
-use mars_client::{debts, message};
+use mars_client::{debts, message, pauses};
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
@@ -61,7 +61,8 @@ fn payouts(context: &Context, tx: &Included) -> Option<Output> {
     })
 }
 
-/// The foreclosures that are possible now, and the assets of which the account then has a share to claim.
+/// The foreclosures that are possible now, and the assets of which the account then has a share to claim. It leaves out
+/// paused collateral even where the contract allows it, because one lender's claim would decide for all.
 async fn in_kind(
     context: &Context,
     chain: &Chain,
@@ -88,26 +89,39 @@ async fn in_kind(
         .into_iter()
         .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
     let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
-    let mut pauses = BTreeSet::new();
+    let mut notes = BTreeSet::new();
     for loan in debts::loans(chain, contract, date).await? {
         let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
         let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
         let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
         let pause = simulated.refusal.filter(|refusal| refusal.code == RefusalCode::Paused);
-        pauses.extend(pause.map(|pause| context.with_symbols(&refusal_text(&pause))));
+        let reason = pause.map(|pause| context.with_symbols(&refusal_text(&pause)));
+        notes.extend(
+            reason.map(|reason| format!("an unpaid loan cannot be foreclosed now, because {reason}")),
+        );
         let taken = simulated.receipt.map_or(Uint128::zero(), |receipt| receipt.taken);
-        if !share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
-            foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });
-            if !assets.contains(&loan.asset) {
-                assets.push(loan.asset);
-            }
+        if share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
+            continue;
+        }
+        if pauses::is_asset_paused(chain, context.network()?, &loan.asset).await? {
+            notes.insert(format!(
+                "this claim forecloses no {}, because the treasury has paused it; if the coin has failed, \
+                 foreclosure leaves every lender without the loss reserve; if it is sound, use marsd tx notes \
+                 foreclose",
+                context.symbol(&loan.asset)
+            ));
+            continue;
+        }
+        foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });
+        if !assets.contains(&loan.asset) {
+            assets.push(loan.asset);
         }
         if foreclosures.len() == MAX_FORECLOSURES {
             break;
         }
     }
-    for pause in pauses {
-        context.note(format!("an unpaid loan cannot be foreclosed now, because {pause}"));
+    for note in notes {
+        context.note(note);
     }
     Ok((foreclosures, assets))
 }

@@ -15,6 +15,8 @@ use crate::rehearsal::call;
 const RELEASE: &str = "0.21.0";
 const PRICES: &str = "USDC=1 BUSD=1 BTC=60000 XMS=0.25";
 const LIGHT: &str = "light: needs the quorum, 100,000,000 XMS in favor";
+/// How a dry run prints that message.
+const FORECLOSE: &str = r#""foreclose": {"#;
 
 #[test]
 fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() {
@@ -26,11 +28,13 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     pause_the_bridge(&mars);
     mars.run("tx treasury pause BTC --from guardian");
     let foreclose = format!("tx notes foreclose {LATE} BTC --borrower trader --from keeper");
-    mars.run(&format!("{foreclose} --dry-run"));
-    // Without a section for it, a keeper only forecloses. It waits even where the contract would not.
+    // A keeper and a claim wait even where the contract would not. Without a section for it, a keeper only forecloses.
     let settings = include_str!("keeper.toml").split("[guard]").next().unwrap();
     fs::write(mars.path("keeper.toml"), settings).unwrap();
     assert_eq!(mars.run("keeper once liquidate"), json!([]));
+    let claim = mars.text(&format!("tx notes claim {LATE} --from minter --dry-run"));
+    assert!(claim.contains("this claim forecloses no BTC") && !claim.contains(FORECLOSE), "{claim}");
+    mars.run(&format!("{foreclose} --dry-run"));
     let proposals = open_proposals(&mars);
     let state = || {
         let terms = proposals.each_ref().map(|id| {
@@ -168,7 +172,8 @@ fn the_loan_waits_for_its_collateral(mars: &Protocol, foreclose: &str) {
     assert_eq!(mars.run("keeper once liquidate"), json!([]));
 
     mars.run("tx treasury unpause BTC --from governance --impersonate");
-    assert!(!mars.text(&claim).contains("cannot be foreclosed"));
+    let said = mars.text(&claim);
+    assert!(said.contains(FORECLOSE) && !said.contains("cannot be foreclosed"), "{said}");
     assert_says(mars, "keeper once liquidate", "its collateral goes to the lenders");
 }
 
