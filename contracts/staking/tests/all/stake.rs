@@ -97,6 +97,20 @@ fn a_pause_stops_every_way_to_stake() {
 }
 
 #[test]
+fn the_guardian_cannot_keep_new_voters_out() {
+    let (mut mars, pause) = (Mars::deploy(), ExecuteMsg::Pause { switch: Switch::Stake });
+    let (end, cooldown_end) = (mars.now() + 3 * 86_400, mars.now() + 10 * 86_400);
+    mars.tell_staking(Guardian, &pause).unwrap();
+    refused(mars.tell_staking(Guardian, &pause), RefusalCode::AlreadyPaused, "stake", end);
+    // Ending the pause early does not shorten the cooldown.
+    mars.tell_staking(Guardian, &ExecuteMsg::Unpause { switch: Switch::Stake }).unwrap();
+    mars.advance(cooldown_end - 1 - mars.now());
+    refused(mars.tell_staking(Guardian, &pause), RefusalCode::PauseResting, cooldown_end - 1, cooldown_end);
+    mars.advance(1);
+    mars.tell_staking(Guardian, &pause).unwrap();
+}
+
+#[test]
 fn a_page_has_30_stakers_by_default_and_at_most_100() {
     let mut mars = Mars::deploy();
     for number in 0..101 {
