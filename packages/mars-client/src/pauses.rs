@@ -2,7 +2,8 @@
 
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
-use mars_types::{Asset, Contract, airdrop, treasury};
+use mars_types::treasury::{self, SwitchUnchecked};
+use mars_types::{AssetUnchecked, Contract, airdrop};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -56,11 +57,12 @@ pub async fn watched(chain: &Chain, network: &Network, name: &str) -> Result<Vec
 }
 
 /// Whether the treasury has paused this asset, which may then be worth far less than its price.
-pub async fn is_asset_paused(chain: &Chain, network: &Network, asset: &Asset) -> Result<bool> {
+pub async fn is_asset_paused(chain: &Chain, network: &Network, asset: AssetUnchecked) -> Result<bool> {
     let address = &network.contract("treasury")?.address;
-    let PausesResponse { pauses } = chain.smart(address, &treasury::QueryMsg::Pauses {}).await?;
-    let switch = treasury::Switch::Asset(asset.clone());
-    Ok(pauses.iter().any(|entry: &PauseEntry<treasury::Switch>| entry.paused && entry.switch == switch))
+    let response: PausesResponse<SwitchUnchecked> =
+        chain.smart(address, &treasury::QueryMsg::Pauses {}).await?;
+    let switch = SwitchUnchecked::Asset(asset);
+    Ok(response.pauses.iter().any(|entry| entry.paused && entry.switch == switch))
 }
 
 fn untyped<S: Serialize>(entries: impl IntoIterator<Item = PauseEntry<S>>) -> Result<Vec<PauseEntry<Value>>> {

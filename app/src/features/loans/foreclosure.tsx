@@ -14,6 +14,12 @@ import { ActionButton } from "../forms/action-button";
 
 const PAGE = 10;
 
+const doubt = (symbol: string): string =>
+  t(
+    "Mars has paused {symbol}. If this coin has failed, foreclosure leaves every lender without the loss reserve, so wait for its new price.",
+    { symbol },
+  );
+
 /** A button for each loan of a maturity that the contract would foreclose now, and a note for each paused asset. */
 export function Foreclosable({
   date,
@@ -51,16 +57,18 @@ export function Foreclosable({
     <>
       {doubtful.map((symbol) => (
         <p key={symbol} className="note warn">
-          {t(
-            "Mars has paused {symbol}. If this coin has failed, foreclosure leaves every lender without the loss reserve, so wait for its new price.",
-            { symbol },
-          )}
+          {doubt(symbol)}
         </p>
       ))}
       {keys.map((key, at) => {
         const receipt = results[at]?.value?.receipt;
-        if (!receipt) return null;
-        const amount = formatAmount({ asset: network.assetOf(key.asset), amount: BigInt(receipt.taken) });
+        // Nothing is signed before its warning.
+        if (!receipt || (!treasury.value && treasury.error === undefined)) return null;
+        const asset = network.assetOf(key.asset);
+        const warning = doubtful.includes(asset.symbol)
+          ? { text: doubt(asset.symbol), severe: false }
+          : undefined;
+        const amount = formatAmount({ asset, amount: BigInt(receipt.taken) });
         const facts = [
           { name: t("Borrower"), value: key.borrower },
           { name: t("Shared by all lenders"), value: amount },
@@ -72,7 +80,7 @@ export function Foreclosable({
             place="notes"
             statusElsewhere
             quiet
-            review={{ pays: [], gets: [], facts, quoted: [BigInt(receipt.taken)] }}
+            review={{ pays: [], gets: [], facts, quoted: [BigInt(receipt.taken)], warning }}
             calls={[network.call("fixed-income", { foreclose: { date, ...key } })]}
           >
             {t("Foreclose on {amount}", { amount })}

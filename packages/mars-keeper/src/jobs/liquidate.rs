@@ -93,7 +93,7 @@ fn is_bonus_growing(troubled: &Troubled, receipt: &LiquidateReceipt) -> bool {
 /// delisted, such as a stranded IBC coin, may be worth far less than its price.
 async fn may_hold(view: View<'_>, asset: &Asset, taken: Uint128, covers_debt: bool) -> Result<bool> {
     let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
-    let is_paused = pauses::is_asset_paused(view.chain, view.network, asset).await?;
+    let is_paused = pauses::is_asset_paused(view.chain, view.network, asset.clone().into()).await?;
     let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset);
     Ok(!is_paused && entry.is_some_and(|entry| covers_debt || entry.cap.saturating_sub(entry.held) < taken))
 }

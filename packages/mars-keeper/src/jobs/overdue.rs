@@ -47,7 +47,7 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
         // The contract allows it after an auction, and before 0.22.0. But if the coin has failed, foreclosure costs
         // lenders the loss reserve, so the choice is theirs.
-        if pauses::is_asset_paused(view.chain, view.network, &loan.asset).await? {
+        if pauses::is_asset_paused(view.chain, view.network, asset()).await? {
             return Ok(None);
         }
         let why =

@@ -12,6 +12,8 @@ use mars_types::fixed_income::{
 };
 use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
 
+use super::foreclose::IS_PAUSED;
+use super::show::day;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::refusal::refusal_text;
@@ -103,12 +105,11 @@ async fn in_kind(
         if share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
             continue;
         }
-        if pauses::is_asset_paused(chain, context.network()?, &loan.asset).await? {
+        if pauses::is_asset_paused(chain, context.network()?, asset()).await? {
+            let (symbol, day) = (context.symbol(&loan.asset), day(date));
             notes.insert(format!(
-                "this claim forecloses no {}, because the treasury has paused it; if the coin has failed, \
-                 foreclosure leaves every lender without the loss reserve; if it is sound, use marsd tx notes \
-                 foreclose",
-                context.symbol(&loan.asset)
+                "this claim forecloses no {symbol}, which {IS_PAUSED}; if it is sound, run marsd tx notes \
+                 foreclose {day} {symbol} --borrower ADDRESS for each of marsd query notes loans {day}"
             ));
             continue;
         }

@@ -4,6 +4,7 @@ pub mod args;
 mod bad_debt;
 mod claim;
 pub mod date;
+mod foreclose;
 mod health;
 pub mod limits;
 mod liquidate;

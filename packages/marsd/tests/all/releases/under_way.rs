@@ -34,7 +34,8 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     assert_eq!(mars.run("keeper once liquidate"), json!([]));
     let claim = mars.text(&format!("tx notes claim {LATE} --from minter --dry-run"));
     assert!(claim.contains("this claim forecloses no BTC") && !claim.contains(FORECLOSE), "{claim}");
-    mars.run(&format!("{foreclose} --dry-run"));
+    assert!(claim.contains(&format!("marsd tx notes foreclose {LATE} BTC --borrower")), "{claim}");
+    assert_says(&mars, &format!("{foreclose} --dry-run"), "warning: BTC is paused in the treasury");
     let proposals = open_proposals(&mars);
     let state = || {
         let terms = proposals.each_ref().map(|id| {
