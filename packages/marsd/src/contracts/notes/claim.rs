@@ -109,7 +109,8 @@ async fn in_kind(
             let (symbol, day) = (context.symbol(&loan.asset), day(date));
             notes.insert(format!(
                 "this claim forecloses no {symbol}, which {IS_PAUSED}; if it is sound, run marsd tx notes \
-                 foreclose {day} {symbol} --borrower ADDRESS for each of marsd query notes loans {day}"
+                 foreclose {day} {symbol} --borrower ADDRESS --from KEY for each such loan in marsd query \
+                 notes loans {day}"
             ));
             continue;
         }
