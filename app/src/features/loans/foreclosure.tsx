@@ -62,7 +62,7 @@ export function Foreclosable({
       ))}
       {keys.map((key, at) => {
         const receipt = results[at]?.value?.receipt;
-        // Nothing is signed before its warning.
+        // Wait for a possible warning. If that query fails, the lender can still foreclose.
         if (!receipt || (!treasury.value && treasury.error === undefined)) return null;
         const asset = network.assetOf(key.asset);
         const warning = doubtful.includes(asset.symbol)
