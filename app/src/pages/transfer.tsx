@@ -16,6 +16,7 @@ import { ManualReturn } from "../features/transfers/manual-return";
 import { OwedRefunds } from "../features/transfers/owed-refunds";
 import { TransferForm } from "../features/transfers/transfer-form";
 import { Transfers } from "../features/transfers/transfers";
+import { EscrowWarning } from "../features/treasury/escrows";
 import { rich, t } from "../i18n";
 import { useAccount, useAnswer, useApp, useRouteNames, useTitle } from "../state/hooks";
 import { useChoice, useWay } from "../state/use-choice";
@@ -146,6 +147,7 @@ function Open({ chain, came, way, file }: Props) {
   return (
     <>
       <InRecovery />
+      <EscrowWarning from={chain.chainId} />
       {reachable && network.has("gateway") && (
         <p className="note">
           {rich("Want USDM? <link>Mint it with one transfer</link>, without needing a fee coin here.", {

@@ -3,6 +3,7 @@ import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { useAccount, useApp, useConnected } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
+import { EscrowWarning } from "../treasury/escrows";
 import { Connect } from "./connect";
 import { FundingRoutes } from "./funding-routes";
 import { TestCoins } from "./test-coins";
@@ -15,6 +16,7 @@ export default function Funding({ isolated = false }: { isolated?: boolean }) {
   if (address === undefined) return <Connect className="button main" />;
   return (
     <div className="stack funding">
+      <EscrowWarning />
       <TestCoins address={address} className="button main" />
       {(connected || home) && <FundingRoutes />}
       {connected && (

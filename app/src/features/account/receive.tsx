@@ -11,6 +11,7 @@ import { parseTyped } from "../../money/typed";
 import { useApp } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
+import { EscrowWarning } from "../treasury/escrows";
 import { useArrivals } from "./use-arrivals";
 
 const inUsdm = (units: bigint): string => invoiceAmount({ usdm: String(units) });
@@ -23,6 +24,7 @@ export default function Receive({ address }: { address: string }) {
   const amount = typed.trim() === "" ? 0n : parseTyped(typed, 6);
   return (
     <div className="stack receive">
+      {!home && <EscrowWarning />}
       {!home && (
         <div className="input">
           <label htmlFor={id}>{t("Amount in USDM (optional)")}</label>

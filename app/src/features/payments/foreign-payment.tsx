@@ -32,6 +32,7 @@ import { ActionButton } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
 import { useQuote } from "../forms/use-trade";
 import { useConsent, Warning } from "../forms/warning";
+import { EscrowWarning } from "../treasury/escrows";
 
 export type Attempt = { signed: SignedInvoice; asset: Foreign };
 export type PaymentProps<A> = {
@@ -87,6 +88,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
   const bring = bringHere(network, asset);
   return (
     <section className="slip">
+      <EscrowWarning of={asset.local} />
       <AmountField
         label={t("You pay")}
         value={paid ? formatExact(paid.amount, asset.decimals) : ""}

@@ -9,6 +9,7 @@ import { isForeign } from "../../money/located";
 import { useApp } from "../../state/hooks";
 import { OnChain, useAddressOn } from "../account/other-chains";
 import { ExchangeForm } from "../forms/exchange";
+import { EscrowWarning } from "../treasury/escrows";
 import { useTreasuryWarning } from "../treasury/use-treasury-warning";
 import { Outbox } from "./outbox";
 import { Transfers } from "./transfers";
@@ -46,7 +47,13 @@ export default function CrossingForm({ assets, choice, search, ...pair }: Props)
   return (
     <div className="desk">
       <OnChain file={pay.chain.file}>
-        <ExchangeForm exchange={exchange} place="trade" search={search} gate={sender.gate ?? receiver.gate} />
+        <ExchangeForm
+          exchange={exchange}
+          place="trade"
+          search={search}
+          above={isForeign(pay) && <EscrowWarning of={pay.local} />}
+          gate={sender.gate ?? receiver.gate}
+        />
       </OnChain>
       <section className="limits">
         <Outbox />
