@@ -19,6 +19,8 @@ const market = {
   date: DATE,
   lend_rate: "800",
   units: "1000000",
+  issued: "1080000000",
+  lost: "0",
   cash: "1620000000",
   notes: "1080000000",
   terms: { floor: 200, slope: 1_500, fee: 500 },
@@ -130,16 +132,40 @@ test("early repayment warns of its price impact, and sends no more than was ente
       { amount: cost * ONE },
       { notes: "1100000000", cost: `${cost * ONE}`, loan: { collateral: "0", debt: "0" } },
     );
-  expect([1_005n, 1_020n, 1_060n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, true]);
-  expect(hookOf(at(1_005n).calls(5)[0]).amount).toBe("1005000000");
+  expect([995n, 1_010n, 1_050n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, true]);
+  expect(hookOf(at(995n).calls(5)[0]).amount).toBe("995000000");
 });
 
 test("a lender is warned when the amount lowers the rate", () => {
-  const warning = (notes: string, yearly: string) =>
-    outcome(lend(network, market, NOW), { amount: 1_000n * ONE }, { notes, cost: "1000000000", yearly })
-      .warning;
-  expect(warning("1019000000", "770")).toBeUndefined();
-  expect(warning("1012300000", "500")?.text).toMatch(/from 8\s% to 5\s%/);
+  const warning = (notes: string) =>
+    outcome(lend(network, market, NOW), { amount: 1_000n * ONE }, { notes, cost: "1000000000" }).warning;
+  expect(warning("1019000000")).toBeUndefined();
+  expect(warning("1012300000")?.text).toMatch(/from 8\.16\s% to 4\.98\s%/);
+});
+
+test("a lender's interest leaves out the bad debt so far", () => {
+  const exchange = lend(network, { ...market, lost: "1080000" }, NOW);
+  const { facts } = outcome(exchange, { amount: 980n * ONE }, { notes: "1000000000", cost: "980000000" });
+  expect(facts.slice(0, 2).map(({ value }) => value)).toEqual([
+    "999.00 USDM",
+    "19.00 USDM, 7.86\u00a0% a year",
+  ]);
+});
+
+test("a provider's rate is the interest on the notes that the deposit buys", () => {
+  const exchange = provideTerm(network, market, { address: "mars1me", held: 0n, bounded: true }, NOW);
+  const receipt = {
+    notes: "400000000",
+    bought: "400000000",
+    cost: "393000000",
+    usdm: "607000000",
+    units: "1",
+  };
+  // 7 on 1,000 in 90 days.
+  expect(outcome(exchange, { amount: 1_000n * ONE }, receipt).facts).toContainEqual({
+    name: "Variable rate",
+    value: "About 2.83\u00a0% a year now, plus fees",
+  });
 });
 
 test("a borrower is warned when the amount raises the rate, also when moving a loan", () => {
@@ -189,7 +215,7 @@ test("providing takes no more notes than it shows, also from an older contract",
     outcome(
       provideTerm(network, market, { address: "mars1me", held: 90_000n * ONE, bounded }, NOW),
       { amount: ONE },
-      { notes: "900000000", bought: "0", cost: "0", units: "1" },
+      { notes: "900000000", bought: "0", cost: "0", usdm: "1000000", units: "1" },
     );
   expect(provide(true).facts[0]?.value).toBe("At most 909");
   expect(provide(true).calls(5).map(hookOf)).toMatchObject([
@@ -206,11 +232,11 @@ test("providing warns if it buys notes above the market's price", () => {
     outcome(
       exchange,
       { amount: 2_000n * ONE },
-      { notes: "1000000000", bought: "1000000000", cost, units: "1" },
+      { notes: "1000000000", bought: "1000000000", cost, usdm: "1000000000", units: "1" },
     ).warning;
-  // At 8% a year, 1,000 notes are worth 980.66 USDM 90 days before maturity.
+  // At 8% a year, 1,000 notes are worth 980.27 USDM 90 days before maturity.
   expect(warning("982000000")).toBeUndefined();
-  expect(warning("1000000000")?.losses).toEqual({ impact: 193n });
+  expect(warning("1000000000")?.losses).toEqual({ impact: 197n });
 });
 
 test("a paused fixed price of collateral is called an assumption", () => {

@@ -8,10 +8,9 @@ import { formatTime } from "../money/time";
 import type { Outcome, Preview } from "./exchange";
 import { type Exchange, preview } from "./exchange";
 import { type Collateral, healthWarning, loanFacts } from "./loan-health";
-import { discounted, earlySaving, YEAR } from "./note-pool";
+import { aprOf, borrowApr, discounted, earlySaving } from "./note-pool";
 import { tolerated, usdm } from "./notes";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
-import { share } from "./raise";
 
 const BPS = 10_000n;
 /** The highest daily late fee that the contract allows, in bp. */
@@ -19,7 +18,7 @@ const MAX_LATE_FEE = 50n;
 
 type Terms = {
   date: number;
-  /** The yearly rate of a small loan, in bp. */
+  /** The market's `borrow_rate`. */
   rate: string;
   now: number;
   borrower: string;
@@ -81,7 +80,7 @@ export function borrow(
             quoted: [interest],
             warning: joinWarnings(
               impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
-                rateWarning(BigInt(rate), BigInt(yearly)),
+                rateWarning(borrowApr(rate, date - now), BigInt(yearly)),
               healthWarning(priced, loan),
             ),
             calls: (deadline) => [
@@ -198,12 +197,11 @@ export function rollWarning(
   now: number,
 ) {
   const [notes, yields] = [BigInt(receipt.notes), BigInt(receipt.usdm)];
-  const yearly = share(BPS * YEAR, notes - yields, yields * BigInt(Math.floor(to.date - now)));
   const trades = now < from.date && !from.closed;
   const before = trades ? discounted(BigInt(loan.debt), from.lend_rate, from.date - now) : BigInt(due);
   return joinWarnings(
     impactWarning(discounted(notes, to.borrow_rate, to.date - now), before) ??
-      rateWarning(BigInt(to.borrow_rate), yearly),
+      rateWarning(borrowApr(to.borrow_rate, to.date - now), aprOf(yields, notes, to.date - now)),
     trades ? undefined : lostInterest(BigInt(loan.debt), from, now),
   );
 }

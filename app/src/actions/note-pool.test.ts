@@ -1,6 +1,6 @@
 import type { CollateralEntry, DateResponse } from "mars-sdk/schema/fixed-income";
 import { expect, test } from "vitest";
-import { borrowable, earlySaving, providerRate } from "./note-pool";
+import { borrowApr, borrowable, earlySaving, lendApr, lendable, providerApr } from "./note-pool";
 
 /** It matures in a year, and is 40% lent out, at 8%. */
 const market = {
@@ -8,6 +8,9 @@ const market = {
   cash: "60000",
   notes: "40000",
   room: "55000",
+  lend_rate: "760",
+  issued: "40000",
+  lost: "0",
   terms: { floor: 200, slope: 1_500, fee: 500 },
 } as DateResponse;
 
@@ -25,7 +28,22 @@ test("a loan stays within the cap of its collateral, with its interest", () => {
   expect([most("40000"), most("70000"), most("0", false)]).toEqual([18_005n, 0n, 0n]);
 });
 
-test("providers earn on the lent-out part, which a deposit dilutes", () => {
-  expect([providerRate(market), providerRate(market, 100_000n)]).toEqual([320n, 100n]);
-  expect(providerRate({ ...market, cash: "0", notes: "0" })).toBe(0n);
+test("a discount on the face value is less than the interest on what is paid out", () => {
+  // 8.4 on 91.6 for a year, and 4.2 on 95.8 for half of one.
+  expect([365, 182.5, 1].map((days) => borrowApr("840", days * 86_400))).toEqual([917n, 876n, 840n]);
+});
+
+test("a lender earns less with a larger amount, and after bad debt", () => {
+  // All notes cost 40,000 less the 1,900 above.
+  expect(lendable(market, 0)).toBe(38_100n);
+  // 7.6 on 92.4, and 1,900 on 38,100.
+  expect([lendApr(market, 0), lendApr(market, 0, 38_100n)]).toEqual([822n, 498n]);
+  // 7.5 on 92.4.
+  expect(lendApr({ ...market, lost: "40" }, 0)).toBe(811n);
+});
+
+test("providers earn a lender's interest on the lent-out part", () => {
+  // 7.6% of 40,000, on 60,000 and 36,960.
+  expect(providerApr(market, 0)).toBe(313n);
+  expect(providerApr({ ...market, cash: "0", notes: "0" }, 0)).toBe(0n);
 });

@@ -5,7 +5,9 @@ import { max, min } from "../money/amount";
 import { share } from "./raise";
 
 const BPS = 10_000n;
-export const YEAR = 365n * 86_400n;
+const YEAR = 365n * 86_400n;
+
+const whole = (seconds: number) => BigInt(Math.max(0, Math.floor(seconds)));
 
 /** The discount, before fees, on a trade that takes the pool's notes between `fewer` and `more`. */
 function discount(
@@ -16,8 +18,7 @@ function discount(
 ): bigint {
   const twice = 2n * (BigInt(cash) + BigInt(notes));
   const rates = twice * BigInt(terms.floor) + BigInt(terms.slope) * (fewer + more);
-  const seconds = BigInt(Math.max(0, Math.floor(date - now)));
-  return share((more - fewer) * seconds, rates, twice * BPS * YEAR);
+  return share((more - fewer) * whole(date - now), rates, twice * BPS * YEAR);
 }
 
 /** The interest that repaying `debt` saves while the market is open. The rate falls as notes are bought back. */
@@ -26,13 +27,41 @@ export function earlySaving(market: DateResponse, debt: bigint, now: number): bi
   return share(discount(market, max(0n, notes - debt), notes, now), BPS - BigInt(market.terms.fee), BPS);
 }
 
-/** What notes are worth `seconds` before their date, at a yearly rate in bp. */
+/** What notes are worth `seconds` before their date, at one of the contract's rates, which discount the face value. */
 export const discounted = (notes: bigint, rate: string, seconds: number) =>
-  (notes * YEAR * 10_000n) / (YEAR * 10_000n + BigInt(rate) * BigInt(Math.max(0, Math.floor(seconds))));
+  share(notes, YEAR * BPS - BigInt(rate) * whole(seconds), YEAR * BPS);
+
+/** The yearly interest in bp, without compounding, of `paid` that becomes `repaid` after `seconds`. */
+export const aprOf = (paid: bigint, repaid: bigint, seconds: number): bigint =>
+  share(BPS * YEAR, repaid - paid, paid * whole(seconds));
+
+/** So many notes that their price in uusdm is exact at any rate. */
+const EXACT = YEAR * BPS;
+
+/** What the smallest loans cost. It is more than the contract's `rate`, since interest is on the smaller sum paid out. */
+export const borrowApr = (rate: string, seconds: number): bigint =>
+  aprOf(discounted(EXACT, rate, seconds), EXACT, seconds);
+
+/** What notes pay at their date, after the bad debt so far. */
+export const afterLosses = ({ lost, issued }: DateResponse, notes: bigint): bigint =>
+  notes - share(notes, BigInt(lost), BigInt(issued));
+
+/** What a lender pays for that many of the pool's notes. */
+const costOf = (market: DateResponse, notes: bigint, now: number) => notes - earlySaving(market, notes, now);
 
 /** The USDM for which lenders can still buy notes. */
-export const lendable = ({ notes, lend_rate, date }: DateResponse, now: number): bigint =>
-  discounted(BigInt(notes), lend_rate, date - now);
+export const lendable = (market: DateResponse, now: number): bigint =>
+  costOf(market, BigInt(market.notes), now);
+
+/** What a lender of `usdm` earns, or by default one of very little. The amount must be `lendable`. */
+export function lendApr(market: DateResponse, now: number, usdm?: bigint): bigint {
+  const seconds = market.date - now;
+  const price = discounted(EXACT, market.lend_rate, seconds);
+  if (usdm === undefined) return aprOf(price, afterLosses(market, EXACT), seconds);
+  // The first note is the cheapest, so these are slightly too many, and the rate is never too high.
+  const notes = min(share(usdm, EXACT, price), BigInt(market.notes));
+  return aprOf(costOf(market, notes, now), afterLosses(market, notes), seconds);
+}
 
 /** The most USDM that one loan pays out, within the pool's room and the debt cap of its collateral. */
 export function borrowable(market: DateResponse, accepted: CollateralEntry[], now: number): bigint {
@@ -41,9 +70,13 @@ export function borrowable(market: DateResponse, accepted: CollateralEntry[], no
   return debt - share(discount(market, notes, notes + debt, now), BPS + BigInt(market.terms.fee), BPS);
 }
 
-/** The providers' yearly interest in bp, after a deposit of `cash` and `notes`. Only the lent-out part earns. */
-export function providerRate(market: DateResponse, cash = 0n, notes = 0n): bigint {
-  const lent = BigInt(market.notes) + notes;
-  const size = lent + BigInt(market.cash) + cash;
-  return share(BigInt(market.terms.floor) + share(BigInt(market.terms.slope), lent, size), lent, size);
+/** What a provider of very little earns if nobody trades. It lends the same part of its deposit as the pool has lent. */
+export function providerApr(market: DateResponse, now: number): bigint {
+  const seconds = market.date - now;
+  const [cash, notes] = [BigInt(market.cash) * EXACT, BigInt(market.notes) * EXACT];
+  return aprOf(
+    cash + discounted(notes, market.lend_rate, seconds),
+    cash + afterLosses(market, notes),
+    seconds,
+  );
 }

@@ -6,7 +6,7 @@ import { t } from "../i18n";
 import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, preview } from "./exchange";
-import { discounted, providerRate } from "./note-pool";
+import { afterLosses, aprOf, discounted, lendApr } from "./note-pool";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
@@ -21,7 +21,8 @@ const counted = (network: Network, date: number, symbol: string): Asset => ({
   symbol,
 });
 
-export function lend(network: Network, { date, lend_rate }: DateResponse, now: number): Exchange {
+export function lend(network: Network, market: DateResponse, now: number): Exchange {
+  const { date, lend_rate } = market;
   const asset = network.asset("USDM");
   const contract = network.address("fixed-income");
   return {
@@ -32,15 +33,17 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
     previews: ({ amount }) => [
       preview(
         network.query("fixed-income", { simulate_lend: { date, size: { usdm: amount.toString() } } }),
-        ({ notes, cost, yearly }) => {
-          const interest = BigInt(notes) - BigInt(cost);
-          const least = BigInt(notes) - tolerated(interest);
+        ({ notes, cost }) => {
+          const repaid = afterLosses(market, BigInt(notes));
+          const interest = repaid - BigInt(cost);
+          const yearly = aprOf(BigInt(cost), repaid, date - now);
+          const least = BigInt(notes) - tolerated(BigInt(notes) - BigInt(cost));
           // The pool may have fewer notes than the amount would buy.
           const partly = BigInt(cost) + 1n < amount;
           const paid = { asset, amount: partly ? BigInt(cost) : amount };
           const impact =
             impactWarning(BigInt(cost), discounted(BigInt(notes), lend_rate, date - now)) ??
-            rateWarning(BigInt(lend_rate), BigInt(yearly));
+            rateWarning(lendApr(market, now), yearly);
           const rest = t("Borrowers need only {amount} now. You can provide the rest.", {
             amount: usdm(cost),
           });
@@ -51,12 +54,12 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
             ...(partly && { label: t("Lend {amount}", { amount: usdm(cost) }) }),
             gets: [],
             facts: [
-              { name: t("You get on {time}", { time: formatTime(date, now) }), value: usdm(notes) },
+              { name: t("You get on {time}", { time: formatTime(date, now) }), value: usdm(repaid) },
               {
                 name: t("Interest"),
                 value: t("{amount}, {percent} a year", {
                   amount: usdm(interest),
-                  percent: percent(BigInt(yearly)),
+                  percent: percent(yearly),
                 }),
               },
               {
@@ -153,7 +156,9 @@ export function provideTerm(
           const min_units = (got - 2n * tolerated(got)).toString();
           const own = max(BigInt(receipt.notes) - bought, 0n);
           const most = min(own + tolerated(own), held);
-          const rate = "terms" in market ? providerRate(market, amount, own) : 0n;
+          const paid = BigInt(receipt.usdm) + BigInt(receipt.cost) + discounted(own, lend_rate, date - now);
+          const notes = "terms" in market ? afterLosses(market, bought + own) : 0n;
+          const rate = aprOf(paid, BigInt(receipt.usdm) + notes, date - now);
           const terms = { date, buy, min_units };
           // The older message may take all notes. Sending the rest to oneself fails if it took too many.
           const guard =
@@ -180,7 +185,7 @@ export function provideTerm(
               {
                 name: t("Variable rate"),
                 value:
-                  rate > 0n
+                  notes > 0n
                     ? t("About {percent} a year now, plus fees", { percent: percent(rate) })
                     : t("Nothing until somebody borrows"),
               },

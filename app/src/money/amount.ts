@@ -96,12 +96,8 @@ export function percent(points: bigint | number): string {
   return `${formatExact(BigInt(points), 2)}\u00a0%`;
 }
 
-/** A yearly yield above this many basis points says only that little is staked so far. */
-const PLAUSIBLE_YIELD = 200_000n;
-
-/** A yearly yield in basis points: 12.5 %, or `>2,000 %`. */
-export const formatYield = (points: bigint): string =>
-  points > PLAUSIBLE_YIELD ? `>${percent(PLAUSIBLE_YIELD)}` : percent(points);
+/** Whether a variable yearly rate, in basis points, can last. One above 100% says only that few have deposited yet. */
+export const canLast = (rate: bigint): boolean => rate <= 10_000n;
 
 /** One amount as a part of another: 1.63 % */
 export function formatShare(of: bigint, whole: bigint): string {

@@ -25,6 +25,7 @@ const date = (days: number, rate: number) => ({
   ...{
     units: "100000000",
     issued: "100000000",
+    lost: "0",
     payout: "10000",
     terms: { levels, grace: DAY, bonus: 500, floor: 200, slope: 1_500, fee: 500 },
     cash: "70000000",
@@ -50,20 +51,20 @@ test("every maturity shows its rate, and every position what happens next", () =
   const answers = { "fixed-income": income, oracle };
   const text = textOf(<Notes />, { answers, now: NOW, address: YOU });
   expect(text).toContain(
-    "in 30 days Borrow APR from 6.1 % 49 USDM available Lend APR 5.5 % 29 USDM available",
+    "in 30 days Borrow APR from 6.13 % 49 USDM available Lend APR up to 5.52 % 29 USDM available",
   );
   expect(text).toMatch(/Health 2\.00.*Extend.*Borrow APR/);
   expect(text).toContain("You get 1,015.00 USDM");
   expect(text).toContain("BTC liquidation price $30,000.00 Price of BTC $60,000.00");
   expect(textOf(<Notes />, { answers, now: NOW, path: "/notes?way=provide" })).toContain(
-    "Provider APR 1.95 %",
+    "Provider APR up to 1.65 %",
   );
 });
 
 test("a new wallet warns of the loans that stayed in the old one", () => {
   const shown = (loan: object) => {
     const answers = { "fixed-income": { ...income, loan }, oracle: oracleOf({ BTC: inspection("31000") }) };
-    return textOf(<OldDebt address={YOU} />, { answers, now: NOW, address: "mars1new" });
+    return textOf(<OldDebt address={YOU} href="/move" />, { answers, now: NOW, address: "mars1new" });
   };
   expect(shown(income.loan)).toMatch(/still owes 2,400.00 USDM.*liquidated if BTC falls/);
   expect(shown(new Error("out of gas"))).toContain("could not be checked");
@@ -179,13 +180,40 @@ test("membership shows what is worn, and what one can get", () => {
   expect(textOf(<Membership />, { answers: { membership: older }, now: NOW, address: YOU })).toBe(text);
 });
 
+test("a drop and an unworn token say what they add, by the contract's current boosts", () => {
+  const details = {
+    class: "item",
+    name: "Towel",
+    text: "",
+    supply: 9,
+    end: NOW + DAY,
+    open: { limit: 1, start: 0 },
+  };
+  const drop = { drop: 1, minted: 0, details: { ...details, price: { usdm: "5000000" } } };
+  const membership = {
+    config: { boosts: { boarding_pass: 300, captain: 1_000, item: 150 } },
+    worn: { tokens: [{ token_id: "1", class: "item", boost: 100 }], boost: 100, behind: false },
+    tokens: { tokens: ["2"] },
+    drops_without_art: { drops: [drop] },
+  };
+  const members = [{ id: "2", name: "Speaker #1", kind: "Item", level: 3 }];
+  const text = textOf(<Membership />, {
+    answers: { membership },
+    loads: { members },
+    now: NOW,
+    address: YOU,
+  });
+  expect(text).toMatch(/Speaker #1 .* earn 4.5 % more rewards. It replaces the one that you wear/);
+  expect(text).toMatch(/Towel .* earn 1.5 % more rewards. Buy/);
+});
+
 test("a drop says whether it is given, and that a new token misses a funded reward", () => {
   const shown = (terms: object, reward?: object) => {
     const details = { class: "item", name: "Towel", text: "", supply: 100, end: NOW + DAY, ...terms };
     const membership = { drops_without_art: { drops: [{ drop: 1, details, minted: 20, reward }] } };
     return textOf(<Membership />, { answers: { membership }, now: NOW });
   };
-  expect(shown({})).toMatch(/Given by the MarsDAO · 80 left .* has not yet decided who can mint it/);
+  expect(shown({})).toMatch(/Given by the MarsDAO · 80 left .* has not yet decided who can get it/);
   expect(shown({ list: { root: "00", start: 0 } })).toContain("Only for accounts on the allowlist.");
 
   const sale = { open: { limit: 1, start: 0 } };

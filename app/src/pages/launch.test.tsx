@@ -10,6 +10,7 @@ import Launch from "./launch";
 import Pools from "./pools";
 import Rewards from "./rewards";
 import Sale from "./sale";
+import Stake from "./stake";
 import Vesting from "./vesting";
 
 const DAY = 86_400;
@@ -156,26 +157,46 @@ test("pools show their size and the yield of their rewards, and no volume that t
     reserves: ["1000000000000", "1000000000000"],
     lp_supply: "20000000",
   };
-  const shown = (min_staked: string, loads = {}) =>
+  // $100 of fees, however quickly they came.
+  const fees = { asset: network.asset("USDM"), amount: 100_000_000n };
+  const shown = (changed: { farm?: object; pool?: object; seconds?: number }) =>
     textOf(<Pools />, {
-      loads,
+      loads: changed.seconds
+        ? { trades: { recent: [{ paid: fees, kept: fees }], seconds: changed.seconds } }
+        : {},
       now: START,
       answers: {
-        swap: { pools: { pools: [filled] } },
-        incentives: { pools: { pools: [{ ...farm, min_staked }] } },
+        swap: { pools: { pools: [{ ...filled, ...changed.pool }] } },
+        incentives: { pools: { pools: [{ ...farm, ...changed.farm }] } },
         oracle: { inspect: inspection("0.5") },
       },
     });
-  // $14,400 a day for the staked half of the pool.
-  expect(shown("1")).toContain("Size $1,000,000 Volume in 1 day – Fee APR – Reward APR 1,051.2 %");
-  expect(shown("10000001")).toContain("Reward APR Not started");
+  // $144 a day for the staked half of the pool and a new $1,000.
+  const stream = { ...farm.stream, total: "288000000" };
+  expect(shown({ farm: { stream } })).toContain(
+    "Size $1,000,000 Daily volume – Fee APR – Reward APR 10.49 % Rewards are XMS, released over six months. They are funded for the next 1 day.",
+  );
+  expect(shown({ farm: { stream, bonus: farm.staked } })).toContain("Reward APR 5.25 %");
+  // It would be 1,049%.
+  expect(shown({})).toContain("Fee APR – Rewards 28,800 XMS a day");
+  expect(shown({ farm: { min_staked: "10000001" } })).toContain("Reward APR Not started");
 
-  // $100 of fees a day, however quickly they came.
-  const fees = { asset: network.asset("USDM"), amount: 100_000_000n };
-  const within = (seconds: number) =>
-    shown("1", { trades: { recent: [{ paid: fees, kept: fees }], seconds } });
-  expect(within(DAY)).toContain("Fee APR 3.65 %");
-  expect(within(99)).toContain("Fee APR at least 3.65 %");
+  expect(shown({ seconds: DAY })).toContain("Daily volume $100 Fee APR 3.64 %");
+  expect(shown({ seconds: 99 })).toMatch(/Daily volume – Fee APR – .*cannot read a whole day/);
+  for (const pool of [{ opened: START - DAY + 1 }, { reserves: ["200000000", "200000000"] }])
+    expect(shown({ seconds: DAY, pool })).toContain("Daily volume $100 Fee APR –");
+});
+
+test("staking shows a rate only if it can last, and no more rewards than are left", () => {
+  const emission = { total: "180000000", duration: 180 * DAY, elapsed: 0, left: "180000000" };
+  const buy_back = { total: "70000000", duration: 7 * DAY, elapsed: 6.5 * DAY, left: "5000000" };
+  const shown = (emission_apr_360_days_bps: string) =>
+    textOf(<Stake />, {
+      now: START,
+      answers: { staking: { apr: { emission_apr_360_days_bps }, pool: { staked: "1", emission, buy_back } } },
+    });
+  expect(shown("920")).toMatch(/earns 9\.2 %.*Yearly rate 9\.2 %.*Buybacks from fees 5\.00 XMS a day/);
+  expect(shown("10001")).not.toMatch(/Yearly rate|100\.01/);
 });
 
 test("rewards show what liquidity and trades earned", () => {

@@ -12,7 +12,7 @@ import { Source } from "../features/figures/source";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { ExchangeForm } from "../features/forms/exchange";
 import { rich, t } from "../i18n";
-import { format, formatExact, formatYield, percent } from "../money/amount";
+import { canLast, format, formatExact, min, percent } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
 import { useDelegated } from "../portfolio/use-delegated";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
@@ -21,8 +21,6 @@ import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { stake: t("Stake"), unstake: t("Unstake") };
-/** A higher rate, in basis points, will not last for the year that a headline suggests. */
-const HEADLINE_RATE = 10_000n;
 const DAY = 86_400n;
 
 export default function Stake() {
@@ -32,16 +30,17 @@ export default function Stake() {
   const apr = network.query("staking", { apr: {} });
   const pool = network.query("staking", { pool: {} });
   const answer = together(useAnswer(apr), useAnswer(pool));
-  const rate = answer.value?.[0].emission_apr_360_days_bps;
+  const points = BigInt(answer.value?.[0].emission_apr_360_days_bps ?? 0);
+  const rate = points > 0n && canLast(points) ? percent(points) : undefined;
   const { duration = 0, elapsed = 0 } = answer.value?.[1].emission ?? {};
   const left = formatDuration(duration - elapsed);
   return (
     <>
       <div className="lead">
         <h1>
-          {rate && BigInt(rate) > 0n && BigInt(rate) <= HEADLINE_RATE
+          {rate
             ? t("Staked XMS earns {percent} a year for the next {duration}", {
-                percent: percent(BigInt(rate)),
+                percent: rate,
                 duration: left,
               })
             : t("Stake XMS to earn and to vote")}
@@ -58,7 +57,7 @@ export default function Stake() {
               <section>
                 <h2>{t("Rewards")}</h2>
                 <dl className="facts-list">
-                  {rate && <Row name={t("Yearly rate")} value={formatYield(BigInt(rate))} />}
+                  {rate && <Row name={t("Yearly rate")} value={rate} />}
                   <Row name={t("Emission")} value={t("{amount} XMS a day", { amount: aDay(emission) })} />
                   {elapsed < duration && (
                     <Row name={t("Emission ends")} value={t("in {duration}", { duration: left })} />
@@ -87,9 +86,11 @@ export default function Stake() {
   );
 }
 
-/** What a stream pays in a day; nothing once it is used up. */
+/** What a stream pays in the next day. */
 const aDay = ({ total, duration, left }: StreamResponse) =>
-  duration === 0 || left === "0" ? "0" : format((BigInt(total) * DAY) / BigInt(duration), 6);
+  duration === 0 || left === "0"
+    ? "0"
+    : format(min((BigInt(total) * DAY) / BigInt(duration), BigInt(left)), 6);
 
 function Form({ way }: { way: keyof typeof WAYS }) {
   const { network } = useApp();

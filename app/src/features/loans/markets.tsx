@@ -1,5 +1,5 @@
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
-import { borrowable, lendable, providerRate } from "../../actions/note-pool";
+import { borrowApr, borrowable, lendApr, lendable, providerApr } from "../../actions/note-pool";
 import { t } from "../../i18n";
 import { format, formatShare, percent, UNKNOWN } from "../../money/amount";
 import { formatDate, formatDuration } from "../../money/time";
@@ -34,13 +34,13 @@ export function Markets({ dates, markets, providing, chosen, choose }: Props) {
               <>
                 <Side
                   name={t("Borrow APR")}
-                  rate={t("from {percent}", { percent: percent(BigInt(market.borrow_rate)) })}
+                  rate={t("from {percent}", { percent: percent(borrowApr(market.borrow_rate, date - now)) })}
                   available={accepted && borrowable(market, accepted, now)}
                 />
                 {providing ? (
                   <Cell
                     name={t("Provider APR")}
-                    value={percent(providerRate(market))}
+                    value={upTo(providerApr(market, now))}
                     note={t("{percent} lent out", {
                       percent: formatShare(BigInt(market.notes), BigInt(market.notes) + BigInt(market.cash)),
                     })}
@@ -48,7 +48,7 @@ export function Markets({ dates, markets, providing, chosen, choose }: Props) {
                 ) : (
                   <Side
                     name={t("Lend APR")}
-                    rate={percent(BigInt(market.lend_rate))}
+                    rate={upTo(lendApr(market, now))}
                     available={lendable(market, now)}
                   />
                 )}
@@ -63,11 +63,16 @@ export function Markets({ dates, markets, providing, chosen, choose }: Props) {
   );
 }
 
+/** The more one deposits, the lower the rate. */
+const upTo = (rate: bigint) => (rate > 0n ? t("up to {percent}", { percent: percent(rate) }) : UNKNOWN);
+
+const ONE_USDM = 1_000_000n;
+
 /** A rate at which nobody can trade is not shown. */
 const Side = ({ name, rate, available }: { name: string; rate: string; available: bigint | undefined }) => (
   <Cell
     name={name}
-    value={available ? rate : UNKNOWN}
+    value={available !== undefined && available >= ONE_USDM ? rate : UNKNOWN}
     note={t("{amount} USDM available", {
       amount: available === undefined ? UNKNOWN : format(available, 6, 0),
     })}

@@ -1,20 +1,20 @@
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { rich, t } from "../../i18n";
-import { formatDuration } from "../../money/time";
 import { Row } from "../../ui/row";
 import { usePoolFigures } from "./use-pool-figures";
 
 export function PoolFigures({ pool }: { pool: PoolResponse }) {
-  const { size, seconds, volume, feeApr, rewardApr, problem } = usePoolFigures(pool);
+  const { size, volume, feeApr, rewards, problem } = usePoolFigures(pool);
   return (
     <>
       <dl className="figures">
         <Row name={t("Size")} value={size} />
-        <Row name={t("Volume in {duration}", { duration: formatDuration(seconds) })} value={volume} />
+        <Row name={t("Daily volume")} value={volume} />
         <Row name={t("Fee APR")} value={feeApr} />
-        <Row name={t("Reward APR")} value={rewardApr} />
+        <Row name={rewards.name} value={rewards.value} />
       </dl>
-      {problem !== undefined && <p className="dim">{problem}</p>}
+      {problem !== undefined && <p className="dim small">{problem}</p>}
+      {rewards.terms !== undefined && <p className="dim small">{rewards.terms}</p>}
     </>
   );
 }
@@ -25,20 +25,21 @@ export const PoolMethods = () => (
     <p>{rich("<b>Size</b> is both reserves at the last reported prices. USDM counts as $1.")}</p>
     <p>
       {rich(
-        "<b>Volume</b> is what traders paid in during the last day, at today's prices. The period is shorter if the last 100 trades or the node's history cover less.",
+        "<b>Volume</b> is what traders paid in during the last day, at today's prices. It is unknown if the day had 100 trades or more, or the node lacks its history.",
       )}
     </p>
     <p>
       {rich(
-        "<b>Fee APR</b> is the liquidity providers' share of the last day's fees times 365, divided by the pool size. If only part of the day is known, the rate is a minimum.",
+        "<b>Fee APR</b> is the liquidity providers' share of the last day's fees times 365, divided by the pool size. A pool has none in its first day.",
       )}
     </p>
     <p>
       {rich(
-        "<b>Reward APR</b> is today's XMS rewards times 365, divided by the value of the staked liquidity. Rewards are released over six months.",
+        "<b>Reward APR</b> is today's XMS rewards times 365, divided by the value of the staked liquidity.",
       )}
     </p>
     <p>
+      {t("Both rates count a new deposit of $1,000. A rate above 100% does not last, and is not shown.")}{" "}
       {t("Neither rate is a promise. Both leave out compounding, and what providers lose when prices move.")}
     </p>
   </details>

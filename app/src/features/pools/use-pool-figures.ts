@@ -4,22 +4,26 @@ import { fundedPerDay, waits } from "../../actions/farm";
 import { underlying } from "../../actions/liquidity";
 import { tradesOf } from "../../chain/trades";
 import { t } from "../../i18n";
-import { formatDollars, formatYield, UNKNOWN } from "../../money/amount";
+import { canLast, format, formatDollars, percent, UNKNOWN } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
-import { useApp, useFarms, useLoad } from "../../state/hooks";
+import { formatDuration } from "../../money/time";
+import { useApp, useFarms, useLoad, useNow } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 
 const DAY = 86_400;
+/** $1,000 in µUSD. Rates are for a new deposit of this size, which in a small pool earns far less than the others did. */
+const DEPOSIT = 1_000_000_000n;
 
-/** What is `earned` in a day makes in a year as a part of `capital`, without compounding. */
-function yearlyYield(earned: bigint | undefined, capital: bigint | undefined): string {
-  if (earned === undefined || !capital) return UNKNOWN;
-  return formatYield((earned * 365n * 10_000n) / capital);
+/** The yearly rate, without compounding, of a deposit that shares `daily` earnings with `capital`. */
+function yearlyRate(daily: bigint | undefined, capital: bigint | undefined): string | undefined {
+  if (daily === undefined || capital === undefined) return undefined;
+  const rate = (daily * 365n * 10_000n) / (capital + DEPOSIT);
+  return canLast(rate) ? percent(rate) : undefined;
 }
 
-type Figures = Record<"size" | "volume" | "feeApr" | "rewardApr", string> & {
-  /** The period of the volume. */
-  seconds: number;
+type Figures = Record<"size" | "volume" | "feeApr", string> & {
+  /** Their rate, or else their amount. */
+  rewards: { name: string; value: string; terms?: string };
   /** Why a figure is unknown. */
   problem: string | undefined;
 };
@@ -27,6 +31,7 @@ type Figures = Record<"size" | "volume" | "feeApr" | "rewardApr", string> & {
 /** Size, volume and yield of a pool, as every page shows them. */
 export function usePoolFigures(pool: PoolResponse): Figures {
   const { live, network } = useApp();
+  const now = useNow();
   const prices = usePrices().value;
   const worth = (amounts: AssetAmount[] | undefined) => prices && amounts && dollarValue(amounts, prices);
   const size = worth(underlying(network, pool));
@@ -35,24 +40,40 @@ export function usePoolFigures(pool: PoolResponse): Figures {
     ["trades", pool.pool],
     size === undefined ? undefined : () => tradesOf(live, network, pool),
   );
-  const { recent, seconds = DAY } = trades.value ?? {};
+  // Part of a day is neither shown nor scaled up, or a minute of cheap trades could set any figure.
+  const isPartial = trades.value !== undefined && trades.value.seconds < DAY;
+  const day = isPartial ? undefined : trades.value?.recent;
+  const isYoung = now - (pool.opened ?? now) < DAY;
   const farms = useFarms();
-  const farm = farms?.find((each) => each.pool === pool.pool);
-  const rewards = () => {
-    if (farms === undefined && network.has("incentives")) return UNKNOWN;
-    if (farm === undefined || fundedPerDay(farm) === 0n) return t("None");
-    if (waits(farm)) return t("Not started");
-    const daily = worth([{ asset: network.asset("XMS"), amount: fundedPerDay(farm) }]);
-    return yearlyYield(daily, worth(underlying(network, pool, BigInt(farm.staked))));
-  };
-  // The fees of a shorter period are not scaled up, or a minute of cheap trades could advertise any rate.
-  const feeApr = yearlyYield(worth(recent?.map(({ kept }) => kept)), size);
+
+  function rewards(): Figures["rewards"] {
+    const name = t("Reward APR");
+    if (farms === undefined && network.has("incentives")) return { name, value: UNKNOWN };
+    const farm = farms?.find((each) => each.pool === pool.pool);
+    if (farm === undefined || fundedPerDay(farm) === 0n) return { name, value: t("None") };
+    if (waits(farm)) return { name, value: t("Not started") };
+    const amount = fundedPerDay(farm);
+    const staked = underlying(network, pool, BigInt(farm.staked) + BigInt(farm.bonus ?? 0));
+    const rate = yearlyRate(worth([{ asset: network.asset("XMS"), amount }]), worth(staked));
+    const terms = t("Rewards are XMS, released over six months. They are funded for the next {duration}.", {
+      duration: formatDuration(farm.stream.duration - farm.stream.elapsed),
+    });
+    return rate === undefined
+      ? { name: t("Rewards"), value: t("{amount} XMS a day", { amount: format(amount, 6, 0) }), terms }
+      : { name, value: rate, terms };
+  }
+
+  function problem(): string | undefined {
+    if (prices && size === undefined) return t("An asset of this pool has no price.");
+    if (isPartial) return t("The app cannot read a whole day of this pool's trades.");
+    return trades.error;
+  }
+
   return {
     size: formatDollars(size, 0),
-    seconds,
-    volume: formatDollars(worth(recent?.map(({ paid }) => paid)), 0),
-    feeApr: seconds < DAY && feeApr !== UNKNOWN ? t("at least {amount}", { amount: feeApr }) : feeApr,
-    rewardApr: rewards(),
-    problem: prices && size === undefined ? t("An asset of this pool has no price.") : trades.error,
+    volume: formatDollars(worth(day?.map(({ paid }) => paid)), 0),
+    feeApr: (!isYoung && yearlyRate(worth(day?.map(({ kept }) => kept)), size)) || UNKNOWN,
+    rewards: rewards(),
+    problem: problem(),
   };
 }
