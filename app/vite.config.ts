@@ -3,6 +3,7 @@ import { gzipSync } from "node:zlib";
 
 import { defineConfig, type Plugin, type Rolldown } from "vite";
 
+import { catalogs } from "./tools/catalogs.ts";
 import { noTopLevelAwait, preloads } from "./tools/startup.ts";
 
 /** `npm run dev` shows the chain of the network file that MARS_NETWORK names. */
@@ -57,7 +58,7 @@ function isUsedBy(
 }
 
 export default defineConfig({
-  plugins: [network(), preloads(), noTopLevelAwait(), packed()],
+  plugins: [network(), catalogs(), preloads(), noTopLevelAwait(), packed()],
   // The package ../sdk has its own copies.
   resolve: {
     dedupe: [

@@ -63,17 +63,14 @@ async function expectLight(page: Page, url: string, budget: Budget, ready: () =>
 
 describe.each([
   { locale: "en-US", catalog: 0 },
-  { locale: "es-MX", catalog: 65 },
+  { locale: "es-MX", catalog: 15 },
 ])("with an empty cache, in $locale", ({ locale, catalog }) => {
   const say = speaker(locale);
 
   test("the first figure", async () => {
     const { page } = await openPhone(stage, "/", { locale });
     await expectLight(page, stage.namedUrl, { kB: 100 + catalog, trips: 4 }, () =>
-      page
-        .getByText(/1 USDM pa(ys|ga)/)
-        .first()
-        .isVisible(),
+      page.getByText(say("What backs it?")).first().isVisible(),
     );
   });
 

@@ -6,4 +6,8 @@ import "./head-start";
 
 import { loadCatalog } from "./i18n/catalog";
 
-void loadCatalog().then(() => import("./main"));
+// The build makes later imports call this: see tools/catalogs.ts.
+Object.assign(globalThis, { loadCatalog });
+
+// An invoice's scripts are on their way already, so its texts must be too.
+void loadCatalog(location.hash.startsWith("#pay=") ? 2 : 1).then(() => import("./main"));

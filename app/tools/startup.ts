@@ -2,13 +2,14 @@
 
 import type { HtmlTagDescriptor, Plugin, Rolldown } from "vite";
 
-const MAIN = /app\/src\/main\.tsx$/;
+export const MAIN = /app\/src\/main\.tsx$/;
 /** An invoice shows no price until its signature is checked. */
 const INVOICE = /app\/src\/pages\/pay\.tsx$|@cosmjs\/crypto\/build\/index\.js$/;
 
-/** The files that hold these modules, and all that they import at once. */
-function filesOf(modules: RegExp, bundle: Rolldown.OutputBundle): string[] {
-  const chunks = Object.values(bundle).filter((each) => each.type === "chunk");
+type Chunk = Pick<Rolldown.RenderedChunk, "facadeModuleId" | "moduleIds" | "fileName" | "imports">;
+
+/** The chunks that hold these modules, and all that they import at once. */
+export function chunksOf<C extends Chunk>(modules: RegExp, chunks: C[]): C[] {
   const found = new Set(
     chunks.filter(({ facadeModuleId, moduleIds }) =>
       [facadeModuleId ?? "", ...moduleIds].some((id) => modules.test(id)),
@@ -18,7 +19,16 @@ function filesOf(modules: RegExp, bundle: Rolldown.OutputBundle): string[] {
   for (const { imports } of found) {
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) found.add(chunk);
   }
-  return [...found].flatMap(({ fileName, viteMetadata }) => [fileName, ...(viteMetadata?.importedCss ?? [])]);
+  return [...found];
+}
+
+/** Their files, with the style sheets. */
+function filesOf(modules: RegExp, bundle: Rolldown.OutputBundle): string[] {
+  const chunks = Object.values(bundle).filter((each) => each.type === "chunk");
+  return chunksOf(modules, chunks).flatMap(({ fileName, viteMetadata }) => [
+    fileName,
+    ...(viteMetadata?.importedCss ?? []),
+  ]);
 }
 
 /** Lets the browser fetch scripts that may not run before the catalog is there. head-start.ts uses the template. */

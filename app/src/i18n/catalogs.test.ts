@@ -5,6 +5,7 @@ import { renderToStaticMarkup } from "preact-render-to-string";
 import { describe, expect, test } from "vitest";
 import { findTexts } from "../../tools/texts";
 import { rich, TAGS } from ".";
+import { keyOf } from "./key";
 import { LANGUAGES } from "./language";
 
 const { uses, strays } = findTexts();
@@ -29,6 +30,8 @@ const namesOf = (text: string) =>
     .sort();
 
 test("no text bypasses the catalogs", () => expect(strays).toEqual([]));
+
+test("no two texts share a key", () => expect(new Set(texts.map(keyOf)).size).toBe(texts.length));
 
 test("every text gets its values", () => {
   for (const { text, markup, values } of uses) {

@@ -11,13 +11,13 @@ import {
 } from "preact/compat";
 
 import { localizeDollars } from "../money/amount";
-import { catalog } from "./catalog";
+import { translationOf } from "./catalog";
 import { dateLocale, language } from "./language";
 
 const compiled = new Map<string, IntlMessageFormat>();
 
 /** Translates a text that comes from data, which tools/texts.ts has to list. */
-export const translate = (text: string): string => localizeDollars(catalog[text] || text);
+export const translate = (text: string): string => localizeDollars(translationOf(text) || text);
 
 function compile(text: string): IntlMessageFormat {
   const message = compiled.get(text) ?? new IntlMessageFormat(translate(text), language);
@@ -54,5 +54,6 @@ export function rich(text: string, values: Record<string, ReactNode> = {}): Reac
   );
 }
 
-/** "USDM and USDC". */
-export const listOf = (items: string[]) => new Intl.ListFormat(dateLocale).format(items);
+/** "USDM and USDC", or as a disjunction "USDM or USDC". */
+export const listOf = (items: string[], type: Intl.ListFormatType = "conjunction") =>
+  new Intl.ListFormat(dateLocale, { type }).format(items);
