@@ -24,17 +24,13 @@ test("one account provides, borrows against BTC, lends, and repays", async () =>
 
   const visitor = await stage().open("/notes?pay=BTC&get=500USDM", { wallet: null });
   await sees(visitor, "You owe on");
-  const lending = /Lend APR\s+([\d.]+\s%)/.exec(await visitor.locator(".markets").innerText())?.[1];
-  await chain.marsd("tx", "trade", "5000USDC", "USDM", "--way", "swap", "--from", "minter", "--yes");
   await visitor.goto(stage().url);
-  await visitor.locator(".uses").scrollIntoViewIfNeeded();
-  await sees(visitor, `Lend APR ${lending}`);
-  const fees = await visitor
-    .getByText(/^Fee APR [\d.]*[1-9]/)
-    .locator("b")
-    .innerText();
-  await visitor.getByRole("link", { name: /^Liquidity in USDM/ }).click();
-  await visitor.locator(".figures").getByText(fees).first().waitFor();
+  const offer = visitor.getByRole("link", { name: /Lend 1,000 USDM at/ });
+  const advertised = Number(/at ([\d.]+)\s%/.exec(await offer.innerText())?.[1]);
+  await offer.click();
+  await type(visitor, "You lend", "1000");
+  const interest = await visitor.getByText(/USDM, [\d.]+\s% a year/).innerText();
+  expect(Number(/([\d.]+)\s%/.exec(interest)?.[1])).toBeCloseTo(advertised, 1);
 
   await press(page, "Lend");
   await type(page, "You lend", "500");

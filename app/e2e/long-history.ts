@@ -36,8 +36,7 @@ const FINISH: Record<string, (page: Page) => Promise<void>> = {
     await sees(page, /^\$40$/);
     await sees(page, "Trades older than 1 day are not shown.");
   },
-  "/overview": async (page) => {
-    await page.locator("footer").scrollIntoViewIfNeeded();
+  "/treasury": async (page) => {
     await press(page, "Supply");
     await page.getByRole("img", { name: "USDM in circulation, and the supply that XMS supports" }).waitFor();
   },

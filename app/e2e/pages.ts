@@ -1,7 +1,7 @@
 /** Every page, with words that it shows to the account `minter` on a new chain. */
 export const PAGES = {
   "/": "Your history",
-  "/overview": "1 USDM pays $0.9995 now",
+  "/overview": "Cash out at any time, for 0.05\u00a0%",
   "/mint?way=mint&pay=2000000USDC": "Mint limits",
   "/mint?way=redeem": "Redemption limits",
   "/mint?way=exit": "Exits need no current price",
@@ -26,7 +26,7 @@ export const PAGES = {
   "/send": "A transfer cannot be undone.",
   "/manual": "If something fails",
   "/manual/reference/glossary": "the terms that are our own",
-  "/move": "restored from its 24 words",
+  "/move": "a wallet that opens with a passkey",
   "/transfer": "No other chain is connected yet",
   "/tx/00": "This node does not know the transaction",
   "/dao/99": "There is no such proposal",

@@ -24,11 +24,11 @@ type Shot = {
   open?: (page: Page, say: Say) => Promise<void>;
 };
 const SHOTS: Shot[] = [
-  { name: "overview", path: "/overview", ready: "Show as a table" },
+  { name: "overview", path: "/overview", ready: "What backs it?" },
   {
     name: "connect",
     path: "/",
-    ready: "Show as a table",
+    ready: "What backs it?",
     anonymous: true,
     open: async (page, say) => {
       await press(page, say("Connect wallet"));
@@ -225,8 +225,6 @@ test.each(["en-US", "es-ES", "zh-CN"])("%s", async (locale) => {
       await page.goto(stage.url + path);
       await page.getByRole("button", { name: /^minter/ }).waitFor();
     }
-    // The overview loads its chart only once it is in view.
-    await page.setViewportSize({ width: 1280, height: 2000 });
     if (english) await sees(page, ready);
     else
       await page

@@ -52,6 +52,8 @@ export type NetworkFile = {
     channels?: string[];
     /** URLs of the exchange rate sources that the app's till offers. */
     rate_sources?: string[];
+    /** Whether this is the chain of `marsd up --demo`, whose history test accounts made. */
+    demo?: boolean;
   };
 };
 

@@ -44,7 +44,7 @@ test.each(["direct", "amino"])(
     await sees(page, "You minted 50 USDM");
     await press(page, "Sell USDM");
     await type(page, "You pay", "20");
-    await press(page, /^Exit to the assets/);
+    await press(page, /^Cash out at the treasury/);
     await sign(page, "Exit 20 USDM");
     await page.locator(".note.good").getByText("20 USDM").waitFor();
     await type(page, "You pay", "10");

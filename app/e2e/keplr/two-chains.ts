@@ -164,7 +164,7 @@ test("keeps USDM on the other chain, and exits from there", async () => {
   const before = await usdc();
   await press(page, "Sell USDM");
   await type(page, "You pay", "200");
-  await press(page, /^Exit to the assets/);
+  await press(page, /^Cash out at the treasury/);
   const fee = await order("Exit 200 USDM", "orbit-local-1", reload);
   await sees(page, "199.9 USDC arrived on Orbit Local");
   expect(await usdc()).toBe(before + 199_900_000n - fee);

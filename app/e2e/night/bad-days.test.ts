@@ -6,10 +6,10 @@ import { press, sees, type } from "../act";
 import { exitRate } from "../bad-days/days";
 import { backing, books, figure, onBadDays, open, photograph, stage, theLoan } from "../bad-days/scene";
 
-/** How the first page states the backing, and what a USDM pays. */
+/** How the first page states the backing, and on an alarming day what a USDM pays. */
 const CARD = {
-  1: { assets: /([\d,]+) USDC for/, rate: /1 USDM pays ([\d.]+) USDC\n/ },
-  2: { assets: /\$([\d,]+) of assets/, rate: /1 USDM pays \$([\d.]+)/ },
+  1: { assets: /([\d,]+) USDC for/, rate: /1 USDM cashes out for ([\d.]+) USDC\n/ },
+  2: { assets: /\$([\d,]+) of assets/, rate: /1 USDM cashes out for \$([\d.]+)/ },
 };
 
 onBadDays((number, day) => {
@@ -20,13 +20,16 @@ onBadDays((number, day) => {
     expect(await figure(card, CARD[number].assets)).toBe(Math.round(dollars));
     await photograph(page, number, day, "first");
     expect(await figure(card, /USDM: ([\d.]+)/)).toBe(coverage / 100);
-    expect(Math.abs((await figure(card, CARD[number].rate)) - exitRate(day, books))).toBeLessThan(0.0002);
+    const rate = day.alarming
+      ? await figure(card, CARD[number].rate)
+      : 1 - (await figure(card, /at any time, for ([\d.]+)/)) / 100;
+    expect(Math.abs(rate - exitRate(day, books))).toBeLessThan(0.0002);
     if (number === 1) expect(await card.innerText()).not.toMatch(/Stablecoins| ago|not current/);
-    else
+    else if (day.alarming)
       expect(await card.innerText()).toMatch(
         day.warnings.includes("stale") ? /\d at the last prices/ : /\d now/,
       );
-    expect(await card.getByRole("link", { name: "Exit to the assets" }).isVisible()).toBe(day.alarming);
+    expect(await card.getByRole("link", { name: "Cash out at the treasury" }).isVisible()).toBe(day.alarming);
     if (day.followsUsdc) await sees(page, "USDM follows USDC");
   });
 
@@ -52,6 +55,6 @@ onBadDays((number, day) => {
       expect(await card.locator(".note").isVisible()).toBe(risk !== "safe");
       await photograph(page, number, day, name.toLowerCase());
     }
-    if (day.alarming) await page.getByRole("link", { name: "Preview an exit" }).waitFor();
+    if (day.alarming) await page.getByRole("link", { name: "Preview cashing out" }).waitFor();
   });
 });

@@ -10,10 +10,12 @@ test("without the node the last figures stay, and updates resume by themselves",
   const stage = await Stage.begin(PORTS);
   try {
     const page = await stage.open("/");
-    await sees(page, "1 USDM pays $0.9995 now");
+    await sees(page, "Cash out at any time, for 0.05\u00a0%");
     await stage.chain.kill();
     await sees(page, "Node unreachable");
-    expect(await page.locator(".backing h2").first().innerText()).toBe("1 USDM pays $0.9995 now");
+    expect(await page.locator(".backing h2").first().innerText()).toBe(
+      "Cash out at any time, for 0.05\u00a0%",
+    );
     await stage.chain.restart();
     await page.getByText(/^Block \d/).waitFor();
   } finally {

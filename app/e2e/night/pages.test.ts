@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 
 import { violations } from "../accessibility";
 import { press, sees } from "../act";
+import { speaker } from "../languages";
 import { PAGES } from "../pages";
 import { staged, type Visitor } from "../stage";
 
@@ -89,4 +90,33 @@ test("the trade form is centered under its tabs, with its notes below", async ()
   expect(form.left + form.right).toBe(1280);
   expect([tabs.left, notes.left]).toEqual([form.left, form.left]);
   expect(notes.top).toBeGreaterThan(form.bottom);
+});
+
+test("a page waits for its part of the catalog, and is in English if that cannot be loaded", async () => {
+  const say = speaker("es");
+  for (const loads of [true, false]) {
+    const page = await stage().open("/", { locale: "es-MX", wallet: null });
+    await sees(page, say("The code has not been audited."));
+    // The script does not wait for the part to be fetched, and so arrives first.
+    const script = page.waitForResponse(/assets\/stake-/);
+    await page.route("**/es-3-*.json", async (route) => {
+      await script;
+      await (loads ? route.continue() : route.fulfill({ body: "not JSON" }));
+    });
+    await page.getByRole("link", { name: say("Earn and vote") }).click();
+    await sees(page, loads ? say("Total staked") : "Total staked");
+  }
+});
+
+test("only a demo says that it is one", async () => {
+  const file = await stage().chain.network();
+  for (const demo of [true, false]) {
+    const json = { ...file, mars: { ...file.mars, demo } };
+    const page = await stage().open("/stake", {
+      prepare: async (page) => void (await page.route("**/network.json", (route) => route.fulfill({ json }))),
+    });
+    await sees(page, "Total staked");
+    expect(await page.getByText("Demo: play money").isVisible()).toBe(demo);
+    expect(await violations(page)).toEqual([]);
+  }
 });

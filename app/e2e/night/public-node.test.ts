@@ -45,7 +45,7 @@ test("a pruned node without index and batches works, and the app says what it la
   await sees(page, /^Your historyThis node does not index transactions/);
   await go(page, "/activity");
   await sees(page, "This node does not index transactions");
-  await go(page, "/overview");
+  await go(page, "/treasury");
   await page.getByRole("img", { name: "Price of USDM in dollars" }).waitFor();
   await go(page, "/pools/1");
   await sees(page, "This node does not index transactions");

@@ -25,7 +25,7 @@ import { redeem } from "./redeem";
 
 export const WAY_NAMES: Record<Way, string> = {
   mint: t("Mint at the treasury"),
-  exit: t("Exit to the assets"),
+  exit: t("Cash out at the treasury"),
   redeem: t("Redeem for XMS"),
   swap: t("Swap in the pools"),
 };

@@ -21,7 +21,7 @@ const tradePage = (way: string, answers: Answers) =>
 
 test.each(vectors.redemptions)("redeeming at $twap_24h while XMS costs $mint", ({ warns, ...market }) => {
   const text = tradePage("redeem", { oracle: { market: { market } } });
-  expect(/XMS has fallen to \$0\.25.*Exit to the assets/.test(text)).toBe(warns);
+  expect(/XMS has fallen to \$0\.25.*Cash out at the treasury/.test(text)).toBe(warns);
 });
 
 test.each(vectors.mints)("minting at a coverage of $coverage", ({ coverage, warns }) => {

@@ -11,7 +11,7 @@ import { ExchangeForm } from "../features/forms/exchange";
 import { PoolFigures, PoolMethods } from "../features/pools/pool-figures";
 import { PoolPrices } from "../features/pools/pool-prices";
 import { useLiquidity } from "../features/pools/use-liquidity";
-import { listOf, t } from "../i18n";
+import { t } from "../i18n";
 import { format, formatDollars, formatSignificant, parseDecimal, percent } from "../money/amount";
 import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
@@ -49,7 +49,7 @@ function Page({ pool }: { pool: PoolResponse }) {
   const { network } = useApp();
   const now = useNow();
   const symbols = pool.assets.map(({ asset }) => network.assetOf(asset).symbol);
-  const name = listOf(symbols);
+  const name = symbols.join(" / ");
   useTitle(name);
   const [base, quote] = symbols;
   const price = pool.prices[0]?.low;
@@ -68,15 +68,16 @@ function Page({ pool }: { pool: PoolResponse }) {
             {pool.opened != null &&
               ` · ${t("open for {duration}", { duration: formatDuration(now - pool.opened) })}`}
           </p>
-          <h1>
+          <h1>{name}</h1>
+          <p className="dim">
             {price === undefined
-              ? t("{name}: empty", { name })
+              ? t("Empty")
               : t("1 {base} is {amount} {quote}", {
                   base,
                   amount: formatSignificant(parseDecimal(price), 18),
                   quote,
                 })}
-          </h1>
+          </p>
         </div>
         {found || hasStake ? (
           <Tabs name={t("Direction")} of={WITH_FARM} chosen={way} choose={setWay} />

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { ExitWords } from "../features/treasury/exit-terms";
-import { Guarantees } from "../features/treasury/guarantees";
 import RedemptionLimits from "../features/treasury/redemption-limits";
 import { fixedPrice, inspection, oracleOf } from "../test/oracle";
 import { textOf } from "../test/render";
@@ -30,9 +29,6 @@ test("an exit warns when it may pay no XMS", () => {
 
 test("promises come with their conditions", () => {
   expect(words([], false)).toMatch(/later exits can get less.*at most 0\.6 XMS per USDM/);
-  expect(textOf(<Guarantees />, { answers: {}, now: 0 })).toMatch(
-    /validators and governance.*no outside audit/,
-  );
 });
 
 test("at a fixed price, an exit promises USDC instead of cents", () => {

@@ -192,7 +192,7 @@ function InRecovery() {
   return (
     <p className="band" role="alert">
       {rich(
-        "<b>The treasury is in recovery.</b> Bring your USDM here first, then <link>exit to the assets</link>. There is enough for everyone, whoever comes first.",
+        "<b>The treasury is in recovery.</b> Bring your USDM here first, then <link>cash out at the treasury</link>. There is enough for everyone, whoever comes first.",
         { link: <Link href="/mint?way=exit" /> },
       )}
     </p>

@@ -4,10 +4,11 @@ import { Answer, together } from "../features/figures/answer";
 import { PriceNotes } from "../features/figures/price-notes";
 import { Source } from "../features/figures/source";
 import { Composition } from "../features/treasury/composition";
-import { Escrows } from "../features/treasury/escrows";
+import { Escrows, EscrowWarning } from "../features/treasury/escrows";
 import { Pauses } from "../features/treasury/pauses";
 import { ReserveLimitRows } from "../features/treasury/reserve-limits";
 import { TreasuryAssets } from "../features/treasury/treasury-assets";
+import { UsdmHistory } from "../features/treasury/usdm-history";
 import { formatBacking, soleCoin, useBacking } from "../features/treasury/use-backing";
 import { listOf, t } from "../i18n";
 import { format, formatSignificant, inDollars } from "../money/amount";
@@ -29,6 +30,7 @@ export default function Treasury() {
       {([books, { assets: held }, backing]) => (
         <div className="page">
           <section>
+            <EscrowWarning />
             <h1>{headline(backing)}</h1>
             <Composition of={backing} />
             <PriceNotes assets={backing.holdings.map(({ asset }) => asset)} />
@@ -56,6 +58,7 @@ export default function Treasury() {
           <TreasuryAssets held={held} />
           <Escrows held={held} />
           <Positions />
+          <UsdmHistory />
           <Pauses />
           <Invariants />
         </div>

@@ -45,6 +45,7 @@ const PATHS = {
   wallet: "M17 8V5H4v14h16V8H4M15 13.5h1.5",
   shop: "M3 10l2-6h14l2 6zM5 10v10h14V10M10 20v-5h4v5",
   shield: "M12 3l7 3v6c0 4-3 7-7 9-4-2-7-5-7-9V6zM9 12l2 2 4-4",
+  warning: "M12 4l9 16H3zM12 10v4M12 17v.01",
   down: "M8 10l4 4 4-4",
   trade: "M4 8h13l-3-3M20 16H7l3 3",
   swap: "M7 4v15l-3-3M17 20V5l3 3",

@@ -16,7 +16,7 @@ type Props = {
 /** Opens the query behind a figure, with its block and the raw answer. */
 export function Source({ of, name, children }: Props) {
   const [open, set] = useState(false);
-  const title = t("Source of {name}", { name });
+  const title = t("Raw data of {name}", { name });
   return (
     <>
       <button
@@ -25,7 +25,7 @@ export function Source({ of, name, children }: Props) {
         onClick={() => set(true)}
         aria-label={children === undefined ? title : `${children}, ${title}`}
       >
-        {children ?? t("Source")}
+        {children ?? t("Raw data")}
       </button>
       {open && (
         <Sheet title={title} close={() => set(false)}>

@@ -1,7 +1,12 @@
 import { expect, test } from "vitest";
+import { network } from "../../test/network";
+import { fixedPrice, inspection, oracleOf } from "../../test/oracle";
 import { textOf } from "../../test/render";
+import { treasury } from "../../test/treasury";
+import { Guarantees } from "./guarantees";
 import { LaunchLink } from "./launch-link";
-import { LendingRate } from "./rates";
+import { Risks } from "./risks";
+import { Uses } from "./uses";
 
 const now = Date.UTC(2027, 0, 10, 12) / 1_000;
 
@@ -17,17 +22,51 @@ test("the launch is announced only while it takes deposits", () => {
     expect(notice(shut)).toBe("");
 });
 
-test("the lending rate is the best that a lender can take, or the card says why there is none", () => {
-  const card = (dates: object) => textOf(<LendingRate />, { answers: { "fixed-income": { dates } }, now });
-  const open = { date: now + 86_400, lend_rate: "550", notes: "30000000" };
-  const unavailable = [{ date: now }, { closed: { code: "paused" } }, { notes: "999999" }].map((why) => ({
-    ...open,
-    lend_rate: "2000",
-    ...why,
-  }));
-  expect(card({ dates: [...unavailable, open, { ...open, lend_rate: "1025" }] })).toContain(
-    "Lend APR 10.25 % You can lend up to 29 USDM",
+test("the lending rate is for 1,000 USDM, in the maturity with the most to lend", () => {
+  const card = (dates: object) => textOf(<Uses />, { answers: { "fixed-income": { dates } }, now });
+  const market = (notes: number, cash: number, lend_rate: string) => ({
+    date: now + 365 * 86_400,
+    notes: `${notes}000000`,
+    cash: `${cash}000000`,
+    issued: `${notes}000000`,
+    lost: "0",
+    lend_rate,
+    terms: { floor: 200, slope: 1_500, fee: 500 },
+  });
+  const [large, small, tiny] = [
+    market(200_000, 300_000, "760"),
+    market(1_800, 200, "1473"),
+    market(180, 20, "1473"),
+  ];
+  // The pool's discount of 7.58% is 8.2% of what the lender pays.
+  expect(card({ dates: [tiny, small, large] })).toContain("Lend 1,000 USDM at 8.2 % a year until");
+  // Its first USDM would earn 17.27%.
+  expect(card({ dates: [small] })).toContain("at 11.79 %");
+  const unavailable = [tiny, { ...large, date: now }, { ...large, closed: { code: "paused" } }];
+  for (const dates of [{ dates: unavailable }, new Error("out of gas")])
+    expect(card(dates)).toContain("Lend and borrow At a fixed rate Earn");
+});
+
+test("the risks name the missing audit and each backing asset", () => {
+  const [usdc] = treasury.assets.assets;
+  const shown = (USDC: object, ...assets: unknown[]) =>
+    textOf(<Risks />, {
+      answers: {
+        treasury: { ...treasury, assets: { assets } },
+        oracle: oracleOf({ USDC, BTC: inspection("60000") }),
+      },
+      now: 0,
+    });
+  expect(shown(fixedPrice(), usdc)).toContain("not been audited. If USDC falls, USDM falls too.");
+  expect(shown(fixedPrice(), { ...usdc, held: "0" })).toContain("If USDC falls");
+  expect(shown(inspection("1"), usdc, { ...usdc, asset: network.asset("BTC").id })).toContain(
+    "If USDC or BTC falls, USDM can fall too.",
   );
-  expect(card({ dates: unavailable })).toContain("No lending rate");
-  expect(card(new Error("out of gas"))).toContain("cannot be read");
+});
+
+test("not everybody can cash out at once while the treasury has assets in a pool", () => {
+  const shown = (positions: object[]) =>
+    textOf(<Guarantees />, { answers: { treasury: { positions: { positions } } }, now });
+  expect(shown([])).toContain("Everybody can cash out");
+  expect(shown([{}])).not.toContain("Everybody can cash out");
 });

@@ -14,27 +14,27 @@ const shown = (USDC: object, page = <UsdmCard />, changed = {}) =>
 
 test("a calm day shows what an exit pays, without urging one", () => {
   const text = shown(inspection("1"));
-  expect(text).toContain("1 USDM pays $0.9995 now");
-  expect(text).not.toContain("Exit to the assets");
+  expect(text).toContain("Cash out at any time, for 0.05 %");
+  expect(text).not.toContain("Cash out at the treasury");
 });
 
 test("USDC is not taken for a dollar", () => {
   expect(shown(inspection("0.88"))).toMatch(
-    /pays \$0\.8795 now.*Exit to the assets.*\$528,000 of assets.* 88 %/,
+    /cashes out for \$0\.8795 now.*Cash out at the treasury.*\$528,000 of assets.* 88 %/,
   );
 });
 
 test.each(["paused", "no_price"] as const)("a price that is refused as %s counts, with its age", (code) => {
   const price = inspection("1", code, 125);
   expect(shown(price)).toMatch(
-    /\$0\.9995 at the last prices.*2 minutes ago.*Exit to the assets.*\$600,000 of assets/,
+    /\$0\.9995 at the last prices.*2 minutes ago.*Cash out at the treasury.*\$600,000 of assets/,
   );
   expect(shown(price, <Treasury />)).toMatch(/\$600,000 of assets back 600,000 USDM.*2 minutes ago/);
 });
 
 test("an unknown price gives no figure in dollars", () => {
   const [card, page] = [shown({ price: null }), shown({ price: null }, <Treasury />)];
-  expect(card).toMatch(/pays 999\.5 USDC.*Exit to the assets/);
+  expect(card).toMatch(/gets you 999\.5 USDC.*Cash out at the treasury/);
   for (const text of [card, page]) {
     expect(text).toContain("the price is unknown: USDC");
     expect(text).not.toMatch(/[$%]/);
@@ -45,7 +45,8 @@ test.each([undefined, "paused"] as const)(
   "a fixed price gives figures in USDC, and no age (refusal: %s)",
   (code) => {
     const [card, page] = [shown(fixedPrice(code)), shown(fixedPrice(code), <Treasury />)];
-    expect(card).toMatch(/1 USDM pays 0\.9995 USDC An exit.*600,000 USDC for 600,000 USDM/);
+    expect(card).toContain(code ? "1 USDM cashes out for 0.9995 USDC" : "Cash out at any time, for 0.05 %");
+    expect(card).toMatch(/1,000 USDM gets you 999\.5 USDC.*600,000 USDC for 600,000 USDM/);
     expect(page).toMatch(/600,000 USDC back 600,000 USDM.*Surplus 0 USDC/);
     for (const text of [card, page]) {
       expect(text).toContain("assumes that USDC is worth $1.00");
@@ -61,7 +62,7 @@ test("XMS for spent backing is not counted as USDC", () => {
   ];
   const simulate_claim_basket = { receipt: { usdm: "1000000000", paid } };
   expect(shown(fixedPrice(), <UsdmCard />, { simulate_claim_basket })).toContain(
-    "1 USDM pays 0.9000 USDC and 0.3980 XMS",
+    "1,000 USDM gets you 900 USDC and 398 XMS",
   );
 });
 

@@ -1,7 +1,7 @@
 import { knownPools } from "mars-sdk";
 import { Link } from "wouter-preact";
 import { listOf, rich, t } from "../../i18n";
-import { format, formatPrice, formatSignificant, inDollars, percent } from "../../money/amount";
+import { format, formatPrice, formatSignificant, inDollars, max, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -9,30 +9,32 @@ import { Answer } from "../figures/answer";
 import { PriceNotes } from "../figures/price-notes";
 import { Composition } from "./composition";
 import { formatBacking, soleCoin } from "./use-backing";
-import { isShort, type Payout, usePayout } from "./use-payout";
+import { isShort, PAR, type Payout, usePayout } from "./use-payout";
 
 const EXIT = "/swap?way=exit";
 
-function headline({ backing, usdm, gets, rate, stale }: Payout): string {
+function headline({ backing, usdm, gets, rate, stale, troubled }: Payout): string {
   if (backing.owed === 0n) return t("Nobody holds USDM yet");
+  if (!troubled && !stale && rate !== undefined)
+    return t("Cash out at any time, for {percent}", { percent: percent(max(0n, PAR - rate)) });
   if (soleCoin(backing) && gets.length > 0) {
     const each = gets.map(
       ({ asset, amount }) => `${format((amount * 1_000_000n) / usdm, asset.decimals, 4)} ${asset.symbol}`,
     );
-    return t("1 USDM pays {list}", { list: listOf(each) });
+    return t("1 USDM cashes out for {list}", { list: listOf(each) });
   }
-  if (rate === undefined) return t("1 USDM pays a share of the assets");
+  if (rate === undefined) return t("1 USDM cashes out for a share of the assets");
   const price = inDollars(format(rate, 4, 4));
   return stale
-    ? t("1 USDM pays {price} at the last prices", { price })
-    : t("1 USDM pays {price} now", { price });
+    ? t("1 USDM cashes out for {price} at the last prices", { price })
+    : t("1 USDM cashes out for {price} now", { price });
 }
 
 /** What a holder gets for a USDM, and what backs it. On a bad day, it leads to the exit. */
 export function UsdmCard() {
   return (
     <div className="slip backing">
-      <Answer of={usePayout()} height="18rem">
+      <Answer of={usePayout()} height="15rem">
         {(payout) => (
           <>
             <Proceeds {...payout} />
@@ -55,7 +57,7 @@ export function UsdmNotice() {
         {coverage !== undefined &&
           isShort(coverage) &&
           `${t("Assets cover {percent}", { percent: percent(coverage) })} · `}
-        <Link href={EXIT}>{t("Preview an exit")}</Link>
+        <Link href={EXIT}>{t("Preview cashing out")}</Link>
       </p>
     )
   );
@@ -70,14 +72,14 @@ function Proceeds(payout: Payout) {
       <h2 className="title">{headline(payout)}</h2>
       <p className="dim">
         {gets.length > 0 &&
-          t("An exit of {amount} USDM pays {list}.", {
+          t("{amount} USDM gets you {list}.", {
             amount: formatSignificant(usdm, 6),
             list: listOf(
               gets.map(({ asset, amount }) => `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`),
             ),
           })}{" "}
         {market &&
-          t("In its pool, USDM trades at {price} {symbol}.", {
+          t("USDM trades at {price} {symbol}.", {
             price: formatPrice(market.price),
             symbol: market.quote.symbol,
           })}
@@ -101,7 +103,7 @@ function Proceeds(payout: Payout) {
               )}
           </p>
           <Link href={EXIT} className="button main">
-            {t("Exit to the assets")}
+            {t("Cash out at the treasury")}
           </Link>
         </>
       )}

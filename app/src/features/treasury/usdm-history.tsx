@@ -1,13 +1,14 @@
-import { type Asset, lastPrice, queryBacking, unlessRefused } from "mars-sdk";
+import { type Asset, knownPools, lastPrice, queryBacking, unlessRefused } from "mars-sdk";
 import { type ComponentProps, useState } from "preact/compat";
 import { queryPast, sampleState } from "../../chain/past";
 import { t } from "../../i18n";
 import { numberLocale } from "../../i18n/language";
 import { formatFloat, inDollars, percent } from "../../money/amount";
 import { usdmMarket } from "../../money/dollars";
-import { useApp, useLoad } from "../../state/hooks";
+import { useAnswer, useApp, useLoad } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 import { Tabs } from "../../ui/tabs";
+import { Answer } from "../figures/answer";
 import { Chart } from "../figures/chart";
 
 const VIEWS = { price: t("Pool price"), backing: t("Backing"), supply: t("Supply") };
@@ -19,10 +20,19 @@ const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maxim
 type Market = { pool: number; quote: Asset };
 
 /** The peg, the backing and the supply over time. */
-export function UsdmHistory({ market }: { market: Market | undefined }) {
+export function UsdmHistory() {
+  const { network } = useApp();
+  return (
+    <Answer of={useAnswer(knownPools(network))} height="22rem">
+      {({ pools }) => <Views market={usdmMarket(network, pools)} />}
+    </Answer>
+  );
+}
+
+function Views({ market }: { market: Market | undefined }) {
   const [view, choose] = useState<keyof typeof VIEWS>(market === undefined ? "backing" : "price");
   return (
-    <>
+    <section className="history">
       <div className="lead">
         <h2>{t("History")}</h2>
         <Tabs name={t("History")} of={VIEWS} chosen={view} choose={choose} />
@@ -43,7 +53,7 @@ export function UsdmHistory({ market }: { market: Market | undefined }) {
           },
         )}
       </p>
-    </>
+    </section>
   );
 }
 

@@ -8,7 +8,8 @@ import { useBacking } from "./use-backing";
 
 /** An exit pays every amount the same rate. This many uusdm are enough for rounding not to show. */
 const SAMPLE = 1_000_000_000n;
-const PAR = 10_000n;
+/** A dollar, in basis points. */
+export const PAR = 10_000n;
 
 /** Whether basis points of a dollar are unknown, or over 1% below it. */
 export const isShort = (part: bigint | undefined): boolean => part === undefined || PAR - part > WARN_LOSS;
