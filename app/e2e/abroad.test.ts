@@ -113,20 +113,37 @@ test("a chain that cannot be reached is named, and the total is only a lower bou
   await sees(page, outage);
 });
 
-test.each([
-  ["9000000", "Noble holds enough for all the USDC on this chain."],
-  ["3999999", "A node of Noble reports that 1.000001 USDC could not return there."],
-  ["", "Not checked. The other chain's node gave no usable answer."],
-])("the treasury's page compares the supply with an escrow counter of '%s'", async (counter, verdict) => {
+const withCounter = (counter: string) => async (page: Page) => {
   const coin = (denom: string, amount: string): Uint8Array => message([1, message([1, denom], [2, amount])]);
   const figures = {
     SupplyOf: coin(voucher({ port: "transfer", channel: "channel-0" }, "uusdc"), "5000000"),
     Balance: coin("uusdc", "6000000"),
     TotalEscrowForDenom: coin("uusdc", counter),
   };
-  const page = await stage.open("/treasury", {
-    wallet: (page) => pretendIssuer(page, stage.chain, [], [], "Active", figures),
-    width: 360,
-  });
+  await page.addInitScript('localStorage["mars.wallet"] = "Test account"');
+  await pretendIssuer(page, stage.chain, [], [], "Active", figures);
+};
+
+test.each([
+  ["9000000", "Noble holds enough for all the USDC on this chain."],
+  ["3999999", "A node of Noble reports that 1.000001 USDC could not return there."],
+  ["", "Not checked. The other chain's node gave no usable answer."],
+])("the treasury's page compares the supply with an escrow counter of '%s'", async (counter, verdict) => {
+  const page = await stage.open("/treasury", { wallet: withCounter(counter), width: 360 });
   await sees(page, verdict);
+});
+
+test("every form that sends USDC from Noble warns of a short escrow", async () => {
+  const marsd = async (line: string) => (await stage.chain.marsd(...line.split(" "))).trim();
+  await marsd("keys add till");
+  await marsd("tx payments open Cafe --till till --from staker --yes");
+  const invoice = await marsd(`invoice 1USDM --merchant 1 --id a --till till --page ${stage.url}/ --quiet`);
+  const warning = "You could lose any USDC that you bring from Noble.";
+  const page = await stage.open("/mint?pay=10USDC@noble-1", { wallet: withCounter("1"), width: 360 });
+  await sees(page, warning);
+  await page.goto(`${stage.url}/transfer?way=back`);
+  await sees(page, warning);
+  await page.goto(invoice);
+  await pick(page, "You pay", "USDC on Noble");
+  await sees(page, warning);
 });

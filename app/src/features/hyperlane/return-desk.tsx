@@ -18,6 +18,7 @@ import { ReturnList } from "./return-list";
 import { ReturnReview } from "./return-review";
 import { EVERY, type Evm } from "./use-evm";
 import { useReturns } from "./use-returns";
+import { useSupply } from "./use-supply";
 
 type Props = { route: RemoteRoute; evm: Evm };
 
@@ -34,17 +35,6 @@ function useAmount({ route, evm: { chain, account } }: Props, decimals: number) 
   const tooMuch = had !== undefined && parsed > had;
   const problem = tooMuch ? t("You have {amount}.", { amount: formatUsdm(had) }) : error;
   return { text, type, had, amount: parsed, problem };
-}
-
-/** When an amount would be paid. The review reads the supply again, and fails without it. */
-function useTerms({ route, evm: { chain } }: Props, amount: bigint) {
-  // A supply from before the last payment would exceed the escrow.
-  const { value: supply } = useLoad(
-    ["supply on", route.domain, `${route.escrow}`],
-    chain && (() => chain.token.supply()),
-    { every: EVERY },
-  );
-  return returnTerms(route, amount, supply);
 }
 
 /** The account on this chain that gets the return. */
@@ -81,7 +71,8 @@ export function ReturnDesk({ route, evm }: Props) {
   const returns = useReturns(route.domain);
   const [quote, review] = useState<ReturnQuote>();
   const [{ busy, failure }, setStatus] = useState<{ busy?: string; failure?: string }>({});
-  const { arrives, warning } = useTerms({ route, evm }, problem === undefined ? amount : 0n);
+  // The review reads the supply again, and fails without it.
+  const { arrives, warning } = returnTerms(route, problem === undefined ? amount : 0n, useSupply(route, evm));
   const from = evm.chain && evm.account;
   const missing =
     amount === 0n

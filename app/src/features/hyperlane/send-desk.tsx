@@ -1,10 +1,10 @@
 import { balance } from "mars-sdk";
-import { parseRemoteAddress, type RemoteRoute, showRemoteAddress } from "mars-sdk/hyperlane";
+import { parseRemoteAddress, type RemoteRoute, returnOutlook, showRemoteAddress } from "mars-sdk/hyperlane";
 import { useState } from "preact/compat";
 import type { Used } from "../../actions/limit";
 import { titleCase } from "../../chain/words";
 import { sendLimits, sendOver } from "../../hyperlane/send";
-import { problemOf } from "../../hyperlane/words";
+import { formatUsdm, problemOf } from "../../hyperlane/words";
 import { t } from "../../i18n";
 import { useAccount, useAnswer, useApp } from "../../state/hooks";
 import { ExchangeForm } from "../forms/exchange";
@@ -14,6 +14,7 @@ import { ReceiverField } from "../transfers/receiver-field";
 import { EvmConnection } from "./evm-connection";
 import { SentList } from "./sent-list";
 import type { Evm } from "./use-evm";
+import { useSupply } from "./use-supply";
 
 function addressProblem(route: RemoteRoute, text: string): string | undefined {
   try {
@@ -24,7 +25,23 @@ function addressProblem(route: RemoteRoute, text: string): string | undefined {
   }
 }
 
-export function SendDesk({ route, evm }: { route: RemoteRoute; evm: Evm }) {
+type Props = { route: RemoteRoute; evm: Evm };
+
+/** What is sent goes into the route's escrow, where it would pay for a shortfall. */
+function Deficit({ route, evm }: Props) {
+  const { deficit } = returnOutlook(route, 0n, useSupply(route, evm) ?? route.escrow);
+  if (deficit === 0n) return null;
+  return (
+    <p className="band" role="alert">
+      <b>{t("You could lose any USDM that you send to {chain}.", { chain: titleCase(route.name) })}</b>{" "}
+      {t("This route holds {amount} less than it owes, so the last deposits may never be paid.", {
+        amount: formatUsdm(deficit),
+      })}
+    </p>
+  );
+}
+
+export function SendDesk({ route, evm }: Props) {
   const { network } = useApp();
   const account = useAccount();
   const usdm = network.asset("USDM");
@@ -48,7 +65,12 @@ export function SendDesk({ route, evm }: { route: RemoteRoute; evm: Evm }) {
         using={setUsed}
         secondary
         above={
-          route.out.daily === 0n && <p className="note warn">{t("This route is open only for deposits.")}</p>
+          <>
+            <Deficit route={route} evm={evm} />
+            {route.out.daily === 0n && (
+              <p className="note warn">{t("This route is open only for deposits.")}</p>
+            )}
+          </>
         }
       >
         <ReceiverField
