@@ -3,8 +3,8 @@ import { Backup } from "../features/account/backup";
 import { rich, t } from "../i18n";
 import { lazy } from "../ui/lazy";
 import { useBackedUp } from "../wallet/passkey/backed-up";
-import { currentPasskey, strayPasskey, survivesReload } from "../wallet/passkey/store";
-import { relatedWallet } from "../wallet/passkey/succession";
+import { addressOf, currentPasskey, strayPasskey, survivesReload } from "../wallet/passkey/store";
+import { arrivalLink, relatedWallets } from "../wallet/passkey/succession";
 import { RestoredNotice } from "./restored-notice";
 
 const OldDebt = lazy(() => import("../features/move/old-debt"));
@@ -14,7 +14,6 @@ export default function BackupNotice({ address }: { address: string }) {
   const backedUp = useBackedUp(address);
   const stray = strayPasskey()?.accounts[0]?.address;
   const passkey = currentPasskey();
-  const old = relatedWallet("predecessor", address)?.accounts[0]?.address;
   return (
     <>
       {!survivesReload() && (
@@ -34,7 +33,11 @@ export default function BackupNotice({ address }: { address: string }) {
         </div>
       )}
       {passkey?.restored && <RestoredNotice key={passkey.id} id={passkey.id} />}
-      <Suspense fallback={null}>{old && <OldDebt address={old} />}</Suspense>
+      <Suspense fallback={null}>
+        {relatedWallets("predecessor", address).map((old) => (
+          <OldDebt key={old.id} address={addressOf(old)} href={arrivalLink(address)} />
+        ))}
+      </Suspense>
       {!backedUp && (
         <div className="band reminder">
           {t("Without a backup, losing your passkey means losing your money.")}{" "}

@@ -15,7 +15,7 @@ import { lazy } from "../ui/lazy";
 import { AssetMark } from "../ui/marks";
 import { useCheckedBackup } from "../wallet/passkey/backed-up";
 import { currentPasskey } from "../wallet/passkey/store";
-import { relatedWallet } from "../wallet/passkey/succession";
+import { arrivalLink, relatedWallets } from "../wallet/passkey/succession";
 
 const Restore = lazy(() => import("../features/account/restore"));
 
@@ -76,14 +76,10 @@ export default function YourAccount({ close }: { close: () => void }) {
               {t("Your 24 words have not been checked. Back up your wallet before you share its address.")}
             </p>
           )}
-          {currentPasskey()?.restored && (
-            <>
-              <RestoredRisks />
-              <MoveLink onClick={close} />
-            </>
-          )}
-          {relatedWallet("predecessor", address) && (
-            <Link href="/move" className="button quiet" onClick={close}>
+          {currentPasskey()?.restored && <RestoredRisks />}
+          <MoveLink onClick={close} />
+          {relatedWallets("predecessor", address).length > 0 && (
+            <Link href={arrivalLink(address)} className="button quiet" onClick={close}>
               {t("Your old wallet")}
             </Link>
           )}

@@ -1,7 +1,8 @@
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { useApp } from "../../state/hooks";
-import { addressOf, type Doubt, keep } from "../../wallet/passkey/open";
+import { type Doubt, keep } from "../../wallet/passkey/open";
+import { addressOf } from "../../wallet/passkey/store";
 import { AccountPreview } from "./account-preview";
 import { PasskeyStep } from "./passkey-step";
 

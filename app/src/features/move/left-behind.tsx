@@ -48,7 +48,7 @@ export function LeftBehind({ address, successor }: { address: string; successor?
       <h2>{t("What stays behind")}</h2>
       <p>
         {t(
-          "Only your balances on this chain move. The lost passkey can still reach the rest, so withdraw it when you can, and come back here.",
+          "Only your balances on this chain move. Anyone with this wallet's passkey can still reach the rest, so withdraw it when you can, and come back here.",
         )}
       </p>
       {positions.map(({ name, holdings }) => (

@@ -6,15 +6,24 @@ import { Steps } from "../../ui/steps";
 import { useCheckedBackup } from "../../wallet/passkey/backed-up";
 import { draftOf, dropDraft } from "../../wallet/passkey/draft";
 import { unlock } from "../../wallet/passkey/keys";
-import { addressOf, createSuccessor } from "../../wallet/passkey/open";
-import type { Passkey } from "../../wallet/passkey/store";
-import { relatedWallet } from "../../wallet/passkey/succession";
+import { createSuccessor } from "../../wallet/passkey/open";
+import { addressOf, type Passkey } from "../../wallet/passkey/store";
+import { relatedWallets } from "../../wallet/passkey/succession";
 import BackupSteps from "../account/backup-steps";
+import { useSuccessor } from "../account/old-wallet-warning";
 import { Unfinished } from "../account/unfinished";
 import { ActionStatus } from "../forms/action-button";
 import { LeftBehind } from "./left-behind";
 import { SendAll } from "./send-all";
 import { usePrompt } from "./use-prompt";
+
+const LostDevice = () => (
+  <p className="note warn">
+    {t(
+      "Lost a device? First remove it from your password manager's account, or it may get the new passkey too.",
+    )}
+  </p>
+);
 
 /** Creates a wallet, backs it up, and only then sends money to it. The `old` one stays open throughout. */
 export function MoveSteps({ old }: { old: Passkey }) {
@@ -23,7 +32,8 @@ export function MoveSteps({ old }: { old: Passkey }) {
   const place = `move ${address}`;
   // The storage cannot tell whether the passkey still exists, so each visit has to use it.
   const [proved, setProved] = useState<Passkey>();
-  const begun = relatedWallet("successor", address);
+  // After a second move, the first new wallet is no safer than this one.
+  const begun = useSuccessor(address) ?? relatedWallets("successor", address)[0];
   const ready = useCheckedBackup(proved ? addressOf(proved) : "") ? proved : undefined;
   const { asking, failure, ask } = usePrompt();
   const draft = draftOf("derived");
@@ -42,7 +52,11 @@ export function MoveSteps({ old }: { old: Passkey }) {
           <SendAll from={address} to={ready} place={place} />
         ) : proved ? (
           <>
-            <b>{t("Wallet {tag} has 24 words of its own. Keep the old words too.", { tag: proved.tag })}</b>
+            <b>
+              {t("Wallet {tag} has 24 words of its own. Keep the old wallet's passkey and words too.", {
+                tag: proved.tag,
+              })}
+            </b>
             <BackupSteps address={addressOf(proved)} passkey={proved} close={rescueFocus} />
           </>
         ) : begun ? (
@@ -51,30 +65,25 @@ export function MoveSteps({ old }: { old: Passkey }) {
             <button type="button" className="button main" disabled={asking} onClick={() => resume(begun)}>
               {t("Continue")}
             </button>
-            {failure && (
-              <>
-                {failure}
-                <p>
-                  {t(
-                    "If you start over, money that you already moved stays in that wallet. Keep its 24 words.",
-                  )}
-                </p>
-                <button type="button" className="plain" onClick={startOver}>
-                  {t("Start over with a new passkey")}
-                </button>
-              </>
-            )}
+            {failure}
+            <p>
+              {t(
+                "Start over if that passkey is gone, or if somebody else may have it. Money that you already moved stays in that wallet, so keep its 24 words.",
+              )}
+            </p>
+            <LostDevice />
+            <button type="button" className="plain" disabled={asking} onClick={startOver}>
+              {t("Start over with a new passkey")}
+            </button>
           </>
         ) : (
           <>
             <p>
-              {t("Your lost passkey cannot open a new wallet. Nothing is sent until you confirm a review.")}
-            </p>
-            <p className="note warn">
               {t(
-                "Lost a device? First remove it from your password manager's account, or it may get the new passkey too.",
+                "Anyone who has this wallet's passkey or 24 words can take its money, but cannot open a new wallet. Nothing is sent until you confirm a review.",
               )}
             </p>
+            <LostDevice />
             <button type="button" className="button main" disabled={asking} onClick={create}>
               {t("Create a wallet")}
             </button>

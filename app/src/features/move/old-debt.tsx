@@ -12,8 +12,8 @@ export function useDebt(address: string): string | undefined {
   return due ? `${format(due, 6)} USDM` : undefined;
 }
 
-/** Loans do not move, so the new wallet shows the warnings of those at the old `address`. */
-export default function OldDebt({ address }: { address: string }) {
+/** Loans do not move, so the new wallet shows the warnings of those at the old `address`. `href` leads back to it. */
+export default function OldDebt({ address, href }: { address: string; href: string }) {
   const now = useNow();
   const amount = useDebt(address);
   const { value: positions = [], error } = useLoanPositions(address);
@@ -27,7 +27,7 @@ export default function OldDebt({ address }: { address: string }) {
         .map(({ text }) => (
           <p key={text}>{text}</p>
         ))}{" "}
-      <Link href="/move">{t("Open the old wallet")}</Link>
+      <Link href={href}>{t("Open the old wallet")}</Link>
     </div>
   );
 }

@@ -5,8 +5,8 @@ import { sweep } from "../../actions/sweep";
 import { t } from "../../i18n";
 import { useBalances } from "../../portfolio/use-balances";
 import { useAnswer, useApp, useLoad, useProgress } from "../../state/hooks";
-import { addressOf } from "../../wallet/passkey/open";
-import type { Passkey } from "../../wallet/passkey/store";
+import { addressOf, type Passkey } from "../../wallet/passkey/store";
+import { arrivalLink } from "../../wallet/passkey/succession";
 import { busy } from "../../wallet/transactions";
 import { Answer, mapAnswer, together } from "../figures/answer";
 import { ActionButton } from "../forms/action-button";
@@ -76,7 +76,11 @@ export function SendAll({ from, to, place }: { from: string; to: Passkey; place:
       </Answer>
       {!isSending && (
         <>
-          <SwitchWallet to={to} className={isDone ? "button main" : "button quiet"}>
+          <SwitchWallet
+            to={to}
+            href={arrivalLink(recipient)}
+            className={isDone ? "button main" : "button quiet"}
+          >
             {t("Open the new wallet")}
           </SwitchWallet>
           {/* One asset that its issuer has frozen would hold up all the others. */}

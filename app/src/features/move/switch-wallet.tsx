@@ -1,18 +1,21 @@
+import { useLocation } from "wouter-preact";
 import { useApp } from "../../state/hooks";
 import { unlock } from "../../wallet/passkey/keys";
-import { addressOf, keep } from "../../wallet/passkey/open";
-import type { Passkey } from "../../wallet/passkey/store";
+import { keep } from "../../wallet/passkey/open";
+import { addressOf, type Passkey } from "../../wallet/passkey/store";
 import { usePrompt } from "./use-prompt";
 
-type Props = { to: Passkey; className: string; children: string };
+type Props = { to: Passkey; href: string; className: string; children: string };
 
-/** Opens another of this browser's wallets. If its passkey fails, the current one stays open. */
-export function SwitchWallet({ to, className, children }: Props) {
+/** Opens another of this browser's wallets, at the page `href`. If its passkey fails, the current one stays open. */
+export function SwitchWallet({ to, href, className, children }: Props) {
   const { link, network } = useApp();
+  const [, navigate] = useLocation();
   const { asking, failure, ask } = usePrompt();
   const open = async (): Promise<void> => {
     await unlock(to, network.file, addressOf(to));
     keep(to);
+    navigate(href, { replace: true });
     await link.connect("Passkey");
     scrollTo(0, 0);
   };

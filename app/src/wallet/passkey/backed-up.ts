@@ -11,8 +11,10 @@ const keyOf = (address: string): string => `mars.backed-up.${address}`;
 export const useBackedUp = (address: string): boolean =>
   useStore(watchStorage, () => deviceStore.getItem(keyOf(address)) !== null);
 
+export const hasCheckedBackup = (address: string): boolean => deviceStore.getItem(keyOf(address)) === CHECKED;
+
 export const useCheckedBackup = (address: string): boolean =>
-  useStore(watchStorage, () => deviceStore.getItem(keyOf(address)) === CHECKED);
+  useStore(watchStorage, () => hasCheckedBackup(address));
 
 export function markBackedUp(address: string): void {
   deviceStore.setItem(keyOf(address), CHECKED);

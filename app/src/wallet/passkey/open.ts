@@ -9,7 +9,7 @@ import { isFor, isRestored, restoredHandle } from "./handle";
 import { accountOn } from "./keys";
 import { noteProof } from "./proof";
 import { seal, unseal } from "./seal";
-import { CURRENT, keyOf, type Passkey, readPasskey, setCurrentPasskey } from "./store";
+import { addressOf, CURRENT, keyOf, type Passkey, readPasskey, setCurrentPasskey } from "./store";
 import { relate } from "./succession";
 import type { Usage } from "./usage";
 import { askPasskey, beginWallet, createPasskey, resumePasskey, tagOf, type Use } from "./webauthn";
@@ -31,9 +31,6 @@ const knownAs = (id: string): Passkey | undefined =>
 /** Compares keys, which stay the same when a chain gets a new id. */
 const isSameWallet = (one: Passkey, other: Passkey): boolean =>
   one.accounts.some(({ pubkey }) => other.accounts.some((each) => each.pubkey === pubkey));
-
-/** The address on the protocol's chain. */
-export const addressOf = ({ accounts }: Passkey): string => accounts[0]?.address ?? "";
 
 async function walletOf(home: NetworkFile, id: string, tag: string, entropy: Uint8Array): Promise<Passkey> {
   const accounts = await Promise.all([
@@ -115,7 +112,8 @@ export async function createSuccessor(home: NetworkFile, old: Passkey): Promise<
   const passkey = await walletOf(home, use.id, tagOf(use.user ?? use.id), use.secret);
   write(keyOf(passkey.id), passkey);
   relate("successor", addressOf(old), passkey);
-  relate("predecessor", addressOf(passkey), old);
+  // Under the id of a doubted passkey, the storage has another account or none.
+  if (!old.doubted) relate("predecessor", addressOf(passkey), old);
   dropDraftWith(passkey.id);
   return passkey;
 }

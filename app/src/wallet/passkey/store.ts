@@ -16,6 +16,9 @@ export type Passkey = {
   doubted?: true;
 };
 
+/** The address on the protocol's chain. */
+export const addressOf = ({ accounts }: Passkey): string => accounts[0]?.address ?? "";
+
 export const CURRENT = "mars.passkey";
 /** One entry for each passkey, so that two tabs cannot undo each other's changes to a list. */
 export const keyOf = (id: string): string => `${CURRENT}.${id}`;

@@ -130,8 +130,8 @@ test("the moved wallet of 0.21.0 opens, and still signs for its old account", as
   expect(moved).toBe("mars15d7vrdy80j2mjk7xk58t2qyennmuv75zdyrlrd");
   answering(THIRD, OTHER);
   expect(await app.recoveryPhrase(network, moved)).toMatch(/^absurd avoid scissors anxiety /);
-  expect(app.relatedWallet("successor", ADDRESS)).toEqual(app.currentPasskey());
-  app.keep(app.relatedWallet("predecessor", moved) ?? expect.unreachable());
+  expect(app.relatedWallets("successor", ADDRESS)[0]).toEqual(app.currentPasskey());
+  app.keep(app.relatedWallets("predecessor", moved)[0] ?? expect.unreachable());
   expect(await sign()).toBe(SIGNATURE);
 });
 
@@ -351,7 +351,7 @@ test("a successor exists only once its passkey has proved steady, and never disp
   ] as const) {
     answering(THIRD, second);
     await expect(succeed()).rejects.toMatchObject({ reason });
-    expect(app.relatedWallet("successor", ADDRESS)).toBeUndefined();
+    expect(app.relatedWallets("successor", ADDRESS)[0]).toBeUndefined();
   }
   answering(THIRD, THIRD);
   const next = await succeed();
@@ -359,9 +359,21 @@ test("a successor exists only once its passkey has proved steady, and never disp
 
   app = await openTab();
   expect((await shown()).bech32Address).toBe(ADDRESS);
-  expect(app.relatedWallet("successor", ADDRESS)).toEqual(next);
+  expect(app.relatedWallets("successor", ADDRESS)[0]).toEqual(next);
   app.keep(next);
   answering(OTHER);
-  const old = app.relatedWallet("predecessor", app.addressOf(next));
+  const old = app.relatedWallets("predecessor", app.addressOf(next))[0];
   expect(await app.recoveryPhrase(network, ADDRESS, old)).toBe(PHRASE);
+});
+
+test("a doubted account moves too, but is not confused with the one that its passkey first opened", async () => {
+  answering(SECRET, SECRET);
+  await reopen();
+  answering(OTHER, OTHER);
+  const { passkey: doubted } = (await reopen()) as Doubt;
+  app.keep(doubted);
+  answering(THIRD, THIRD);
+  const next = await app.createSuccessor(network.file, doubted);
+  expect(app.relatedWallets("successor", app.addressOf(doubted))).toEqual([next]);
+  expect(app.relatedWallets("predecessor", app.addressOf(next))).toEqual([]);
 });
