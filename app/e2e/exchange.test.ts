@@ -43,12 +43,12 @@ test("liquidity is added and staked with one signature, and removed with another
 
   await type(page, "You pay", "500", "USDM");
   await sign(page, /^Provide and stake 500 USDM/);
-  await sees(page, "You added liquidity to pool 2");
+  await sees(page, /You added liquidity to pool 2: .*500 USDM/);
   await sees(page, "Your liquidity");
   await press(page, "Withdraw");
   await press(page, "Max");
   await sign(page, /^Withdraw [\d,.]+ LP/);
-  await sees(page, "You removed liquidity from pool 2");
+  await sees(page, /You removed liquidity from pool 2: [\d.]+ USD[CM] and [\d.]+ USD[CM]/);
 });
 
 // A new tab has an empty sessionStorage, and another tab clears the entry in localStorage once it sees the outcome.

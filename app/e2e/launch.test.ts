@@ -15,7 +15,7 @@ test("a deposit becomes USDM and vesting XMS, which another account can take ove
   const page = await stage().open("/launch?pay=200000USDC");
   await sees(page, /days?, \d+ hours? left to deposit/);
   await sign(page, "Deposit 200,000 USDC");
-  await sees(page, "You made a deposit.");
+  await sees(page, "You deposited 200,000 USDC.");
   await chain.advance(3 * DAY);
   await press(page, /^Launch with [\d,]+ USDM$/);
   await sees(page, /^Launched with [\d,]+ USDM$/);
@@ -43,7 +43,7 @@ test("buyers of the sale get its XMS over time, once somebody finished it", asyn
   const page = await stage().open("/sale?pay=1000USDC");
   await sees(page, "1 XMS costs 0.20 USDC for everyone.");
   await sign(page, "Pay 1,000 USDC");
-  await sees(page, "You made a deposit.");
+  await sees(page, "You deposited 1,000 USDC.");
   await chain.advance(DAY);
   await press(page, "Finish the sale");
   await sees(page, "5,000 XMS were sold");
@@ -57,7 +57,7 @@ test("liquidity is provided and staked at once, and earns XMS; so do trades", as
   const page = await stage().open("/pools/2");
   await type(page, "You pay", "2000", "USDM");
   await sign(page, /^Provide and stake 2,000 USDM/);
-  await sees(page, "You staked LP tokens of pool 2");
+  await sees(page, /You staked [\d,.]+ LP tokens of pool 2/);
   await page.goto(`${stage().url}/swap?way=swap`);
   await type(page, "You pay", "1000", "USDM");
   await sign(page, "Swap 1,000 USDM");

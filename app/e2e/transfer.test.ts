@@ -33,7 +33,7 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
   await transfer("2").getByText("2 USDM arrived on Orbit").waitFor();
   await transfer("5").getByText("Refunded", { exact: true }).waitFor();
   await sign(page, "Claim 3 USDM");
-  await sees(page, "You received an outstanding bridge refund.");
+  await sees(page, "You received an outstanding bridge refund. The bridge contract sent 3 USDM to you.");
 
   await type(page, "You send", "30000");
   await page.getByLabel("To an address on Orbit").fill("orbit1nobody");

@@ -13,6 +13,8 @@ const event = (name: string, said: Record<string, string>) => ({
   })),
 });
 
+const plain = (type: string, said: Record<string, string>) => ({ ...event("", said), type });
+
 test("a mint and a swap as sentences", () => {
   const mint = event("mars_mint", {
     sender: "mars1me",
@@ -60,7 +62,6 @@ test("an exit lists the amount of each asset", () => {
 });
 
 test("plain transfers are told where nothing else happened", () => {
-  const plain = (type: string, said: Record<string, string>) => ({ ...event("", said), type });
   const token = {
     _contract_address: "mars1usdm",
     action: "transfer",
@@ -114,4 +115,112 @@ test("an invoice is named without the mark of its details", () => {
 test("the gateway pays for the owner of the order", () => {
   expect(payment({ payer: "mars1gateway", refund_to: "mars1me" })).toMatch(/^You paid/);
   expect(payment({ payer: "mars1carol", refund_to: "mars1me" })).toMatch(/^…carol paid/);
+});
+
+const ME = "mars1me";
+const usdm = (from: string, to: string, amount: string, token = "mars1usdm") =>
+  plain("wasm", { _contract_address: token, action: "transfer", from, to, amount });
+const coins = (sender: string, recipient: string, amount: string) =>
+  plain("transfer", { sender, recipient, amount, msg_index: "0" });
+const from = (contract: string, name: string, said: Record<string, string>) =>
+  event(name, { _contract_address: `mars1${contract}`, ...said });
+const pool = { sender: ME, pool: "2" };
+
+test.each([
+  [
+    "You added liquidity to pool 2: 777 USDM and 777 USDC",
+    [
+      from("swap", "mars_liquidity_added", { ...pool, amounts: "777000000,777000000" }),
+      usdm(ME, "mars1swap", "777000000"),
+      coins(ME, "mars1swap", "777000000uusdc"),
+    ],
+  ],
+  [
+    "You removed liquidity from pool 2: 0.05 BTC",
+    [
+      usdm(ME, "mars1swap", "5000000"),
+      from("swap", "mars_liquidity_removed", { ...pool, amounts: "0,5000000" }),
+      coins("mars1swap", ME, "5000000sats"),
+    ],
+  ],
+  [
+    "You added liquidity to pool 2: 1,234 base units",
+    [
+      from("swap", "mars_liquidity_added", { ...pool, amounts: "1234,0" }),
+      usdm(ME, "mars1swap", "1234", "mars1stranger"),
+    ],
+  ],
+  ["You staked 1.5 LP tokens of pool 2", [event("mars_lp_staked", { staker: ME, pool: "2", lp: "1500000" })]],
+  [
+    "You unstaked 1.5 LP tokens of pool 2",
+    [event("mars_lp_unstaked", { staker: ME, pool: "2", lp: "1500000" })],
+  ],
+  [
+    "You deposited 9 USDC",
+    [
+      coins(ME, "mars1treasury", "9000000uusdc"),
+      event("mars_raise_deposit", { account: ME, amount: "9000000" }),
+    ],
+  ],
+  [
+    "You claimed a refund of 9 USDC",
+    [
+      event("mars_raise_claim", { account: ME, part: "refund", amount: "9000000" }),
+      coins("mars1treasury", ME, "9000000uusdc"),
+    ],
+  ],
+  [
+    "You withdrew 3 USDM and 4 notes from a lending pool",
+    [event("mars_term_withdrawn", { account: ME, usdm: "3000000", notes: "4000000" })],
+  ],
+  [
+    "You bought membership token 7 for 5 USDM",
+    [
+      usdm(ME, "mars1treasury", "5000000"),
+      event("mars_minted", { owner: ME, token_id: "7", drop: "3", price: "5000000" }),
+    ],
+  ],
+  [
+    "You sent 2 USDC to …there on another chain",
+    [
+      coins(ME, "mars1escrow", "2000000uusdc"),
+      plain("ibc_transfer", { sender: ME, receiver: "noble1there", msg_index: "0" }),
+    ],
+  ],
+  ["You staked 2 MARS with a validator", [plain("delegate", { delegator: ME, amount: "2000000umars" })]],
+  [
+    "You burned 2 USDM",
+    [plain("wasm", { _contract_address: "mars1usdm", action: "burn", from: ME, amount: "2000000" })],
+  ],
+  [
+    "A delegator staked assets (2 USDC)",
+    [event("mars_venue_staked", { asset: "native:uusdc", amount: "2000000" })],
+  ],
+])("%s", (sentence, events) => {
+  expect(describe(network, events, ME)).toEqual([sentence]);
+});
+
+test("a sentence without an amount is followed by its contract's transfers, each told once", () => {
+  const events = [
+    from("governance", "mars_execute", { sender: ME, proposal: "4" }),
+    coins("mars1governance", "mars1carol", "8000000uusdc"),
+    coins("mars1governance", "mars1treasury", "5000000uusdc"),
+    event("mars_surplus_funded", { sender: "mars1governance", asset: "native:uusdc", amount: "5000000" }),
+    usdm("mars1governance", ME, "1000000", "mars1stranger"),
+  ];
+  expect(describe(network, events, ME)).toEqual([
+    "You executed proposal 4",
+    "The governance contract gave 5 USDC to the treasury as surplus",
+    "The governance contract sent 8 USDC to …carol",
+  ]);
+});
+
+test("an item is named once its drop is known", () => {
+  const minted = event("mars_minted", { owner: ME, token_id: "7", drop: "3", number: "2", price: "0" });
+  expect(describe(network, [minted], ME, { 3: "Towel" })).toEqual(["You got \u2068Towel #2\u2069"]);
+});
+
+test("changing an item tells only the final boost", () => {
+  const events = ["0", "200"].map((boost) => event("mars_worn", { account: ME, boost }));
+  expect(describe(network, events, ME)).toEqual([expect.stringMatching(/^You now earn 2\s% more$/)]);
 });

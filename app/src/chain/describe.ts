@@ -1,16 +1,20 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
-import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
+import { type Asset, type AssetAmount, type Event, type Network, protocolEvents } from "mars-sdk";
 import { buyerOf, invoiceName } from "../actions/pay-invoice";
+import { formatAmount } from "../actions/preview";
 import { listOf, t, translate } from "../i18n";
-import { formatSignificant, inDollars, percent } from "../money/amount";
+import { formatExact, formatSignificant, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
-import { isSignedBy } from "./moves";
+import { describeTransfers } from "./describe-transfers";
+import { type Move, movesOf } from "./moves";
 import meanings from "./schema/events.json";
 import { capitalize } from "./words";
 
 type Attributes = Record<string, string>;
-type Formatters = {
+/** The names of membership drops, by their ids. */
+export type DropNames = Record<string, string | undefined>;
+export type Formatters = {
   /** "You", the name of a contract, or the end of an address. */
   who: (address?: string) => string;
   /** The same within a sentence. */
@@ -21,9 +25,20 @@ type Formatters = {
   sum: (asset: string | undefined, amount?: string) => string;
   usdm: (amount?: string) => string;
   xms: (amount?: string) => string;
+  lp: (amount?: string) => string;
+  /** Amounts, separated by commas, whose assets the event omits. The transfers to its contract have them. */
+  paidIn: (event: Attributes, amounts?: string) => string;
+  paidOut: (event: Attributes, amounts?: string) => string;
+  drop: (id?: string) => string | undefined;
 };
 
+const LP_DECIMALS = 6;
+
 const day = (date = "0") => formatDate(Number(date), Number(date));
+
+const inNotes = (units = "0"): string => t("{count} notes", { count: formatSignificant(BigInt(units), 6) });
+const withNotes = (usdm: string, notes?: string): string =>
+  Number(notes) ? listOf([usdm, inNotes(notes)]) : usdm;
 
 /** Events name a route only by its domain. */
 function switchName(name = ""): string {
@@ -77,10 +92,18 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       offered: sum(s.offer, s.offered),
       received: sum(s.ask, s.received),
     }),
-  mars_liquidity_added: (s, { who }) =>
-    t("{who} added liquidity to pool {pool}", { who: who(s.sender), pool: s.pool }),
-  mars_liquidity_removed: (s, { who }) =>
-    t("{who} removed liquidity from pool {pool}", { who: who(s.sender), pool: s.pool }),
+  mars_liquidity_added: (s, { who, paidIn }) =>
+    t("{who} added liquidity to pool {pool}: {amounts}", {
+      who: who(s.sender),
+      amounts: paidIn(s, s.amounts),
+      pool: s.pool,
+    }),
+  mars_liquidity_removed: (s, { who, paidOut }) =>
+    t("{who} removed liquidity from pool {pool}: {amounts}", {
+      who: who(s.sender),
+      amounts: paidOut(s, s.amounts),
+      pool: s.pool,
+    }),
   mars_pool: (s, { who }) => t("{who} created pool {pool}", { who: who(s.creator), pool: s.pool }),
   mars_fees: (s, { sum }) => t("Fees of {amount} went to the collector", { amount: sum(s.asset, s.amount) }),
   mars_fees_converted: (s, { sum, xms }) =>
@@ -132,14 +155,15 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       asset: sum(s.asset),
       price: inDollars(s.price ?? ""),
     }),
-  mars_raise_deposit: (s, { who }) => t("{who} made a deposit", { who: who(s.account) }),
-  mars_raise_claim: (s, { who, usdm, xms }) => {
-    const amounts: Attributes = { usdm: usdm(s.amount), bonus: xms(s.amount), xms: xms(s.amount) };
-    const amount = amounts[s.part ?? ""];
-    return amount === undefined
-      ? t("{who} claimed a refund", { who: who(s.account) })
-      : t("{who} claimed {amount}", { who: who(s.account), amount });
-  },
+  mars_raise_deposit: (s, { who, paidIn }) =>
+    t("{who} deposited {amount}", { who: who(s.account), amount: paidIn(s, s.amount) }),
+  mars_raise_claim: (s, { who, usdm, xms, paidOut }) =>
+    s.part === "refund"
+      ? t("{who} claimed a refund of {amount}", { who: who(s.account), amount: paidOut(s, s.amount) })
+      : t("{who} claimed {amount}", {
+          who: who(s.account),
+          amount: (s.part === "usdm" ? usdm : xms)(s.amount),
+        }),
   mars_grant: (s, { who, xms }) =>
     t("{who} received {amount} in vesting", { who: who(s.account), amount: xms(s.amount) }),
   mars_vested: (s, { who, xms }) =>
@@ -150,10 +174,14 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       amount: xms(s.amount),
       campaign: s.campaign,
     }),
-  mars_lp_staked: (s, { who }) =>
-    t("{who} staked LP tokens of pool {pool}", { who: who(s.staker), pool: s.pool }),
-  mars_lp_unstaked: (s, { who }) =>
-    t("{who} unstaked LP tokens of pool {pool}", { who: who(s.staker), pool: s.pool }),
+  mars_lp_staked: (s, { who, lp }) =>
+    t("{who} staked {count} LP tokens of pool {pool}", { who: who(s.staker), count: lp(s.lp), pool: s.pool }),
+  mars_lp_unstaked: (s, { who, lp }) =>
+    t("{who} unstaked {count} LP tokens of pool {pool}", {
+      who: who(s.staker),
+      count: lp(s.lp),
+      pool: s.pool,
+    }),
   mars_harvest: (s, { who, xms }) =>
     t("{who} collected rewards of {amount}", { who: who(s.staker), amount: xms(s.amount) }),
   mars_notes_bought: (s, { who, person, usdm }) =>
@@ -165,7 +193,8 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       date: day(s.date),
     }),
   mars_notes_sold: (s, { who, usdm }) =>
-    t("{who} sold notes due {date} for {amount}", {
+    t("{who} sold {notes} due {date} for {amount}", {
+      notes: inNotes(s.notes),
       who: who(s.account),
       date: day(s.date),
       amount: usdm(s.usdm),
@@ -182,11 +211,14 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
   mars_term_provided: (s, { who, usdm }) =>
     t("{who} provided {amount} for loans until {date}", {
       who: who(s.account),
-      amount: usdm(s.usdm),
+      amount: withNotes(usdm(s.usdm), s.notes),
       date: day(s.date),
     }),
   mars_term_withdrawn: (s, { who, usdm }) =>
-    t("{who} withdrew {amount} from a lending pool", { who: who(s.account), amount: usdm(s.usdm) }),
+    t("{who} withdrew {amount} from a lending pool", {
+      who: who(s.account),
+      amount: withNotes(usdm(s.usdm), s.notes),
+    }),
   mars_collateral_moved: (s, { who, sum }) =>
     s.direction === "in"
       ? t("{who} locked {amount} as collateral", { who: who(s.borrower), amount: sum(s.asset, s.amount) })
@@ -233,8 +265,16 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     }),
   mars_refund: (s, { usdm }) =>
     t("Shop {merchant} refunded {amount}", { merchant: s.merchant, amount: usdm(s.usdm) }),
-  mars_minted: (s, { who }) =>
-    t("{who} got membership token {tokenId}", { who: who(s.owner), tokenId: s.token_id }),
+  mars_minted: (s, { who, drop, paidIn }) => {
+    const name = drop(s.drop);
+    const item =
+      name === undefined
+        ? t("membership token {tokenId}", { tokenId: s.token_id })
+        : `\u2068${name} #${s.number}\u2069`;
+    return Number(s.price)
+      ? t("{who} bought {item} for {amount}", { who: who(s.owner), item, amount: paidIn(s, s.price) })
+      : t("{who} got {item}", { who: who(s.owner), item });
+  },
   mars_forged: (s, { who }) =>
     t("{who} raised token {tokenId} to level {level}", {
       who: who(s.owner),
@@ -288,6 +328,24 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
   mars_recovery_started: () => t("The treasury went into recovery"),
   mars_recovery_ended: () => t("The treasury left recovery"),
 };
+type Amount = (attributes: Attributes, format: Formatters) => string;
+
+const ofAsset: Amount = (s, { sum }) => sum(s.asset, s.amount);
+const ofCoin: Amount = (s, { sum }) => sum(`native:${s.denom}`, s.amount);
+const ofXms: Amount = (s, { xms }) => xms(s.amount);
+
+/** The amounts of events that have only a meaning. Any other transfer of their contracts gets a sentence of its own. */
+const AMOUNTS: Record<string, Amount> = {
+  mars_allocated: (s, { usdm }) => usdm(s.usdm),
+  mars_beneficiary: ofXms,
+  mars_given_back: ofAsset,
+  mars_loss: (s) => inNotes(s.notes),
+  mars_lost_burned: ofCoin,
+  mars_taken_back: ofAsset,
+  mars_venue_staked: ofAsset,
+  mars_venue_unstaked: ofAsset,
+};
+
 /** Details of other events of the same transaction. */
 const DETAILS = new Set([
   ...["mars_hop", "mars_epoch", "mars_message", "mars_date_opened"],
@@ -303,11 +361,27 @@ export const MEANINGS = new Map(
 );
 
 /** The sentences of a transaction, without full stops. `you` is the account of the reader. */
-export function describe(network: Network, events: Event[], you?: string): string[] {
-  const amount = (asset: Asset, units?: string) =>
-    units === undefined
-      ? asset.symbol
-      : `${formatSignificant(BigInt(units), asset.decimals)} ${asset.symbol}`;
+export function describe(network: Network, events: Event[], you?: string, drops: DropNames = {}): string[] {
+  const moves = events.flatMap((event) => movesOf(network, event));
+  /** The amounts that the sentences have named so far. */
+  const named: AssetAmount[] = [];
+  const amount = (asset: Asset, units?: string) => {
+    if (units === undefined) return asset.symbol;
+    named.push({ asset, amount: BigInt(units) });
+    return `${formatSignificant(BigInt(units), asset.decimals)} ${asset.symbol}`;
+  };
+  const moved = (list: string, isMeant: (move: Move) => boolean): string => {
+    const found: Asset[] = [];
+    const sums = list.split(",").flatMap((units) => {
+      if (!Number(units)) return [];
+      const fits = (move: Move) => `${move.amount}` === units && !found.includes(move.asset) && isMeant(move);
+      const asset = moves.find(fits)?.asset;
+      if (asset === undefined) return t("{count} base units", { count: formatExact(BigInt(units), 0) });
+      found.push(asset);
+      return amount(asset, units);
+    });
+    return listOf(sums) || t("nothing");
+  };
   const formatters: Formatters = {
     who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
     whom: (address = "") => (address === you ? t("you") : nameOf(network, address)),
@@ -322,65 +396,57 @@ export function describe(network: Network, events: Event[], you?: string): strin
       ),
     usdm: (units) => amount(network.asset("USDM"), units),
     xms: (units) => amount(network.asset("XMS"), units),
+    lp: (units = "0") => formatSignificant(BigInt(units), LP_DECIMALS),
+    paidIn: (s, list = "") => moved(list, ({ to }) => to === s._contract_address),
+    paidOut: (s, list = "") => moved(list, ({ from }) => from === s._contract_address),
+    drop: (id = "") => drops[id],
   };
   // Any contract can emit an event with one of the protocol's names.
-  const own = events.filter(
-    (event) => network.contractAt(attributesOf(event)._contract_address ?? "") !== undefined,
+  const own = protocolEvents(events).filter(({ attributes }) =>
+    network.contractAt(attributes._contract_address ?? ""),
   );
-  const told = protocolEvents(own)
-    .filter(({ name }) => !DETAILS.has(name))
-    // A payment without change.
-    .filter(({ name, attributes }) => name !== "mars_gateway_order" || attributes.amount !== "0")
-    .map(({ name, attributes }) => {
-      const sentence = SENTENCES[name];
-      if (sentence !== undefined) return sentence(attributes, formatters);
-      return translate(MEANINGS.get(name) ?? name);
-    });
-  // Coins that go to or come from their own token only change their form.
-  const converts = (event: Event) => {
-    const { sender = "", recipient = "" } = event.type === "transfer" ? attributesOf(event) : {};
-    return [sender, recipient].some((cw20) => network.knownAsset({ cw20 })?.coin !== undefined);
-  };
-  // A stranger's contract can claim any transfer, in anybody's name.
-  const isHearsay = (event: Event) => {
-    const { _contract_address: cw20 = "", from, amount = "" } = attributesOf(event);
-    if (event.type !== "wasm" || network.knownAsset({ cw20 })) return false;
-    return !isSignedBy(events, from) || !/^\d+$/.test(amount);
-  };
-  return told.length > 0
-    ? told
-    : transfers(
-        events.filter((event) => !converts(event) && !isHearsay(event)),
-        formatters,
-      );
+  /** The contracts with a sentence that names no amount. */
+  const vague = new Set<string | undefined>();
+  const told = own.filter(isWorthTelling).map(({ name, attributes: s }) => {
+    const before = named.length;
+    const sentence = SENTENCES[name]?.(s, formatters) ?? meaningOf(name, AMOUNTS[name]?.(s, formatters));
+    if (named.length === before) vague.add(s._contract_address);
+    return sentence;
+  });
+  if (told.length === 0) return describeTransfers(network, events, formatters);
+  const untold = moves.filter(
+    ({ asset, amount, from = "", to = "" }) =>
+      amount > 0n &&
+      (vague.has(from) || vague.has(to)) &&
+      !named.some((each) => each.asset.key === asset.key && each.amount === amount),
+  );
+  return [...told, ...untold.map((move) => describeMove(network, move, you))];
 }
 
-/** Plain transfers of tokens and coins. Everything else moves tokens too, but says what for. */
-function transfers(events: Event[], { who, whom, sum }: Formatters): string[] {
-  const say = (from: string | undefined, amount: string, to: string | undefined) =>
-    t("{who} sent {amount} to {whom}", { who: who(from), amount, whom: whom(to) });
-  const away = events.find((event) => event.type === "ibc_transfer");
-  if (away !== undefined) {
-    const { sender, receiver } = attributesOf(away);
-    return [
-      t("{who} sent coins to …{receiver} on another chain", {
-        who: who(sender),
-        receiver: receiver?.slice(-5),
-      }),
-    ];
-  }
-  return events.flatMap((event) => {
-    const s = attributesOf(event);
-    if (event.type === "wasm" && s.action === "transfer") {
-      return say(s.from, sum(`cw20:${s._contract_address}`, s.amount), s.to);
-    }
-    // The payment of the fee belongs to no message.
-    if (event.type !== "transfer" || s.msg_index === undefined) return [];
-    const coins = (s.amount ?? "").split(",").map((coin) => {
-      const [, amount, denom] = /^(\d+)(.+)$/.exec(coin) ?? [];
-      return sum(`native:${denom}`, amount);
-    });
-    return say(s.sender, listOf(coins), s.recipient);
+type Said = { name: string; attributes: Attributes };
+
+function isWorthTelling({ name, attributes: s }: Said, at: number, all: Said[]): boolean {
+  // A payment without change.
+  if (name === "mars_gateway_order") return s.amount !== "0";
+  // To change an item is to take one off first.
+  if (name === "mars_worn")
+    return !all.slice(at + 1).some((next) => next.name === name && next.attributes.account === s.account);
+  return !DETAILS.has(name);
+}
+
+function meaningOf(name: string, amount: string | undefined): string {
+  const meaning = translate(MEANINGS.get(name) ?? name);
+  return amount === undefined ? meaning : `${meaning} (${amount})`;
+}
+
+export function describeMove(network: Network, move: Move, you: string | undefined): string {
+  // A mint comes from the token, and a burn goes to it.
+  const token = "cw20" in move.asset.id ? move.asset.id.cw20 : "";
+  const { from = token, to = token } = move;
+  return t("{who} sent {amount} to {whom}", {
+    who: from === you ? t("You") : capitalize(nameOf(network, from)),
+    amount: formatAmount(move),
+    whom: to === you ? t("you") : nameOf(network, to),
   });
 }
 

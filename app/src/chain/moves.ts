@@ -12,7 +12,7 @@ export const isSignedBy = (events: Event[], account: string | undefined): boolea
     .map(attributesOf)
     .some(({ action, sender }) => action !== undefined && sender === account);
 
-function movesOf(network: Network, event: Event): Move[] {
+export function movesOf(network: Network, event: Event): Move[] {
   const said = attributesOf(event);
   const { sender = "", recipient = "", amount = "" } = said;
   // The payment of the fee belongs to no message.

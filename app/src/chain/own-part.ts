@@ -5,7 +5,7 @@ import { attributesOf, type Event, type Network } from "mars-sdk";
 import { buyerOf } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { t } from "../i18n";
-import { describe, nameOf } from "./describe";
+import { describe, describeMove, nameOf } from "./describe";
 import { type Move, movesFor } from "./moves";
 import { capitalize } from "./words";
 
@@ -73,17 +73,6 @@ function ofPayout(network: Network, move: Move, earlier: Event[], you: string): 
   return t("{who} paid {amount} to shop {merchant}", { who, amount: inUsdm(network, usdm), merchant });
 }
 
-function ofTransfer(network: Network, move: Move, you: string): string {
-  // A mint comes from the token, and a burn goes to it.
-  const token = "cw20" in move.asset.id ? move.asset.id.cw20 : "";
-  const { from = token, to = token } = move;
-  return t("{who} sent {amount} to {whom}", {
-    who: from === you ? t("You") : capitalize(nameOf(network, from)),
-    amount: formatAmount(move),
-    whom: to === you ? t("you") : nameOf(network, to),
-  });
-}
-
 /** Sentences about the account's orders, positions and payouts, and about transfers that have no known reason. */
 type Part = { stories: string[]; transfers: string[] };
 
@@ -102,7 +91,7 @@ export function ownPart(network: Network, events: Event[], you: string): Part {
       const payout = ofPayout(network, move, events.slice(0, at), you);
       if (payout) part.stories.push(payout);
       else if (!tellers.includes(network.contractAt(move.from ?? "") ?? ""))
-        part.transfers.push(ofTransfer(network, move, you));
+        part.transfers.push(describeMove(network, move, you));
     }
   }
   return part;

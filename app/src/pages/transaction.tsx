@@ -7,6 +7,7 @@ import { describe } from "../chain/describe";
 import { lastBlockOf, paidListing } from "../chain/listings";
 import { blockTime } from "../chain/past";
 import { useReader } from "../features/activity/use-reader";
+import { useDropNames } from "../features/distribution/use-drops";
 import { Answer } from "../features/figures/answer";
 import { Json } from "../features/figures/source";
 import { Receipt } from "../features/forms/receipt";
@@ -47,10 +48,13 @@ function Told({ found }: { found: Found }) {
   const now = useNow();
   const you = useAccount()?.address;
   const { hash, height, time, tx_result: result } = found;
-  const { isOwn, told } = useReader(you)(result.events);
+  const drops = useDropNames(result.events);
+  const { isOwn, told } = useReader(you)(result.events, drops);
   // Of another's transaction, `told` may be only the reader's part.
-  const isTold = describe(network, result.events, you).map((each) => isOwn || told.includes(each));
-  const rest = describe(network, result.events).filter((each, at) => !isTold[at] && !told.includes(each));
+  const isTold = describe(network, result.events, you, drops).map((each) => isOwn || told.includes(each));
+  const rest = describe(network, result.events, undefined, drops).filter(
+    (each, at) => !isTold[at] && !told.includes(each),
+  );
   const refusal = result.code ? findRefusal(result.log) : undefined;
   const isPaid = usedItsSequence(result);
   const lastBlock = lastBlockOf(found);

@@ -2,6 +2,7 @@ import { type Transaction, usedItsSequence } from "mars-sdk";
 import { Link } from "wouter-preact";
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
+import { useDropNames } from "../distribution/use-drops";
 import { BlockTime } from "../figures/block-time";
 import { PaidPrice, PaidShop, paymentIn } from "./shop-payment";
 import { useReader } from "./use-reader";
@@ -21,7 +22,7 @@ export function Entry({ of }: { of: Transaction }) {
   const { network } = useApp();
   const you = useAccount()?.address;
   const payment = paymentIn(network, of.tx_result.events);
-  const { isOwn, concernsYou, told } = useReader(you)(of.tx_result.events);
+  const { isOwn, concernsYou, told } = useReader(you)(of.tx_result.events, useDropNames(of.tx_result.events));
   return (
     <li>
       <Link href={`/tx/${of.hash}`}>{summaryOf(of, told)}</Link>

@@ -6,6 +6,7 @@ import { formatCount } from "../../money/amount";
 import { useAccount, useApp } from "../../state/hooks";
 import type { Progress } from "../../wallet/transactions";
 import { ShowToken } from "../account/show-token";
+import { useDropNames } from "../distribution/use-drops";
 import { Journey } from "./journey";
 import { Receipt } from "./receipt";
 import { Reference } from "./reference";
@@ -14,6 +15,7 @@ import { Reference } from "./reference";
 export default function Done({ step: { events, hash, height } }: { step: Progress & { stage: "done" } }) {
   const { network } = useApp();
   const you = useAccount()?.address;
+  const drops = useDropNames(events);
   const block = <Reference hash={hash}>{t("Block {height}", { height: formatCount(height) })}</Reference>;
   const [packet] = packetsIn(events);
   if (packet) {
@@ -25,7 +27,7 @@ export default function Done({ step: { events, hash, height } }: { step: Progres
       </div>
     );
   }
-  const told = describe(network, events, you);
+  const told = describe(network, events, you, drops);
   return (
     <div className="note good" role="status">
       <b>{told.length > 0 ? `${told.join(". ")}.` : t("Done.")}</b>

@@ -15,6 +15,7 @@ import { summaryOf } from "../activity/entry";
 import { History } from "../activity/history";
 import { PaidPrice, PaidShop, paymentIn } from "../activity/shop-payment";
 import { useReader } from "../activity/use-reader";
+import { useDropNames } from "../distribution/use-drops";
 import { BlockTime } from "../figures/block-time";
 import { isSamePayee, type Recipient, useRecipients } from "../send/use-recipients";
 
@@ -69,7 +70,7 @@ function Line({ of, you, recipients }: { of: Transaction; you: string; recipient
       {withSign(each)}
     </b>
   ));
-  const { isOwn, told } = useReader(you)(events);
+  const { isOwn, told } = useReader(you)(events, useDropNames(events));
   const payment = paymentIn(network, events);
   if (isOwn && payment?.buyer === you) {
     // A payment from another chain takes nothing from the balances here.
