@@ -13,14 +13,15 @@ const stage = staged();
 
 const card = (page: Page, text: string | RegExp) => page.getByRole("listitem").filter({ hasText: text });
 
-test("a pass is minted and worn, raises what the stake earns, and is given away", async () => {
+test("a pass is bought and worn, raises what the stake earns, and is given away", async () => {
   const { chain } = stage();
   await createDrop(chain, { name: "Boarding Pass", class: "boarding_pass", price: { xms: "5000000" } });
   await chain.marsd("tx", "staking", "stake", "1000XMS", "--from", "minter", "--yes");
   const page = await stage().open("/membership");
   await sees(page, "5 XMS · 100 left until");
-  await sign(page, "Mint");
-  await sees(page, "You got membership token 1");
+  await sees(page, /Wear it to earn 3\s% more/);
+  await sign(page, "Buy");
+  await sees(page, /You bought .Boarding Pass #1. for 5 XMS/);
   await press(page, "Wear");
   await sees(page, /Your membership boost is 3\s%/);
   await page.getByRole("link", { name: "Stake", exact: true }).click();
@@ -49,10 +50,15 @@ test("accounts on the list mint before others, and two items become one of a hig
   await page.getByText("I am on the allowlist").click();
   await page.getByLabel("The published list").setInputFiles(file);
   for (const number of [1, 2]) {
-    await press(page, "Mint");
+    await press(page, "Claim");
     await card(page, `Helmet #${number}`).first().waitFor();
   }
   await sees(page, "You have reached the limit per account.");
+  for (const name of ["Helmet #1", "Helmet #2"]) {
+    await card(page, name).getByRole("button", { name: "Wear" }).click();
+    await card(page, name).getByRole("button", { name: "Take off" }).waitFor();
+  }
+  await press(page, "Take off");
   await card(page, "Helmet #1").getByRole("button", { name: "Forge" }).click();
   await press(page, "Burn Helmet #2");
   await sees(page, "You raised token 1 to level 2");

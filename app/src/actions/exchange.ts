@@ -48,6 +48,8 @@ export type Losses = {
 export type Terms = {
   /** Replaces "You pay". */
   payLabel?: string | undefined;
+  /** The address of a picture of what is bought. */
+  picture?: string | undefined;
   pays: AssetAmount[];
   gets: AssetAmount[];
   facts: Fact[];

@@ -1,5 +1,13 @@
 import { type AssetAmount, type Call, type Network, pay } from "mars-sdk";
-import type { DropResponse, ExecuteMsg, NftInfoResponse, Price } from "mars-sdk/schema/membership";
+import type {
+  Boosts,
+  Class,
+  DropResponse,
+  ExecuteMsg,
+  NftInfoResponse,
+  Price,
+  WornToken,
+} from "mars-sdk/schema/membership";
 
 import type { Listed } from "./drop-list";
 
@@ -24,6 +32,23 @@ export function memberOf(id: string, { extension }: NftInfoResponse): Member {
     rewarded: traits.has("reward"),
   };
 }
+
+/** By the trait `class`. */
+const CLASSES: Record<string, Class> = { "Boarding Pass": "boarding_pass", Captain: "captain", Item: "item" };
+
+/** What a token adds while it is worn, in basis points. */
+export function boostOf(boosts: Boosts, { kind, level }: Member): number | undefined {
+  const name = CLASSES[kind];
+  return name && boosts[name] * (name === "item" ? level : 1);
+}
+
+/** An account can wear one token of each class, so this first takes off the one that it wears. */
+export const wearCalls = (network: Network, { id, kind }: Member, worn: WornToken[]): Call[] => [
+  ...worn
+    .filter((token) => token.class === CLASSES[kind])
+    .map(({ token_id }) => network.call("membership", { take_off: { token_id } })),
+  network.call("membership", { wear: { token_id: id } }),
+];
 
 /** Another item of the same drop and level, which can be burned to raise this one by a level. */
 export function partner(

@@ -1,10 +1,10 @@
 import "../ui/look/membership.css";
 
-import { tokensOf } from "mars-sdk";
-import type { WornResponse } from "mars-sdk/schema/membership";
+import { type Call, tokensOf } from "mars-sdk";
+import type { Boosts, WornResponse, WornToken } from "mars-sdk/schema/membership";
 import { useState } from "preact/compat";
 import { xmsClaim } from "../actions/claim";
-import { type Member, memberOf, partner } from "../actions/membership";
+import { boostOf, type Member, memberOf, partner, wearCalls } from "../actions/membership";
 import { Connect } from "../features/account/connect";
 import { DropCard } from "../features/distribution/drop-card";
 import { Answer, mapAnswer, together } from "../features/figures/answer";
@@ -34,6 +34,7 @@ export default function Membership() {
   const worn = useAnswer(
     address === undefined ? undefined : network.query("membership", { worn: { account: address } }),
   ).value;
+  const boosts = useAnswer(network.query("membership", { config: {} })).value?.boosts;
   const { query, drops } = useDrops();
   return (
     <>
@@ -44,18 +45,23 @@ export default function Membership() {
             : t("Wear a pass, and earn more on your stake")}
         </h1>
       </div>
-      <ActionStatus place={PLACE} />
       <div className="page">
+        <ActionStatus place={PLACE} />
         {address === undefined ? (
           <section className="stack narrow">
             <p>{t("Connect a wallet to see your passes, captains and items.")}</p>
             <Connect className="button main" />
           </section>
         ) : (
-          worn && <Gallery address={address} worn={worn} />
+          worn && <Gallery address={address} worn={worn} boosts={boosts} />
         )}
-        <section>
+        <section className="stack">
           <h2>{t("Available drops")}</h2>
+          <p className="dim">
+            {t(
+              "You can wear one pass, one captain and one item. Their boosts add up, and raise your rewards for staking and liquidity, up to a limit.",
+            )}
+          </p>
           <Answer
             of={drops}
             empty={t("There are no drops yet.")}
@@ -64,7 +70,7 @@ export default function Membership() {
             {({ drops }) => (
               <ul className="gallery">
                 {[...drops].reverse().map((drop) => (
-                  <DropCard key={drop.drop} drop={drop} place={PLACE} />
+                  <DropCard key={drop.drop} drop={drop} boosts={boosts} place={PLACE} />
                 ))}
               </ul>
             )}
@@ -101,7 +107,9 @@ function useMembers(address: string): Answered<Member[]> {
   return mapAnswer(together(members, owned), ([all]) => all);
 }
 
-function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
+type GalleryProps = { address: string; worn: WornResponse; boosts: Boosts | undefined };
+
+function Gallery({ address, worn, boosts }: GalleryProps) {
   const { network } = useApp();
   const answer = useMembers(address);
   const members = answer.value;
@@ -135,7 +143,8 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           <Card
             key={member.id}
             member={member}
-            boost={worn.tokens.find((token) => token.token_id === member.id)?.boost}
+            worn={worn.tokens}
+            boosts={boosts}
             other={partner(members, member, wearing)}
           />
         ))}
@@ -161,12 +170,17 @@ function Rewards({ ids }: { ids: string[] }) {
   );
 }
 
-type CardProps = { member: Member; boost: number | undefined; other: Member | undefined };
+type CardProps = { member: Member; worn: WornToken[]; boosts: Boosts | undefined; other: Member | undefined };
 
-function Card({ member: { id, name, image, kind, level }, boost, other }: CardProps) {
-  const contract = useApp().network.address("membership");
-  const act = (label: string, msg: object) => (
-    <ActionButton place={PLACE} statusElsewhere quiet review="none" calls={[{ contract, msg }]}>
+function Card({ member, worn, boosts, other }: CardProps) {
+  const { id, name, image, kind, level } = member;
+  const { network } = useApp();
+  const contract = network.address("membership");
+  const boost = worn.find((token) => token.token_id === id)?.boost;
+  const offered = boost === undefined ? boosts && boostOf(boosts, member) : undefined;
+  const wear = wearCalls(network, member, worn);
+  const act = (label: string, ...calls: Call[]) => (
+    <ActionButton place={PLACE} statusElsewhere quiet review="none" calls={calls}>
       {label}
     </ActionButton>
   );
@@ -178,17 +192,26 @@ function Card({ member: { id, name, image, kind, level }, boost, other }: CardPr
         {kind === "Item" ? t("Item, level {level}", { level }) : kind}
         {boost !== undefined && <b> · {t("worn, {percent} more", { percent: percent(boost) })}</b>}
       </p>
+      {offered !== undefined && (
+        <p>
+          {t("Wear it to earn {percent} more rewards.", { percent: percent(offered) })}{" "}
+          {wear.length > 1 && t("It replaces the one that you wear.")}
+        </p>
+      )}
       <div className="row">
         {boost === undefined
-          ? act(t("Wear"), { wear: { token_id: id } })
-          : act(t("Take off"), { take_off: { token_id: id } })}
+          ? act(t("Wear"), ...wear)
+          : act(t("Take off"), { contract, msg: { take_off: { token_id: id } } })}
         {other && (
           <SheetButton
             name={t("Forge")}
             title={t("Raise {name} to level {level}", { name, level: level + 1 })}
           >
             <p>{t("{name} is burned for it.", { name: other.name })}</p>
-            {act(t("Burn {name}", { name: other.name }), { forge: { keep: id, burn: other.id } })}
+            {act(t("Burn {name}", { name: other.name }), {
+              contract,
+              msg: { forge: { keep: id, burn: other.id } },
+            })}
           </SheetButton>
         )}
         {boost === undefined && (

@@ -1,4 +1,4 @@
-import type { DropResponse, RewardRound } from "mars-sdk/schema/membership";
+import type { Boosts, DropResponse, RewardRound } from "mars-sdk/schema/membership";
 import { useState } from "preact/compat";
 
 import { findListed, type Listed } from "../../actions/drop-list";
@@ -6,26 +6,24 @@ import { explain } from "../../actions/explain";
 import { artOf, mintCall, priceOf } from "../../actions/membership";
 import { formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
-import { formatCount } from "../../money/amount";
+import { formatCount, percent } from "../../money/amount";
 import { formatDate, formatTime } from "../../money/time";
-import { useAccount, useAnswer, useApp, useLoad, useNow } from "../../state/hooks";
+import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
 import { ActionButton } from "../forms/action-button";
+import { useDropDetails } from "./use-drops";
 
-/** The art of a drop. It is large and never changes, so lists leave it out and it is read once. */
-function useArt(drop: number): string | undefined {
-  const { live, network } = useApp();
-  return useLoad(["art", drop], () => live.query(network.query("membership", { drop: { drop } }))).value
-    ?.details.art;
-}
+type CardProps = { drop: DropResponse; boosts: Boosts | undefined; place: string };
 
-/** A drop, with the button to mint one of its tokens. */
-export function DropCard({ drop, place }: { drop: DropResponse; place: string }) {
+/** A drop, with the button to get one of its tokens. */
+export function DropCard({ drop, boosts, place }: CardProps) {
   const { network } = useApp();
   const now = useNow();
   const account = useAccount()?.address;
   const { details, minted, reward } = drop;
   const { name, text, supply, end, list, open } = details;
-  const art = useArt(drop.drop);
+  const art = useDropDetails([drop.drop])[0]?.art;
+  const picture = art && artOf(art, minted);
+  const boost = boosts?.[details.class];
   const [listed, setListed] = useState<Listed>();
   const question =
     account === undefined
@@ -39,7 +37,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
   const onlyListed = !open && !listed;
   return (
     <li>
-      <img src={art && artOf(art, minted)} alt="" width="240" height="240" />
+      <img src={picture} alt="" width="240" height="240" />
       <h3>{name}</h3>
       <p>
         <b>{price ? formatAmount(price) : open ? t("Free") : t("Given by the MarsDAO")}</b> ·{" "}
@@ -49,13 +47,16 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
             ? t("Ended")
             : t("Sold out")}
       </p>
+      {boost !== undefined && (
+        <p>{t("Wear it to earn {percent} more rewards.", { percent: percent(boost) })}</p>
+      )}
       <p className="dim">{text}</p>
       {reward && <Reward round={reward} running={running} />}
       {running && onlyListed && (
         <p className="dim">
           {list
             ? t("Only for accounts on the allowlist.")
-            : t("The MarsDAO has not yet decided who can mint it.")}
+            : t("The MarsDAO has not yet decided who can get it.")}
         </p>
       )}
       {running && !onlyListed && refusal && <p className="dim">{explain(refusal, now).problem}</p>}
@@ -67,12 +68,24 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
           disabled={!receipt}
           review={
             price
-              ? { pays: [price], gets: [], facts: [{ name: t("You get"), value: drop.details.name }] }
+              ? {
+                  pays: [price],
+                  gets: [],
+                  picture,
+                  facts: [
+                    { name: t("You get"), value: name },
+                    ...(boost === undefined ? [] : [{ name: t("Boost while worn"), value: percent(boost) }]),
+                  ],
+                }
               : "none"
           }
           calls={[mintCall(network, drop, listed)]}
         >
-          {opens === undefined || listed ? t("Mint") : t("From {time}", { time: formatTime(opens, now) })}
+          {opens === undefined || listed
+            ? price
+              ? t("Buy")
+              : t("Claim")
+            : t("From {time}", { time: formatTime(opens, now) })}
         </ActionButton>
       )}
       {running && list && account && !listed && now >= list.start && (
