@@ -3,6 +3,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand, ValueEnum};
 use mars_types::governance::Choice;
 
+use super::choice::Chosen;
 use crate::contracts::staking::tx::Delegate;
 use crate::submit::flags::TxArgs;
 
@@ -10,9 +11,9 @@ pub const EXAMPLE: &str = r#"Example, on the practice chain of marsd up. Its vot
   marsd tx staking stake 100000000XMS --from voter
   marsd tx gov template params > proposal.toml
   marsd tx gov propose proposal.toml --from voter
-  marsd tx gov vote 1 yes --wait --from voter
-  marsd tx gov queue 1 --wait --from voter
-  marsd tx gov execute 1 --wait --from voter
+  marsd tx gov vote mine yes --wait --from voter
+  marsd tx gov queue mine --wait --from voter
+  marsd tx gov execute mine --wait --from voter
 
 That stake reaches the quorum alone. Stake first, because only earlier stake counts for a proposal.
 Edit the file before you propose it, with values like "100000XMS", "7d" and "0.5%".
@@ -177,8 +178,8 @@ impl From<VoteChoice> for Choice {
 
 #[derive(Debug, Args)]
 pub struct VoteArgs {
-    /// Proposal id
-    pub proposal: u64,
+    /// Proposal id, or mine for your latest proposal
+    pub proposal: Chosen,
     /// Your vote; yes and no are also accepted
     #[arg(ignore_case = true)]
     pub choice: VoteChoice,
@@ -201,8 +202,8 @@ pub struct SourceArgs {
 
 #[derive(Debug, Args)]
 pub struct StepArgs {
-    /// Proposal id
-    pub proposal: u64,
+    /// Proposal id, or mine for your latest proposal
+    pub proposal: Chosen,
     /// Wait until this step is possible
     #[arg(long)]
     pub wait: bool,
@@ -212,8 +213,8 @@ pub struct StepArgs {
 
 #[derive(Debug, Args)]
 pub struct ProposalArgs {
-    /// Proposal id
-    pub proposal: u64,
+    /// Proposal id, or mine for your latest proposal
+    pub proposal: Chosen,
     #[command(flatten)]
     pub tx: TxArgs,
 }

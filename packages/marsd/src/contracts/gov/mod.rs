@@ -1,6 +1,7 @@
 //! MarsDAO proposals and votes.
 
 pub mod args;
+pub mod choice;
 mod hurdles;
 pub mod open;
 mod propose;

@@ -4,6 +4,7 @@ use mars_types::governance::ExecuteMsg;
 use mars_types::{RefusalCode, events};
 
 use super::args::{Gov, ProposalArgs, SourceArgs, StepArgs, VoteArgs};
+use super::choice::Chosen;
 use super::open::is_open;
 use super::schedule::Step;
 use super::show::{queued, voted};
@@ -21,50 +22,47 @@ use crate::submit::flags::TxArgs;
 
 impl Gov {
     pub async fn run(self, context: &Context) -> Outcome {
-        match (self.proposal(), self.submit(context).await) {
-            (Some(id), Err(failure)) => Err(explain_status(context, id, &failure).await.unwrap_or(failure)),
-            (_, outcome) => outcome,
-        }
-    }
-
-    fn proposal(&self) -> Option<u64> {
-        match self {
-            Self::Vote(VoteArgs { proposal, .. })
-            | Self::Queue(StepArgs { proposal, .. })
-            | Self::Execute(StepArgs { proposal, .. })
-            | Self::Cancel(ProposalArgs { proposal, .. }) => Some(*proposal),
-            _ => None,
-        }
-    }
-
-    async fn submit(self, context: &Context) -> Outcome {
         match self {
             Self::Template { kind, about } => template::template(context, kind, about).await,
             Self::Propose(args) => args.run(context).await,
             Self::Vote(VoteArgs { proposal, choice, wait, sources, tx }) => {
-                Step::Vote.when_possible(context, proposal, wait, &tx).await?;
-                warn(context, proposal, &tx).await;
-                let (sources, choice) = (sources.excluded(context)?, choice.into());
-                let vote = match sources.is_empty() {
-                    true => ExecuteMsg::Vote { proposal, choice },
-                    false => ExecuteMsg::VoteWithout { sources, proposal, choice },
-                };
-                send(context, &tx, &vote, voted).await
+                on_proposal(context, proposal, &tx, async |proposal| {
+                    Step::Vote.when_possible(context, proposal, wait, &tx).await?;
+                    warn(context, proposal, &tx).await;
+                    let (sources, choice) = (sources.excluded(context)?, choice.into());
+                    let vote = match sources.is_empty() {
+                        true => ExecuteMsg::Vote { proposal, choice },
+                        false => ExecuteMsg::VoteWithout { sources, proposal, choice },
+                    };
+                    send(context, &tx, &vote, voted).await
+                })
+                .await
             }
             Self::Queue(StepArgs { proposal, wait, tx }) => {
-                Step::Queue.when_possible(context, proposal, wait, &tx).await?;
-                send(context, &tx, &ExecuteMsg::Queue { proposal }, queued).await
+                on_proposal(context, proposal, &tx, async |proposal| {
+                    Step::Queue.when_possible(context, proposal, wait, &tx).await?;
+                    send(context, &tx, &ExecuteMsg::Queue { proposal }, queued).await
+                })
+                .await
             }
             Self::Execute(StepArgs { proposal, wait, tx }) => {
-                Step::Execute.when_possible(context, proposal, wait, &tx).await?;
-                warn(context, proposal, &tx).await;
-                send(context, &tx, &ExecuteMsg::Execute { proposal }, show_event::<events::Executed>).await
+                on_proposal(context, proposal, &tx, async |proposal| {
+                    Step::Execute.when_possible(context, proposal, wait, &tx).await?;
+                    warn(context, proposal, &tx).await;
+                    send(context, &tx, &ExecuteMsg::Execute { proposal }, show_event::<events::Executed>)
+                        .await
+                })
+                .await
             }
             Self::Veto { proposal, reason, tx } => {
                 send(context, &tx, &ExecuteMsg::Veto { proposal, reason }, show_event::<events::Vetoed>).await
             }
             Self::Cancel(ProposalArgs { proposal, tx }) => {
-                send(context, &tx, &ExecuteMsg::Cancel { proposal }, show_event::<events::Cancelled>).await
+                on_proposal(context, proposal, &tx, async |proposal| {
+                    send(context, &tx, &ExecuteMsg::Cancel { proposal }, show_event::<events::Cancelled>)
+                        .await
+                })
+                .await
             }
             Self::Delegate(args) => delegate(context, args).await,
             Self::AcceptOwnership { contract, tx } => {
@@ -79,6 +77,20 @@ impl SourceArgs {
     /// Addresses of the ignored sources of voting power.
     pub fn excluded(&self, context: &Context) -> Result<Vec<String>, Failure> {
         self.without.iter().map(|source| context.address(source)).collect()
+    }
+}
+
+/// Takes a step that depends on the proposal's status.
+async fn on_proposal(
+    context: &Context,
+    chosen: Chosen,
+    tx: &TxArgs,
+    step: impl AsyncFnOnce(u64) -> Outcome,
+) -> Outcome {
+    let id = chosen.id(context, tx).await?;
+    match step(id).await {
+        Err(failure) => Err(explain_status(context, id, &failure).await.unwrap_or(failure)),
+        done => done,
     }
 }
 
