@@ -95,12 +95,12 @@ impl Notes {
         match self {
             Self::Dates => {
                 let answer = list::dates(chain, &context.network()?.contract(FIXED_INCOME)?.address).await?;
-                Ok(Output::new(json_of(&answer)?, dates(context, &answer)?))
+                Ok(Output::new(json_of(&answer)?, dates(context, &answer, context.now().await?)?))
             }
             Self::Date { date: NoteDate(date) } => {
                 let answer: DateResponse =
                     ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
-                Ok(Output::new(json_of(&answer)?, one_date(context, &answer)?))
+                Ok(Output::new(json_of(&answer)?, one_date(context, &answer, context.now().await?)?))
             }
             Self::Loans { date: NoteDate(date), limit } => {
                 let contract = &context.network()?.contract(FIXED_INCOME)?.address;

@@ -26,6 +26,18 @@ fn yearly(bps: Uint128) -> String {
     format!("{} % a year", decimal(bps, 2))
 }
 
+/// What the smallest trades earn and cost, if there can be any. The contract's rates are discounts on the face value,
+/// and so are lower than the interest on what is paid.
+fn aprs(market: &DateResponse, now: u64) -> [String; 2] {
+    let (year, seconds) =
+        (Uint128::new(365 * 86_400 * 10_000), Uint128::from(market.date.saturating_sub(now)));
+    [(market.lend_rate, market.notes), (market.borrow_rate, market.room)].map(|(discount, available)| {
+        let apr =
+            discount.checked_multiply_ratio(year, year.saturating_sub(discount.saturating_mul(seconds)));
+        apr.ok().filter(|_| market.closed.is_none() && !available.is_zero()).map_or("-".into(), yearly)
+    })
+}
+
 /// Whether a maturity's notes trade, or why not.
 pub fn state(context: &Context, maturity: &DateResponse) -> String {
     match &maturity.closed {
@@ -35,13 +47,14 @@ pub fn state(context: &Context, maturity: &DateResponse) -> String {
     }
 }
 
-pub fn dates(context: &Context, response: &DatesResponse) -> Result<String, Failure> {
+pub fn dates(context: &Context, response: &DatesResponse, now: u64) -> Result<String, Failure> {
     let mut rows = Vec::new();
     for date in &response.dates {
+        let [lend, borrow] = aprs(date, now);
         rows.push([
             day(date.date),
-            yearly(date.lend_rate),
-            yearly(date.borrow_rate),
+            lend,
+            borrow,
             token(context, "usdm", date.notes)?,
             token(context, "usdm", date.room)?,
             state(context, date),
@@ -55,12 +68,13 @@ pub fn dates(context: &Context, response: &DatesResponse) -> Result<String, Fail
     Ok(format!("{table}\nmaturities without a pool yet: {}", waiting.join(", ")))
 }
 
-pub fn date(context: &Context, response: &DateResponse) -> Result<Table, Failure> {
+pub fn date(context: &Context, response: &DateResponse, now: u64) -> Result<Table, Failure> {
+    let [lend, borrow] = aprs(response, now);
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
         ("maturity", utc(response.date)),
-        ("lend rate", yearly(response.lend_rate)),
-        ("borrow rate", yearly(response.borrow_rate)),
+        ("lend rate", lend),
+        ("borrow rate", borrow),
         ("USDM in the pool", usdm(response.cash)?),
         ("notes in the pool", usdm(response.notes)?),
         ("owed by borrowers", usdm(response.debt)?),
