@@ -18,6 +18,19 @@ test("samples cover the state that a pruning node still has", async () => {
   expect(points[4]).toEqual({ time: 100_000_000, values: [1_000_000] });
 });
 
+test("samples cover the days in which a chain made few blocks", async () => {
+  // A week of 300 blocks, and then a day of two blocks a second.
+  const timeAt = (height: number) => (height <= 300 ? height * 2_016 : 604_800 + (height - 300) / 2);
+  const live = connectTo({
+    status: () => statusAt(172_800, { time: timeAt(172_800) }),
+    abci_query: ({ height }) => responseAt(Number(height), null),
+    header: ({ height }) => ({ header: { time: new Date(timeAt(Number(height)) * 1000).toISOString() } }),
+  });
+  const points = await sampleState(live, network.query("staking", { pool: {} }), 20, async () => [1]);
+  const days = new Set(points.map(({ time }) => Math.floor(time / 86_400)));
+  expect([...days]).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
+});
+
 test("a long history is sampled evenly, with both ends", () => {
   expect(spread(3, 4)).toEqual([1, 2, 3]);
   expect(spread(10, 4)).toEqual([1, 4, 7, 10]);

@@ -80,7 +80,7 @@ export async function dated(
 export const queryPast = <T>(live: Live, query: Query<T>, height: number) =>
   unlessRefused(live.query(query, height));
 
-/** Figures at up to `count` heights, evenly spread over the past for which the node answers `query`. */
+/** Figures at up to `count` times, evenly spread over the past for which the node answers `query`. */
 export async function sampleState<T>(
   live: Live,
   query: Query<T>,
@@ -88,19 +88,43 @@ export async function sampleState<T>(
   figures: (state: T, height: number) => Promise<Point["values"]>,
 ): Promise<Point[]> {
   const { earliest, latest } = await keptBlocks(live);
-  // Nodes do not say how much state they keep. This finds its start to within a tenth of its length.
-  let [tooOld, first] = [earliest.height - 1, latest.height];
-  while (first - tooOld > Math.max(1, (latest.height - first) / 10)) {
-    const middle = Math.floor((tooOld + first) / 2);
-    if ((await queryPast(live, query, middle)) === undefined) tooOld = middle;
-    else first = middle;
+  // Nodes do not say how much state they keep. This finds its start to within a tenth of its duration.
+  let [tooOld, first] = [{ ...earliest, height: earliest.height - 1 }, latest];
+  while (first.height - tooOld.height > 1 && first.time - tooOld.time > (latest.time - first.time) / 10) {
+    const height = Math.floor((tooOld.height + first.height) / 2);
+    const [state, time] = await Promise.all([queryPast(live, query, height), blockTime(live, height)]);
+    if (state === undefined || time === null) tooOld = { height, time: time ?? tooOld.time };
+    else first = { height, time };
   }
-  const rows = spread(latest.height - first + 1, count).map(async (number) => {
-    const height = first + number - 1;
+  const rows = (await evenInTime(live, first.height, latest.height, count)).map(async (height) => {
     const state = await queryPast(live, query, height);
     return { height, values: state === undefined ? [] : await figures(state, height) };
   });
   return dated(live, await Promise.all(rows));
+}
+
+/** Up to `count` heights from `first` to `last`. Chains halt and change their pace, so even heights may not do. */
+async function evenInTime(live: Live, first: number, last: number, count: number): Promise<number[]> {
+  let heights = spread(last - first + 1, count).map((number) => first + number - 1);
+  for (let round = 0; round < 3; round++) {
+    const probes = heights.map(async (height) => ({ height, time: await blockTime(live, height) }));
+    const blocks = (await Promise.all(probes)).filter((block): block is Block => block.time !== null);
+    const gaps = blocks.slice(1).map((to, at) => ({ from: blocks[at] ?? to, to }));
+    const start = blocks[0]?.time ?? 0;
+    const step = ((blocks.at(-1)?.time ?? 0) - start) / (count - 1);
+    if (gaps.every(({ from, to }) => to.time - from.time <= 2 * step || to.height === from.height + 1)) break;
+    const guesses = Array.from({ length: count - 1 }, (_, at) => {
+      const time = start + at * step;
+      const gap = gaps.find(({ to }) => to.time > time);
+      if (gap === undefined) return last;
+      const { from, to } = gap;
+      return (
+        from.height + Math.round(((to.height - from.height) * (time - from.time)) / (to.time - from.time))
+      );
+    });
+    heights = [...new Set([...guesses, last])];
+  }
+  return heights;
 }
 
 /** At most `count` of the numbers from 1 to `total`, with the first and the last: 1, 4, 7, 10. */
