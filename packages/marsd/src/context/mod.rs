@@ -56,6 +56,8 @@ pub struct Context {
     chain: OnceLock<Chain>,
     /// Messages that `--quiet` or JSON output has suppressed. They are shown if the user is asked to confirm.
     withheld: Mutex<VecDeque<String>>,
+    /// Whether warnings and notes are left out too.
+    is_muted: bool,
     pub globals: Globals,
     pub subject: Subject,
 }
@@ -90,9 +92,16 @@ impl Context {
             named_assets: Mutex::default(),
             chain: OnceLock::new(),
             withheld: Mutex::default(),
+            is_muted: false,
             globals,
             subject: Subject::default(),
         })
+    }
+
+    /// A context that prints nothing, for commands that the user has not typed.
+    pub fn muted(globals: &Globals) -> Result<Self> {
+        let globals = Globals { output: OutputFormat::Json, ..globals.clone() };
+        Ok(Self { is_muted: true, ..Self::new(globals)? })
     }
 
     /// A context whose queries go to another chain with the same contracts and assets.
@@ -105,6 +114,7 @@ impl Context {
             named_assets: Mutex::default(),
             chain: chain.into(),
             withheld: Mutex::default(),
+            is_muted: self.is_muted,
             globals: self.globals.clone(),
             subject: self.subject.of_same_proposal(),
         }
@@ -301,6 +311,7 @@ impl Context {
 
     fn announce(&self, label: &str, text: impl std::fmt::Display) {
         match self.globals.output {
+            _ if self.is_muted => {}
             OutputFormat::Text => say(format_args!("{label}: {text}")),
             OutputFormat::Json => say_json(&serde_json::json!({label: text.to_string()})),
         }

@@ -2,6 +2,7 @@
 
 pub mod app;
 pub mod controls;
+pub mod demo;
 pub mod dev;
 pub mod ports;
 pub mod start;

@@ -3,8 +3,8 @@
 pub mod command;
 mod files;
 
-use std::io;
-use std::path::PathBuf;
+use std::path::{Component, Path, PathBuf};
+use std::{fs, io};
 
 use axum::Router;
 use axum::body::Body;
@@ -20,6 +20,7 @@ use tokio_util::sync::CancellationToken;
 
 use self::files::File;
 pub use self::files::{AppFiles, provide};
+use super::demo;
 
 /// Shown if marsd was built without the app.
 pub const MISSING: &str = "This marsd was built without the web app. To get it, download a release archive, or \
@@ -43,6 +44,15 @@ impl Site {
         Ok(network)
     }
 
+    /// A file of the demo's airdrop lists, which lie beside its network file.
+    fn airdrop_file(&self, network: &Network, path: &str) -> Option<Vec<u8>> {
+        let path = Path::new(path.strip_prefix('/')?);
+        let is_list = path.starts_with(demo::AIRDROPS)
+            && path.extension()? == "json"
+            && path.components().all(|part| matches!(part, Component::Normal(_)));
+        (is_list && demo::is_demo(network)).then(|| fs::read(self.network.parent()?.join(path)).ok())?
+    }
+
     pub fn respond(&self, path: &str, accepts_gzip: bool) -> Response {
         let network = match self.read() {
             Ok(network) => network,
@@ -50,6 +60,9 @@ impl Site {
         };
         if path == "/network.json" {
             return axum::Json(network).into_response();
+        }
+        if let Some(list) = self.airdrop_file(&network, path) {
+            return ([(header::CONTENT_TYPE, "application/json")], list).into_response();
         }
         // Paths without an extension are routes of the single-page app.
         let is_page = !path.rsplit('/').next().unwrap_or_default().contains('.');

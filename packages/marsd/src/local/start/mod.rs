@@ -30,6 +30,8 @@ use crate::failure::{Failure, Outcome};
 use crate::output::{Output, say};
 
 pub const FAUCET_COOLDOWN: &str = "20s";
+/// Where a home has its chain.
+pub const CHAIN_FOLDER: &str = "embedded";
 
 /// Runs a local chain in this process until Ctrl-C or SIGTERM. For development only: never keep anything of
 /// value on it.
@@ -135,7 +137,7 @@ impl Start {
     pub async fn run(self, globals: &Globals) -> Outcome {
         let stop = signal::stop()?;
         let _log = self.log.init(globals)?;
-        let mut chain = self.launch(globals).await?;
+        let mut chain = self.launch(globals, Retention::default()).await?;
         // Only now, because a running chain with the same ports or folder may own the file.
         if let Some(path) = &self.ready_file {
             ReadyFile::clear(path)?;
@@ -166,7 +168,7 @@ impl Start {
     }
 
     /// Opens or creates the chain, and starts its servers.
-    pub async fn launch(&self, globals: &Globals) -> Result<Running, Failure> {
+    pub async fn launch(&self, globals: &Globals, retention: Retention) -> Result<Running, Failure> {
         let genesis = self.read_genesis()?;
         let ports = &self.ports;
         let (rpc_listener, rest_listener, grpc_listener, metrics_listener) = (
@@ -185,12 +187,12 @@ impl Start {
             .map_err(|error| Failure::config(format!("cannot create a temporary folder: {error}")))?;
         let folder = match &temporary {
             Some(folder) => folder.path().to_owned(),
-            None => context::home(globals)?.join("embedded"),
+            None => context::home(globals)?.join(CHAIN_FOLDER),
         };
         if self.reset {
             delete_chain(&folder)?;
         }
-        let node = self.node(genesis, &folder)?;
+        let node = self.node(genesis, &folder, retention)?;
         let announcement = Announcement {
             chain_id: node.reader().genesis().chain_id.clone(),
             height: node.reader().height(),
@@ -246,7 +248,7 @@ impl Start {
         json::parse(&text).map_err(|error| Failure::config(format!("genesis {name}: {error}")))
     }
 
-    fn node(&self, mut genesis: Genesis, folder: &Path) -> Result<Node, Failure> {
+    fn node(&self, mut genesis: Genesis, folder: &Path, retention: Retention) -> Result<Node, Failure> {
         fs::create_dir_all(folder)
             .map_err(|error| Failure::config(format!("{}: {error}", folder.display())))?;
         let backend: Box<dyn Backend> = match self.memory {
@@ -260,7 +262,7 @@ impl Start {
                 Box::new(disk)
             }
         };
-        let chain = Chain::new(genesis, &folder.join("code"), backend, Retention::default())
+        let chain = Chain::new(genesis, &folder.join("code"), backend, retention)
             .map_err(|error| Failure::config(error.to_string()))?;
         let mining = self.block_time.map_or(Mining::Auto, Mining::Interval);
         let clock = self.step.map_or(ClockSource::System, ClockSource::Steps);
@@ -307,7 +309,7 @@ impl Running {
 }
 
 /// Deletes the chain in `folder`, unless a process is using it.
-fn delete_chain(folder: &Path) -> Result<(), Failure> {
+pub fn delete_chain(folder: &Path) -> Result<(), Failure> {
     let wrong = |error: &dyn std::fmt::Display| Failure::config(format!("{}: {error}", folder.display()));
     if !folder.try_exists().map_err(|error| wrong(&error))? {
         return Ok(());

@@ -6,12 +6,13 @@ use std::time::Duration;
 
 use mars_client::chain::Chain;
 use mars_client::deploy::Upload;
-use mars_node::Mining;
+use mars_node::{Mining, Node, Retention};
 use tokio::time::{Instant, sleep};
 
 use super::Up;
 use crate::cli::Globals;
 use crate::failure::Failure;
+use crate::local::demo;
 use crate::local::start::show::Announcement;
 use crate::local::start::{FAUCET_COOLDOWN, Ports, Running, Start};
 use crate::local::test_accounts::{self, LOCAL_CHAIN_ID};
@@ -27,27 +28,43 @@ pub enum LocalChain {
     Attached(Announcement),
 }
 
-impl LocalChain {
-    pub async fn open(up: &Up, globals: &Globals) -> Result<Self, Failure> {
-        if up.attach {
-            return Ok(Self::Attached(attach(&up.ports).await?));
-        }
-        let start = Start {
+impl Up {
+    /// The options of the embedded chain.
+    pub(super) fn start(&self) -> Result<Start, Failure> {
+        Ok(Start {
             genesis: None,
-            reset: up.reset,
+            reset: self.resets_on_open(),
             memory: false,
             public: false,
             // A block for each transaction, so that the deployment does not wait.
             block_time: None,
             step: None,
-            ports: up.ports.clone(),
+            ports: self.ports.clone(),
             no_faucet: false,
             faucet_credit: None,
             faucet_cooldown: mars_client::moment::duration(FAUCET_COOLDOWN).map_err(Failure::internal)?,
             ready_file: None,
-            log: up.log.clone(),
-        };
-        Ok(Self::Embedded(start.launch(globals).await?))
+            log: self.log.clone(),
+        })
+    }
+
+    /// A new demo has replaced the old chain by then.
+    pub(super) fn resets_on_open(&self) -> bool {
+        self.reset && !self.demo
+    }
+
+    pub(super) fn retention(&self) -> Retention {
+        let usual = Retention::default();
+        if self.demo { Retention { states: demo::STATES, ..usual } } else { usual }
+    }
+}
+
+impl LocalChain {
+    pub async fn open(up: &Up, globals: &Globals) -> Result<Self, Failure> {
+        if up.attach {
+            return Ok(Self::Attached(attach(&up.ports).await?));
+        }
+        Ok(Self::Embedded(up.start()?.launch(globals, up.retention()).await?))
     }
 
     pub fn announcement(&mut self) -> &mut Announcement {
@@ -57,10 +74,17 @@ impl LocalChain {
         }
     }
 
+    pub fn node(&self) -> Option<&Node> {
+        match self {
+            Self::Embedded(chain) => Some(&chain.node),
+            Self::Attached(_) => None,
+        }
+    }
+
     /// Compiles codes in the background on all cores. Transactions would have them compiled one after another.
     pub fn compile_ahead(&self, uploads: &[Upload]) {
-        if let Self::Embedded(chain) = self {
-            let app = chain.node.reader().app().clone();
+        if let Some(node) = self.node() {
+            let app = node.reader().app().clone();
             let codes: Vec<Vec<u8>> = uploads.iter().map(|upload| upload.wasm.clone()).collect();
             thread::spawn(move || {
                 // The transaction that stores a code reports its error.

@@ -1,6 +1,7 @@
 //! `marsd up`: the commands `start`, `deploy`, `keeper run feed` and `app` in one process.
 
 mod chain;
+mod demo;
 pub mod notes;
 pub mod show;
 
@@ -13,6 +14,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use mars_client::deploy::{DeploymentFile, Event};
 use mars_client::keyring::Backend;
+use mars_client::network::Network;
 use mars_client::tx::GAS_ADJUSTMENT;
 use mars_keeper::{Config, Job, Keeper, price_list};
 use serde_json::json;
@@ -23,7 +25,7 @@ use self::show::Ready;
 use super::app::{self, Site};
 use super::ports;
 use super::start::ready_file::ReadyFile;
-use super::start::{Log, Ports, access};
+use super::start::{CHAIN_FOLDER, Log, Ports, access};
 use crate::cli::{Globals, signal};
 use crate::context::{self, Context};
 use crate::failure::{Failure, Outcome};
@@ -37,6 +39,9 @@ use crate::submit::flags::{GasFlag, TxFlags};
 /// on it.
 #[derive(Debug, Args)]
 pub struct Up {
+    /// Start with a week of trades, loans, proposals and payments; the default home is then ~/.marsd/demo
+    #[arg(long, conflicts_with_all = ["before_launch", "deployment", "attach"])]
+    pub demo: bool,
     /// Start before the launch, with no USDM and no XMS market; the default home is then
     /// ~/.marsd/before-launch
     #[arg(long)]
@@ -71,6 +76,8 @@ pub struct Up {
 }
 
 const APP_PORT: u16 = 8_180;
+/// Unlike the name of any deployment file, it has a slash.
+const DEMO_DEPLOYMENT: &str = "local/demo";
 const TX_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The resources that `marsd up` checks and opens before starting the chain.
@@ -95,6 +102,10 @@ impl Up {
         let setup = Setup::new(&self, user, built_in.path())?;
         let app = self.ports.listen(self.ports.or_default(self.app_port, APP_PORT)).await?;
 
+        let needs_demo = self.demo && (self.reset || !setup.has_chain());
+        if needs_demo && !Box::pin(setup.create_demo(&mut stop)).await? {
+            return Ok(Output::nothing());
+        }
         setup.progress("[1/3] starting the chain");
         let mut chain = tokio::select! {
             () = &mut stop => return Ok(Output::nothing()),
@@ -115,6 +126,9 @@ impl<'a> Setup<'a> {
         let mut home = context::home(user)?;
         if up.before_launch && user.home.is_none() {
             home.push("before-launch");
+        }
+        if up.demo && user.home.is_none() {
+            home.push(super::demo::NAME);
         }
         fs::create_dir_all(&home).map_err(file_error(&home))?;
         // MARSD_NETWORK or MARSD_NODE may name a real network, which must never get this deployment.
@@ -148,21 +162,46 @@ impl<'a> Setup<'a> {
     }
 
     fn deployment_name(&self) -> String {
-        self.deployment.file_stem().unwrap_or_default().to_string_lossy().into_owned()
+        match self.up.demo {
+            true => DEMO_DEPLOYMENT.into(),
+            false => self.deployment.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
+        }
+    }
+
+    fn mark_deployment(&self) -> Result<(), Failure> {
+        let marker = self.deployment_marker();
+        fs::write(&marker, self.deployment_name() + "\n").map_err(file_error(&marker))
+    }
+
+    fn has_chain(&self) -> bool {
+        self.home.join(CHAIN_FOLDER).exists()
     }
 
     /// A chain cannot change from one deployment to another, for example back to the time before the launch.
     fn require_same_deployment(&self) -> Result<(), Failure> {
         let first = fs::read_to_string(self.deployment_marker()).ok();
-        match first.as_deref().map(str::trim) {
-            Some(first) if first != self.deployment_name() && !self.up.reset => {
-                Err(Failure::config(format!(
-                    "the chain in {} began with the deployment {first:?}; pass --reset to delete it, or another --home",
-                    self.home.display()
-                )))
-            }
-            _ => Ok(()),
-        }
+        let problem = match first.as_deref().map(str::trim) {
+            _ if self.up.reset => return Ok(()),
+            Some(first) if first == self.deployment_name() => return Ok(()),
+            Some(DEMO_DEPLOYMENT) => "is the demo, which --demo continues".into(),
+            Some(first) => format!("began with the deployment {first:?}"),
+            None if self.up.demo && self.has_chain() => "is not the demo".into(),
+            None => return Ok(()),
+        };
+        let home = self.home.display();
+        Err(Failure::config(format!(
+            "the chain in {home} {problem}; pass --reset to delete it, or another --home"
+        )))
+    }
+
+    /// Stores the test keys in `home`, and points its network file to the chain. Returns that file.
+    fn connect(&self, home: &Path, chain: &mut LocalChain, is_new: bool) -> Result<PathBuf, Failure> {
+        let network = access::prepare(home, chain.announcement(), is_new)?.ok_or_else(|| {
+            let file = self.home.join("network.json");
+            Failure::config(format!("{} belongs to another chain; pass another --home", file.display()))
+        })?;
+        chain.announcement().network = Some(network.clone());
+        Ok(network)
     }
 
     /// Sets up the protocol, and then runs until something fails.
@@ -175,16 +214,17 @@ impl<'a> Setup<'a> {
             LocalChain::Embedded(_) => Some(self.up.log.init_file(self.create("chain.log")?)?),
             LocalChain::Attached(_) => None,
         };
-        let network = access::prepare(&self.home, chain.announcement(), self.up.reset)?.ok_or_else(|| {
-            let file = self.home.join("network.json");
-            Failure::config(format!("{} belongs to another chain; pass another --home", file.display()))
-        })?;
-        chain.announcement().network = Some(network.clone());
-        let marker = self.deployment_marker();
-        fs::write(&marker, self.deployment_name() + "\n").map_err(file_error(&marker))?;
+        let network = self.connect(&self.home, chain, self.up.resets_on_open())?;
+        self.mark_deployment()?;
 
-        self.progress("[2/3] deploying the protocol");
-        self.deploy(chain).await?;
+        if self.up.demo {
+            // Its DAO has changed what the deployment file sets.
+            self.progress("[2/3] opening the demo");
+            self.save_network(Network::load(&network)?, &network)?;
+        } else {
+            self.progress("[2/3] deploying the protocol");
+            self.deploy(&self.globals, chain).await?;
+        }
         chain.keep_time().await?;
 
         self.progress("[3/3] reporting prices");
@@ -196,10 +236,12 @@ impl<'a> Setup<'a> {
             say(format_args!("the prices could not be reported: {error}"));
         }
 
+        let url = ports::url(&app)?;
         let ready = Ready {
+            invoice: self.invoice(&url).await,
             chain: chain.announcement(),
             network: context.network()?,
-            app: ports::url(&app)?,
+            app: url,
             home: &self.home,
             prices: &self.prices,
             is_launched: !self.up.before_launch,
@@ -219,7 +261,16 @@ impl<'a> Setup<'a> {
         }
     }
 
-    async fn deploy(&self, chain: &LocalChain) -> Result<(), Failure> {
+    /// A link for visitors to pay. They may have changed the demo's shop, and the chain is still of use then.
+    async fn invoice(&self, app: &str) -> Option<String> {
+        if !self.up.demo {
+            return None;
+        }
+        let link = Box::pin(super::demo::invoice(&self.globals, &show::named(app))).await;
+        link.inspect_err(|failure| say(failure.text())).ok()
+    }
+
+    async fn deploy(&self, globals: &Globals, chain: &LocalChain) -> Result<(), Failure> {
         let flags = TxFlags {
             gas: GasFlag::Auto,
             gas_adjustment: GAS_ADJUSTMENT,
@@ -245,21 +296,26 @@ impl<'a> Setup<'a> {
                 self.progress(&format!("      {} {}", step.action, step.subject));
             }
         };
-        let context = Context::new(self.globals.clone())?;
-        let (comparison, mut network) =
+        let context = Context::new(globals.clone())?;
+        let (comparison, network) =
             deploy.deploy(&context, &report, |uploads| chain.compile_ahead(uploads)).await?;
+        self.save_network(network, context.network_path())?;
+        let remarks = comparison.remarks();
+        if !remarks.is_empty() && self.user.style() == Style::Text {
+            say(remarks.trim_start());
+        }
+        Ok(())
+    }
+
+    /// Saves the network file with the setting of `--no-convert`.
+    fn save_network(&self, mut network: Network, path: &Path) -> Result<(), Failure> {
         let settings = &mut network.mars.other;
         if settings.contains_key("coins") && !self.up.no_convert {
             settings.insert("convert".into(), true.into());
         } else {
             settings.remove("convert");
         }
-        network.save(context.network_path())?;
-        let remarks = comparison.remarks();
-        if !remarks.is_empty() && self.user.style() == Style::Text {
-            say(remarks.trim_start());
-        }
-        Ok(())
+        Ok(network.save(path)?)
     }
 
     /// A keeper that logs to `feed.log`.

@@ -17,6 +17,8 @@ pub struct Ready<'a> {
     pub network: &'a Network,
     /// URL of the web app.
     pub app: String,
+    /// The link of an invoice that the demo's visitors can pay.
+    pub invoice: Option<String>,
     pub home: &'a Path,
     pub prices: &'a Path,
     /// Whether USDM can be minted from the start.
@@ -32,12 +34,16 @@ impl Ready<'_> {
         if let Some(fields) = json.as_object_mut() {
             fields.insert("app".into(), json!(app::is_built_in().then_some(&self.app)));
             fields.insert("prices".into(), json!(self.prices.to_string_lossy()));
+            fields.extend(self.invoice.iter().map(|link| ("invoice".into(), json!(link))));
             fields.insert("contracts".into(), json!(self.network.mars.contracts));
         }
         let contracts = list(&["contract", "address", ">code id"], contract_rows(self.network));
-        // Passkeys need a host name.
-        let named = self.app.replace("//127.0.0.1:", "//localhost:");
-        let app = if app::is_built_in() { format!("The web app: {named}") } else { app::MISSING.into() };
+        let mut app = if app::is_built_in() {
+            format!("The web app: {}", named(&self.app))
+        } else {
+            app::MISSING.into()
+        };
+        app.extend(self.invoice.iter().map(|link| format!("\nAn invoice to pay: {link}")));
         let text = format!(
             "\n{contracts}\n\n{}\nTo change a price, edit {}. The logs are in {}.\n\
              Everything is ready after {} s. Stop it with Ctrl-C.\n\n{}\n{app}\n\nTry in another terminal\n{}",
@@ -74,6 +80,11 @@ impl Ready<'_> {
         commands.extend(examples.iter().map(|example| example.to_string()));
         commands
     }
+}
+
+/// Passkeys need a host name.
+pub fn named(url: &str) -> String {
+    url.replace("//127.0.0.1:", "//localhost:")
 }
 
 /// A path as one word of a shell.
