@@ -7,6 +7,7 @@ import { beforeAll, expect, test } from "vitest";
 
 import { addressOn } from "../src/actions/addresses";
 import { press, sees, type } from "./act";
+import { startDemo } from "./demo";
 import { createDrop } from "./drop";
 import { type Say, speaker } from "./languages";
 import { openBridge, pretendOrbit } from "./orbit";
@@ -180,20 +181,13 @@ async function createActivity({ chain }: Stage): Promise<void> {
   await tx("voter", "gov", "vote", "1", "for");
 }
 
-/** For the manual. Playwright itself cannot write WebP. */
-async function saveSmall(page: Page, path: string): Promise<void> {
-  const browser = await page.context().newCDPSession(page);
-  const { data } = await browser.send("Page.captureScreenshot", { format: "webp", quality: 80 });
-  writeFileSync(path, Buffer.from(data, "base64"));
-}
-
 const SIZES = [
   { width: 360, height: 740, suffix: "-phone" },
   { width: 1280, height: 900, suffix: "" },
 ];
 
 /** Saves the page in both themes and at both widths. */
-async function capture(page: Page, name: string, small: boolean): Promise<void> {
+async function capture(page: Page, name: string): Promise<void> {
   await page.locator(".wait").first().waitFor({ state: "detached" });
   for (const { suffix, ...size } of SIZES) {
     await page.setViewportSize(size);
@@ -206,7 +200,6 @@ async function capture(page: Page, name: string, small: boolean): Promise<void> 
       });
     }
   }
-  if (small) await saveSmall(page, `${folder}/${name}.webp`);
 }
 
 /** Otherwise the voting period would end, and prices would expire. */
@@ -232,10 +225,35 @@ test.each(["en-US", "es-ES", "zh-CN"])("%s", async (locale) => {
         .first()
         .waitFor();
     await open?.(page, say);
-    await capture(page, english ? name : `${locale}/${name}`, english);
+    await capture(page, english ? name : `${locale}/${name}`);
     await page.unrouteAll({ behavior: "ignoreErrors" });
     if (anonymous) await page.close();
     await rewind();
   }
   await stage.closePages();
+});
+
+/** Playwright itself cannot write WebP. */
+async function saveForManual(page: Page, name: string): Promise<void> {
+  await page.locator(".wait").first().waitFor({ state: "detached" });
+  const browser = await page.context().newCDPSession(page);
+  const clip = { x: 0, y: 0, width: 0, height: 0, ...page.viewportSize(), scale: 1 };
+  const { data } = await browser.send("Page.captureScreenshot", { format: "webp", quality: 85, clip });
+  writeFileSync(`${folder}/${name}.webp`, Buffer.from(data, "base64"));
+}
+
+test("the manual's pictures", async () => {
+  const { demo, invoice } = await startDemo();
+  try {
+    const overview = await demo.open("/", { wallet: null });
+    await overview.setViewportSize({ width: 1280, height: 900 });
+    await sees(overview, "Lend 1,000 USDM at");
+    await saveForManual(overview, "overview");
+    const payment = await demo.open(invoice, { width: 360 });
+    await payment.setViewportSize({ width: 390, height: 770 });
+    await sees(payment, "Network fee");
+    await saveForManual(payment, "payment");
+  } finally {
+    await demo.end();
+  }
 });

@@ -1,6 +1,6 @@
 import { allCampaigns } from "mars-sdk";
 import type { CampaignResponse } from "mars-sdk/schema/airdrop";
-import { type FormEvent, useId, useState } from "preact/compat";
+import { type FormEvent, useEffect, useId, useState } from "preact/compat";
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
 import { vests, xmsClaim } from "../actions/claim";
 import { explain } from "../actions/explain";
@@ -81,6 +81,12 @@ function Campaign({ campaign, address }: Props) {
     event.preventDefault();
     void find(() => readSite(place));
   };
+  // Most hosts publish the list at its usual place.
+  const isConnected = useAccount()?.address === address;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each account, and not while the place is typed
+  useEffect(() => {
+    if (isConnected && now < end) void find(() => readSite(place));
+  }, [address, isConnected]);
   const dates =
     now < start
       ? t("Opens on {time}", { time: formatTime(start, now) })
@@ -97,26 +103,30 @@ function Campaign({ campaign, address }: Props) {
           ...(schedule ? [t("Released over time")] : []),
         ].join(" · ")}
       </p>
-      <form className="input" onSubmit={submit}>
-        <label htmlFor={`${id}list`}>{t("Published list, on this site")}</label>
-        <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.currentTarget.value)} />
-        <button type="submit" className="button quiet" disabled={address === ""}>
-          {t("Find my claim")}
-        </button>
-      </form>
-      <div className="input">
-        <label htmlFor={`${id}folder`}>{t("Or its folder, on this computer")}</label>
-        <input
-          id={`${id}folder`}
-          type="file"
-          {...{ webkitdirectory: true }}
-          disabled={address === ""}
-          onChange={(event) => {
-            const files = [...(event.currentTarget.files ?? [])];
-            void find(() => readFolder(files));
-          }}
-        />
-      </div>
+      {!found?.claim && (
+        <>
+          <form className="input" onSubmit={submit}>
+            <label htmlFor={`${id}list`}>{t("Published list, on this site")}</label>
+            <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.currentTarget.value)} />
+            <button type="submit" className="button quiet" disabled={address === ""}>
+              {t("Find my claim")}
+            </button>
+          </form>
+          <div className="input">
+            <label htmlFor={`${id}folder`}>{t("Or its folder, on this computer")}</label>
+            <input
+              id={`${id}folder`}
+              type="file"
+              {...{ webkitdirectory: true }}
+              disabled={address === ""}
+              onChange={(event) => {
+                const files = [...(event.currentTarget.files ?? [])];
+                void find(() => readFolder(files));
+              }}
+            />
+          </div>
+        </>
+      )}
       {found?.problem !== undefined && (
         <p className="note bad" role="alert">
           {found.problem}

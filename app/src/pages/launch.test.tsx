@@ -100,6 +100,11 @@ test("the sale shows its price, what was sold, and that its limit is per address
   expect(text).toContain("Sold 500,000 XMS");
   expect(text).toContain("If it ended now 22,000.00 XMS");
   expect(text).toContain("This does not stop anyone from using several addresses.");
+
+  const simulate_claim = { refusal: { code: "too_small", message: "" } };
+  const closed = { ...sale, event: { ...event, status: "closed" }, simulate_claim };
+  const claimed = textOf(<Sale />, { answers: { sale: closed }, now: START + DAY, address: YOU });
+  expect(claimed).toContain("Your claim Nothing is left to claim.");
 });
 
 test("airdrops are listed with what is left, and ask for the published list", () => {

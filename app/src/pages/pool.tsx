@@ -66,7 +66,7 @@ function Page({ pool }: { pool: PoolResponse }) {
           <p className="dim">
             {t("Pool {pool} · {percent} fee", { pool: pool.pool, percent: percent(pool.fee.total) })}
             {pool.opened != null &&
-              ` · ${t("open for {duration}", { duration: formatDuration(now - pool.opened) })}`}
+              ` · ${t("opened {duration} ago", { duration: formatDuration(now - pool.opened) })}`}
           </p>
           <h1>{name}</h1>
           <p className="dim">

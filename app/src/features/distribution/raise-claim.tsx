@@ -34,6 +34,7 @@ export function RaiseClaim({ contract, asset }: Props) {
         {({ receipt, refusal }) => {
           if (!receipt) {
             if (refusal?.code === "not_found") return <p>{t("This account has no deposit.")}</p>;
+            if (refusal?.code === "too_small") return <p>{t("Nothing is left to claim.")}</p>;
             const words = refusal && explain(refusal, now);
             return <p>{words && `${words.problem} ${words.advice}`}</p>;
           }

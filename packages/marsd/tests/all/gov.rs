@@ -41,6 +41,27 @@ fn the_example_of_the_help_changes_a_parameter() {
 }
 
 #[test]
+fn mine_is_the_signers_latest_proposal() {
+    let mars = Protocol { home: Home::deployed() };
+    let chain = Running::with(&mars.home, &["--step", "1s"]);
+    write(&mars, &[]);
+    for account in ["voter", "staker"] {
+        mars.run(&format!("tx staking stake 2500000XMS --from {account}"));
+    }
+    says(&mars, 5, "tx gov vote mine yes --from voter", &["has made no proposal"]);
+    mars.run("tx gov propose p.toml --from voter");
+    mars.run("dev time increase 1m");
+    mars.run("tx gov propose p.toml --from voter");
+    mars.run("tx gov propose p.toml --from staker");
+    says(&mars, 0, "tx gov vote mine yes --from voter --dry-run", &["your latest proposal is 2"]);
+    let hash = says(&mars, 0, "tx gov vote mine yes --from voter --quiet", &[]);
+    assert!(hash.trim().len() == 64 && hash.trim().chars().all(|c| c.is_ascii_hexdigit()), "{hash}");
+    assert_eq!(mars.run("query gov proposal 2")["tally"]["votes_for"], "2500000000000");
+    says(&mars, 2, "tx gov queue yours --from voter", &["expected a proposal's id, or mine"]);
+    chain.stop();
+}
+
+#[test]
 fn a_proposal_explains_itself() {
     let mars = Protocol { home: Home::deployed() };
     let chain = Running::with(&mars.home, &["--step", "1s"]);

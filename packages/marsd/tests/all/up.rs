@@ -1,5 +1,6 @@
 //! `marsd up` as a process, with the contracts that are built into it.
 
+mod demo;
 mod first_steps;
 
 use std::fs;

@@ -27,17 +27,17 @@ const fn round(hour: u64, xms: u64, btc: u64, usdm: i64) -> Round {
 
 /// A pool's chart shows only the last day, so most rounds are there. Prices rise slowly, or the oracle would hold them.
 pub const ROUNDS: &[Round] = &[
-    round(0, 972, 981, 20),
-    round(12, 990, 969, 60),
-    round(24, 964, 988, 45),
-    round(36, 981, 1_004, -70),
-    round(48, 1_006, 992, -95),
-    round(60, 987, 975, -60),
-    round(74, 969, 990, 55),
-    round(84, 994, 1_012, 90),
-    round(96, 1_015, 1_001, 50),
-    round(108, 998, 984, -35),
-    round(120, 979, 997, -80),
+    round(0, 972, 981, 10),
+    round(12, 990, 969, 25),
+    round(24, 964, 988, 15),
+    round(36, 981, 1_004, -35),
+    round(48, 1_006, 992, -40),
+    round(60, 987, 975, -15),
+    round(74, 969, 990, 30),
+    round(84, 994, 1_012, 50),
+    round(96, 1_015, 1_001, 25),
+    round(108, 998, 984, -30),
+    round(120, 979, 997, -55),
     round(132, 1_002, 1_009, -30),
     round(146, 985, 996, 65),
     round(149, 1_004, 1_007, 30),
@@ -54,7 +54,7 @@ pub const LAST: Round = round(168, 1_000, 1_000, -5);
 
 /// The lowest and highest price of each asset that the test accounts can afford, in cents.
 const RANGES: [(&str, u64, u64); 4] =
-    [("USDC", 100, 101), ("BUSD", 1, 200), ("XMS", 3, 200), ("BTC", 600_000, 60_000_000)];
+    [("USDC", 99, 101), ("BUSD", 1, 200), ("XMS", 3, 200), ("BTC", 600_000, 60_000_000)];
 
 /// Prices in US dollars, by symbol.
 #[derive(Clone)]

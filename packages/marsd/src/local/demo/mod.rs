@@ -2,15 +2,15 @@
 
 mod console;
 mod market;
+mod stage;
 mod week;
-
-use std::path::Path;
 
 use mars_client::network::Network;
 use mars_node::Node;
 
 use self::console::Console;
 pub use self::market::Prices;
+use self::stage::Stage;
 use crate::cli::Globals;
 use crate::failure::Failure;
 
@@ -30,7 +30,7 @@ pub fn is_demo(network: &Network) -> bool {
     network.mars.other.get(NAME).is_some_and(|value| value == true)
 }
 
-/// Sends the week's transactions to a new deployment in `home`, on a chain whose time is a week before `end`.
+/// Sends the week's transactions to a new deployment on a chain whose time is a week before `end`.
 pub async fn play(
     node: &Node,
     globals: &Globals,
@@ -38,16 +38,12 @@ pub async fn play(
     end: u64,
     progress: &dyn Fn(&str),
 ) -> Result<(), Failure> {
-    week::Week::new(Console::new(globals)?, node, prices, end).play(progress).await
+    Stage::new(Console::new(globals)?, node, prices, end).play(progress).await
 }
 
 /// Signs a new invoice of the demo's shop, and returns its link to the web app at `app`.
 pub async fn invoice(globals: &Globals, app: &str) -> Result<String, Failure> {
     let mut console = Console::new(globals)?;
     let id = format!("demo-{}", console.context().now().await?);
-    week::invoice(&mut console, &id, ("12.50", "Two coffees and a slice of cake"), &format!("{app}/")).await
-}
-
-fn text_of(path: &Path) -> String {
-    path.to_string_lossy().into_owned()
+    week::invoice(&mut console, &id, ("12.50", "Coffee and cake"), &format!("{app}/")).await
 }

@@ -1,54 +1,30 @@
 //! What the test accounts do in the demo's week.
 //!
-//! Visitors use `minter`, `trader` or `staker`, so those get some of everything, and leave the open vote and the
-//! airdrop to them. `voter` does nothing, because the manual's examples need all of its XMS.
+//! The accounts that the web app offers to visitors get USDM and a stake, and leave the open vote and the airdrop to
+//! them. `voter` does nothing, because the manual's examples need all of its XMS.
 
 use std::fs;
-use std::time::Duration;
 
 use mars_types::fixed_income::{self, DatesResponse};
-use mars_types::swap;
 
+use super::AIRDROPS;
 use super::console::Console;
-use super::market::{LAST, Prices, ROUNDS, Round};
-use super::{AIRDROPS, WEEK, text_of};
+use super::market::LAST;
+use super::stage::{Done, Stage, text_of};
 use crate::context::ask;
-use crate::context::names::{FIXED_INCOME, SWAP};
-use crate::contracts::gov::choice::latest_of;
+use crate::context::names::FIXED_INCOME;
 use crate::contracts::notes::show::day;
 use crate::failure::Failure;
 
-const VISITORS: [&str; 3] = ["minter", "trader", "staker"];
 /// It is also the shop's till.
 const SHOPKEEPER: &str = "staker";
-
-const HOUR: u64 = 3_600;
-/// The last round takes less, and must not end in the future.
-const HEAD_START: u64 = 90;
 
 const REWARDS: &str = include_str!("../../../assets/demo/rewards.toml");
 const LONG_VOTES: &str = include_str!("../../../assets/demo/long-votes.toml");
 const SHORT_VOTES: &str = include_str!("../../../assets/demo/short-votes.toml");
 const BASE_RATE: &str = include_str!("../../../assets/demo/base-rate.toml");
 
-type Done = Result<(), Failure>;
-
-pub struct Week<'a> {
-    console: Console,
-    node: &'a mars_node::Node,
-    /// At the end of the week.
-    last_prices: Prices,
-    /// In seconds since 1970.
-    end: u64,
-    /// The rounds that are still to come.
-    rounds: &'static [Round],
-}
-
-impl<'a> Week<'a> {
-    pub fn new(console: Console, node: &'a mars_node::Node, last_prices: Prices, end: u64) -> Self {
-        Self { console, node, last_prices, end, rounds: ROUNDS }
-    }
-
+impl Stage<'_> {
     pub async fn play(mut self, progress: &dyn Fn(&str)) -> Done {
         progress("day 1: pools, farms, stakes and the first proposal");
         self.open().await?;
@@ -80,6 +56,7 @@ impl<'a> Week<'a> {
         progress("day 6: a buyback");
         self.until(120).await?;
         self.buy_back().await?;
+        self.send("minter", ["swap sell 40000XMS USDC --miner minter"]).await?;
         self.buy("keeper", ("18.00", "Lunch")).await?;
         self.until(132).await?;
         self.send("trader", ["treasury exit 40000USDM", "treasury redeem 2000USDM"]).await?;
@@ -109,12 +86,17 @@ impl<'a> Week<'a> {
             ["treasury mint 25000USDC", "swap provide 2 5000USDM,5000USDC", "incentives deposit 2"],
         )
         .await?;
-        for visitor in VISITORS {
-            self.send(visitor, ["staking stake 3000000XMS"]).await?;
-        }
         // Enough for any proposal.
-        self.send("deployer", ["staking stake 100000000XMS", "token send keeper 2000000XMS"]).await?;
-        self.send("keeper", ["staking stake 2000000XMS"]).await?;
+        self.send("deployer", ["staking stake 100000000XMS"]).await?;
+        for account in ["keeper", "guardian", "feeder1"] {
+            self.send("deployer", [&format!("token send {account} 3000000XMS")]).await?;
+        }
+        for account in ["minter", "trader", "staker", "keeper", "guardian", "feeder1"] {
+            self.send(account, ["staking stake 3000000XMS"]).await?;
+        }
+        for account in ["keeper", "guardian"] {
+            self.send(account, ["treasury mint 5000USDC"]).await?;
+        }
         self.pass(REWARDS).await
     }
 
@@ -131,8 +113,8 @@ impl<'a> Week<'a> {
 
     async fn finish_the_launch(&mut self) -> Done {
         self.send("keeper", ["genesis launch"]).await?;
-        for visitor in VISITORS {
-            self.send(visitor, ["genesis claim"]).await?;
+        for depositor in ["minter", "trader", "staker"] {
+            self.send(depositor, ["genesis claim"]).await?;
         }
         self.send("staker", ["swap provide 2 200000USDM,200000USDC", "incentives deposit 2"]).await
     }
@@ -150,7 +132,7 @@ impl<'a> Week<'a> {
             (self.console.context(), fixed_income::QueryMsg::Dates { start_after: None, limit: None });
         let DatesResponse { can_open, .. } = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
         let prices = self.last_prices.clone();
-        let lasting = can_open.into_iter().filter(|maturity| *maturity > self.end + 4 * 24 * HOUR);
+        let lasting = can_open.into_iter().filter(|maturity| *maturity > self.end + 4 * 86_400);
         for (maturity, debt) in lasting.collect::<Vec<_>>().into_iter().zip([24_000, 30_000, 36_000]) {
             let (date, collateral) = (day(maturity), prices.worth(3 * debt, "BTC"));
             self.send("deployer", ["treasury mint 80000USDC", &format!("notes provide {date} 80000USDM")])
@@ -166,17 +148,15 @@ impl<'a> Week<'a> {
     async fn open_the_airdrop(&mut self) -> Done {
         let context = self.console.context();
         let mut table = "address,amount\n".to_string();
-        for (account, xms) in
-            [("minter", 2_500), ("trader", 4_000), ("staker", 3_000), ("voter", 1_500), ("keeper", 1_000)]
-        {
-            table += &format!("{},{xms}\n", context.address(account)?);
+        for account in ["minter", "trader", "staker", "voter", "keeper", "guardian", "feeder1"] {
+            table += &format!("{},2500\n", context.address(account)?);
         }
         let folder = context.file(None, AIRDROPS).join("early-users");
         let table = self.write("airdrop.csv", &table)?;
         self.console.run("airdrop build --label early-users --folder", &[&text_of(&folder), &table]).await?;
-        self.send("deployer", ["token send governance 12000XMS"]).await?;
+        self.send("deployer", ["token send governance 17500XMS"]).await?;
         self.pass(&fs::read_to_string(folder.join("proposal.toml")).map_err(Failure::internal)?).await?;
-        self.tx("keeper", "airdrop claim", &[&text_of(&folder)]).await
+        self.tx("feeder1", "airdrop claim", &[&text_of(&folder)]).await
     }
 
     /// A proposal keeps the voting period that it began with. So the DAO lengthens the period for one proposal, and
@@ -189,7 +169,7 @@ impl<'a> Week<'a> {
         self.send("minter", ["gov execute mine"]).await?;
         let proposal = self.propose("deployer", BASE_RATE).await?;
         self.send("deployer", [&format!("gov vote {proposal} yes"), "staking unstake 18000000XMS"]).await?;
-        self.send("keeper", [&format!("gov vote {proposal} no")]).await?;
+        self.send("feeder1", [&format!("gov vote {proposal} no")]).await?;
         self.send("trader", ["gov execute mine"]).await
     }
 
@@ -207,93 +187,6 @@ impl<'a> Week<'a> {
         let id = format!("order-{}", self.node.reader().height());
         let link = invoice(&mut self.console, &id, purchase, "http://localhost/").await?;
         self.tx(buyer, "payments pay --with 20USDC", &[&link]).await
-    }
-
-    /// Plays the rounds up to that hour.
-    async fn until(&mut self, hour: u64) -> Done {
-        while let [round, later @ ..] = self.rounds
-            && round.hour <= hour
-        {
-            let prices = self.next_prices();
-            self.rounds = later;
-            let time = self.end - WEEK - HEAD_START + round.hour * HOUR;
-            let now = self.node.reader().time().0 / 1_000_000_000;
-            self.wait(time.saturating_sub(now)).await?;
-            self.feed(&prices).await?;
-            self.send("keeper", ["treasury poke"]).await?;
-            self.follow(&prices, "trader", "--miner trader").await?;
-            let (sold, bought) = if round.usdm < 0 { ("USDM", "USDC") } else { ("USDC", "USDM") };
-            let amount = round.usdm.abs() * 1_000;
-            self.send("trader", [&format!("swap sell {amount}{sold} {bought} --miner trader")]).await?;
-        }
-        Ok(())
-    }
-
-    fn next_prices(&self) -> Prices {
-        self.last_prices.at(self.rounds.first().copied().unwrap_or(LAST))
-    }
-
-    async fn feed(&mut self, prices: &Prices) -> Done {
-        self.send("feeder1", [&format!("oracle feed {} --from feeder2 --from feeder3", prices.reports())])
-            .await
-    }
-
-    /// Trades the volatile pools to these prices.
-    async fn follow(&mut self, prices: &Prices, trader: &str, options: &str) -> Done {
-        for (pool, symbols) in [(1, ["XMS", "USDC"]), (3, ["XMS", "USDM"]), (4, ["BTC", "USDC"])] {
-            let context = self.console.context();
-            let pool = ask(context, &context.chain()?, SWAP, &swap::QueryMsg::Pool { pool }).await?;
-            let trade = prices.arbitrage(&pool, symbols)?;
-            self.send(trader, [&format!("swap sell {trade} {options}")]).await?;
-        }
-        Ok(())
-    }
-
-    async fn pass(&mut self, proposal: &str) -> Done {
-        self.queue("deployer", proposal).await?;
-        self.send("deployer", ["gov execute mine"]).await
-    }
-
-    /// Takes a proposal to the end of its timelock.
-    async fn queue(&mut self, proposer: &str, proposal: &str) -> Done {
-        let id = self.propose(proposer, proposal).await?;
-        for voter in ["deployer", "staker"] {
-            self.send(voter, [&format!("gov vote {id} yes")]).await?;
-        }
-        self.wait(12).await?;
-        self.send(proposer, ["gov queue mine"]).await?;
-        self.wait(7).await
-    }
-
-    /// Returns the proposal's id.
-    async fn propose(&mut self, proposer: &str, proposal: &str) -> Result<u64, Failure> {
-        let file = self.write("proposal.toml", proposal)?;
-        self.tx(proposer, "gov propose", &[&file]).await?;
-        let context = self.console.context();
-        Ok(latest_of(context, &context.address(proposer)?).await?.proposal)
-    }
-
-    async fn send<const N: usize>(&mut self, from: &str, commands: [&str; N]) -> Done {
-        for command in commands {
-            self.tx(from, command, &[]).await?;
-        }
-        Ok(())
-    }
-
-    async fn tx(&mut self, from: &str, command: &str, arguments: &[&str]) -> Done {
-        self.console.run(&format!("tx {command} --from {from}"), arguments).await.map(drop)
-    }
-
-    async fn wait(&self, seconds: u64) -> Done {
-        self.node.increase_time(Duration::from_secs(seconds)).await.map_err(Failure::internal)?;
-        self.node.mine(1, None).await.map(drop).map_err(Failure::internal)
-    }
-
-    /// Writes a file to the home, and returns its path.
-    fn write(&self, name: &str, text: &str) -> Result<String, Failure> {
-        let path = self.console.context().file(None, name);
-        fs::write(&path, text).map_err(|error| Failure::config(format!("{}: {error}", path.display())))?;
-        Ok(text_of(&path))
     }
 }
 

@@ -39,6 +39,25 @@ fn security_policy_allows_only_the_nodes() {
 }
 
 #[test]
+fn only_a_demo_publishes_its_airdrop_lists() {
+    let (folder, site) = site("http://127.0.0.1:1");
+    std::fs::create_dir_all(folder.path().join("airdrops/june")).unwrap();
+    for file in ["airdrops/june/summary.json", "airdrops/june/proposal.toml", "key.json"] {
+        std::fs::write(folder.path().join(file), "{}").unwrap();
+    }
+    let status = |path: &str| site.respond(path, false).status();
+    assert_eq!(status("/airdrops/june/summary.json"), StatusCode::NOT_FOUND);
+
+    let mut network = site.read().unwrap();
+    network.mars.other.insert("demo".into(), true.into());
+    network.save(&site.network).unwrap();
+    assert_eq!(status("/airdrops/june/summary.json"), StatusCode::OK);
+    for path in ["/airdrops/june/proposal.toml", "/key.json", "/airdrops/../key.json"] {
+        assert_eq!(status(path), StatusCode::NOT_FOUND, "{path}");
+    }
+}
+
+#[test]
 fn node_flag_overrides_network_file() {
     let (_folder, mut site) = site("http://127.0.0.1:1");
     site.node = Some("http://127.0.0.1:2".into());
