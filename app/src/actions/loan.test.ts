@@ -6,6 +6,7 @@ import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
 import { answered, network } from "../test/network";
+import { connectToContracts } from "../test/node";
 import type { Exchange, Input, Preview } from "./exchange";
 import { addCollateral, borrow, extend, repay, rollWarning, takeCollateral } from "./loan";
 import { type Collateral, priceAlert, priceFact } from "./loan-health";
@@ -225,6 +226,36 @@ test("providing takes no more notes than it shows, also from an older contract",
   expect(hookOf(older).msg).toHaveProperty("provide");
   expect(guard?.msg).toEqual({ transfer: { date: DATE, notes: "89091000000", to: "mars1me" } });
 });
+
+test.each([
+  // The margin is a hundredth of the notes, or else of the USDM that is left for the pool.
+  [40n, 0n, "404000000", "596000000"],
+  [95n, 0n, "950500000", "49500000"],
+  [95n, 1_000n, "901000000", "99000000"],
+])(
+  "providing to a pool that is %i%% lent out signs what its margin leaves",
+  async (lent, own, buy, units) => {
+    const held = own * ONE;
+    // A pool that is too large to move, and pays no interest.
+    const simulate_provide = (asked: { usdm: string; buy: string | null }) => {
+      const amount = BigInt(asked.usdm);
+      const bought = BigInt(asked.buy ?? (lent * amount - held * (100n - lent)) / 100n);
+      const usdm = amount - bought;
+      const receipt = { bought, cost: bought, usdm, notes: (lent * usdm) / (100n - lent), units: usdm };
+      return { receipt: Object.fromEntries(Object.entries(receipt).map(([key, n]) => [key, String(n)])) };
+    };
+    const exchange = provideTerm(network, market, { address: "mars1me", held, bounded: true }, NOW);
+    const chain = connectToContracts({ simulate_provide });
+    const [shown] = await Promise.all(
+      exchange.previews({ amount: 1_000n * ONE } as Input).map((each) => chain.query(each)),
+    );
+    const calls = shown?.outcome?.calls(5) as Call[];
+    expect(hookOf(calls[0]).msg).toMatchObject({
+      provide_up_to: { buy, min_units: String((BigInt(units) * 98n) / 100n), max_notes: String(held) },
+    });
+    expect(shown?.outcome?.quoted).toEqual([BigInt(units), held]);
+  },
+);
 
 test("providing warns if it buys notes above the market's price", () => {
   const exchange = provideTerm(network, market, { address: "mars1me", held: 0n, bounded: true }, NOW);

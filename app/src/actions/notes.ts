@@ -1,7 +1,7 @@
 // Notes of a date: each pays 1 USDM then. Lenders buy them below that, and can sell them before.
 
-import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
-import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { type Asset, mapQuery, type Network, pay, type Query, type Simulation } from "mars-sdk";
+import type { DateResponse, ProvideReceipt } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
 import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -131,6 +131,38 @@ export type Provider = {
   bounded: boolean;
 };
 
+const ownNotes = ({ notes, bought }: ProvideReceipt): bigint => max(BigInt(notes) - BigInt(bought), 0n);
+
+/**
+ * Simulates a deposit that buys slightly more notes than it needs, in case the pool's ratio moves. The contract buys
+ * them all, with USDM that then earns no units, so the margin is within a hundredth of that USDM too.
+ * `needed` is what the deposit takes of the provider's own notes without the margin.
+ */
+function simulateDeposit(
+  network: Network,
+  deposit: { date: number; address: string; usdm: string },
+): Query<Simulation<ProvideReceipt & { needed?: bigint }>> {
+  const simulate = (buy: string | null) =>
+    network.query("fixed-income", { simulate_provide: { ...deposit, buy } });
+  const least = simulate(null);
+  return {
+    ...least,
+    key: `${least.key} with a margin`,
+    more({ receipt }) {
+      if (!receipt || receipt.bought === "0") return undefined;
+      const bought = BigInt(receipt.bought);
+      const padded = simulate(String(bought + tolerated(min(bought, BigInt(receipt.usdm)))));
+      return {
+        ...padded,
+        read(bytes) {
+          const answer = padded.read(bytes);
+          return answer.receipt ? { receipt: { ...answer.receipt, needed: ownNotes(receipt) } } : answer;
+        },
+      };
+    },
+  };
+}
+
 /** Provides USDM that others borrow, at whatever rate comes. `market` is only a date until it is opened. */
 export function provideTerm(
   network: Network,
@@ -146,64 +178,59 @@ export function provideTerm(
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
-      preview(
-        network.query("fixed-income", {
-          simulate_provide: { date, address, usdm: amount.toString(), buy: null },
-        }),
-        (receipt) => {
-          const [got, bought] = [BigInt(receipt.units), BigInt(receipt.bought)];
-          const buy = (bought + tolerated(bought)).toString();
-          const min_units = (got - 2n * tolerated(got)).toString();
-          const own = max(BigInt(receipt.notes) - bought, 0n);
-          const most = min(own + tolerated(own), held);
-          const paid = BigInt(receipt.usdm) + BigInt(receipt.cost) + discounted(own, lend_rate, date - now);
-          const notes = "terms" in market ? afterLosses(market, bought + own) : 0n;
-          const rate = aprOf(paid, BigInt(receipt.usdm) + notes, date - now);
-          const terms = { date, buy, min_units };
-          // The older message may take all notes. Sending the rest to oneself fails if it took too many.
-          const guard =
-            bounded || held === most
-              ? []
-              : [
-                  network.call("fixed-income", {
-                    transfer: { date, notes: String(held - most), to: address },
-                  }),
-                ];
-          return {
-            pays: [{ asset, amount }],
-            gets: [],
-            quoted: [got, most],
-            warning: impactWarning(BigInt(receipt.cost), discounted(bought, lend_rate, date - now)),
-            facts: [
-              {
-                name: t("Your notes that this takes"),
-                value: most === 0n ? t("None") : t("At most {amount}", { amount: formatExact(most, 6) }),
-              },
-              ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
-              { name: t("Your share of the pool"), value: formatShare(got, BigInt(units) + got) },
-              { name: t("Minimum received"), value: `${formatExact(BigInt(min_units), 6)} ${t("units")}` },
-              {
-                name: t("Variable rate"),
-                value:
-                  notes > 0n
-                    ? t("About {percent} a year now, plus fees", { percent: percent(rate) })
-                    : t("Nothing until somebody borrows"),
-              },
-              { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
-            ],
-            calls: (deadline) => [
-              pay(
-                network.address("fixed-income"),
-                { asset, amount },
-                bounded
-                  ? { provide_up_to: { ...terms, max_notes: String(most), deadline } }
-                  : { provide: { ...terms, deadline } },
-              ),
-              ...guard,
-            ],
-          };
-        },
-      ),
+      preview(simulateDeposit(network, { date, address, usdm: amount.toString() }), (receipt) => {
+        const [got, bought] = [BigInt(receipt.units), BigInt(receipt.bought)];
+        const min_units = (got - 2n * tolerated(got)).toString();
+        const own = ownNotes(receipt);
+        const { needed = own } = receipt;
+        const most = min(needed + tolerated(needed), held);
+        const paid = BigInt(receipt.usdm) + BigInt(receipt.cost) + discounted(own, lend_rate, date - now);
+        const notes = "terms" in market ? afterLosses(market, bought + own) : 0n;
+        const rate = aprOf(paid, BigInt(receipt.usdm) + notes, date - now);
+        const terms = { date, buy: receipt.bought, min_units };
+        // The older message may take all notes. Sending the rest to oneself fails if it took too many.
+        const guard =
+          bounded || held === most
+            ? []
+            : [
+                network.call("fixed-income", {
+                  transfer: { date, notes: String(held - most), to: address },
+                }),
+              ];
+        return {
+          pays: [{ asset, amount }],
+          gets: [],
+          quoted: [got, most],
+          warning: impactWarning(BigInt(receipt.cost), discounted(bought, lend_rate, date - now)),
+          facts: [
+            {
+              name: t("Your notes that this takes"),
+              value: most === 0n ? t("None") : t("At most {amount}", { amount: formatExact(most, 6) }),
+            },
+            ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
+            { name: t("Your share of the pool"), value: formatShare(got, BigInt(units) + got) },
+            { name: t("Minimum received"), value: `${formatExact(BigInt(min_units), 6)} ${t("units")}` },
+            {
+              name: t("Variable rate"),
+              value:
+                notes > 0n
+                  ? t("About {percent} a year now, plus fees", { percent: percent(rate) })
+                  : t("Nothing until somebody borrows"),
+            },
+            { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
+          ],
+          calls: (deadline) => [
+            pay(
+              network.address("fixed-income"),
+              { asset, amount },
+              bounded
+                ? { provide_up_to: { ...terms, max_notes: String(most), deadline } }
+                : { provide: { ...terms, deadline } },
+            ),
+            ...guard,
+          ],
+        };
+      }),
     ],
   };
 }

@@ -1,5 +1,5 @@
 import { Rpc } from "mars-sdk";
-import { encodeFields, fromHex, toBase64 } from "mars-sdk/wire";
+import { decodeFields, encodeFields, fromHex, toBase64, toText } from "mars-sdk/wire";
 import { Live } from "../chain/live";
 import { network } from "./network";
 
@@ -33,3 +33,13 @@ export function connectTo(methods: Methods): Live {
   const call = async (method: string, params = {}) => all[method]?.(params);
   return new Live(network, Object.assign(new Rpc(["first", "second"]), { call, batched: call }));
 }
+
+/** Connects to a node whose contracts answer like this, by the name of the query. */
+export const connectToContracts = (answers: Record<string, (fields: never) => unknown>): Live =>
+  connectTo({
+    abci_query({ data = "" }) {
+      const message: object = JSON.parse(toText(decodeFields(fromHex(data)).get(2)?.[0]));
+      const [name = "", fields] = Object.entries(message)[0] ?? [];
+      return responseAt(1, answers[name]?.(fields as never));
+    },
+  });
