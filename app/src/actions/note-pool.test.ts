@@ -11,7 +11,7 @@ const market = {
   lend_rate: "760",
   issued: "40000",
   lost: "0",
-  terms: { floor: 200, slope: 1_500, fee: 500 },
+  terms: { floor: 200, slope: 1_500, fee: 500, min_debt: "100" },
 } as DateResponse;
 
 test("repaying early saves the average rate on the notes that the pool has, less the fee", () => {
@@ -26,6 +26,7 @@ test("a loan stays within the cap of its collateral, with its interest", () => {
     borrowable(market, [{ cap: "60000", debt, open } as CollateralEntry], 0);
   // From 8% up to 11%: 9.5% of 20,000, plus a twentieth.
   expect([most("40000"), most("70000"), most("0", false)]).toEqual([18_005n, 0n, 0n]);
+  expect([most("59900"), most("59901")]).toEqual([92n, 0n]);
 });
 
 test("a discount on the face value is less than the interest on what is paid out", () => {

@@ -63,10 +63,11 @@ export function lendApr(market: DateResponse, now: number, usdm?: bigint): bigin
   return aprOf(costOf(market, notes, now), afterLosses(market, notes), seconds);
 }
 
-/** The most USDM that one loan pays out, within the pool's room and the debt cap of its collateral. */
+/** The most USDM that one loan pays out, within the pool's room and the debt cap of its collateral. None if that is below the minimum debt. */
 export function borrowable(market: DateResponse, accepted: CollateralEntry[], now: number): bigint {
   const caps = accepted.filter(({ open }) => open).map(({ cap, debt }) => BigInt(cap) - BigInt(debt));
   const [notes, debt] = [BigInt(market.notes), min(BigInt(market.room), max(0n, ...caps))];
+  if (debt < BigInt(market.terms.min_debt)) return 0n;
   return debt - share(discount(market, notes, notes + debt, now), BPS + BigInt(market.terms.fee), BPS);
 }
 

@@ -27,7 +27,7 @@ const date = (days: number, rate: number) => ({
     issued: "100000000",
     lost: "0",
     payout: "10000",
-    terms: { levels, grace: DAY, bonus: 500, floor: 200, slope: 1_500, fee: 500 },
+    terms: { levels, grace: DAY, bonus: 500, floor: 200, slope: 1_500, fee: 500, min_debt: "1000000" },
     cash: "70000000",
     room: "60000000",
     notes: "30000000",
@@ -37,6 +37,7 @@ const date = (days: number, rate: number) => ({
 const income = {
   dates: { dates: [date(30, 580), date(90, 800)], can_open: [] },
   collateral: { collateral: [{ asset: sats, level: "gold", open: true, cap: "80000000", debt: "30000000" }] },
+  pauses: { pauses: [] },
   account: { notes: "1015000000", units: "0", received: "0" },
   loan: {
     asset: sats,

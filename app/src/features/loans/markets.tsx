@@ -1,3 +1,4 @@
+import { allPauses } from "mars-sdk";
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
 import { borrowApr, borrowable, lendApr, lendable, providerApr } from "../../actions/note-pool";
 import { t } from "../../i18n";
@@ -17,7 +18,11 @@ type Props = {
 
 /** Each maturity with its rates and liquidity. */
 export function Markets({ dates, markets, providing, chosen, choose }: Props) {
-  const accepted = useAnswer(useApp().network.query("fixed-income", { collateral: {} })).value?.collateral;
+  const { network } = useApp();
+  const accepted = useAnswer(network.query("fixed-income", { collateral: {} })).value?.collateral;
+  const pauses = useAnswer(allPauses(network, "fixed-income")).value?.pauses;
+  // Each of the contract's switches stops borrowing, but a market is not `closed` for all of them.
+  const isPaused = pauses?.some(({ paused }) => paused);
   const now = useNow();
   return (
     <fieldset className="markets" aria-label={t("Maturity")}>
@@ -35,7 +40,7 @@ export function Markets({ dates, markets, providing, chosen, choose }: Props) {
                 <Side
                   name={t("Borrow APR")}
                   rate={t("from {percent}", { percent: percent(borrowApr(market.borrow_rate, date - now)) })}
-                  available={accepted && borrowable(market, accepted, now)}
+                  available={isPaused ? 0n : pauses && accepted && borrowable(market, accepted, now)}
                 />
                 {providing ? (
                   <Cell
