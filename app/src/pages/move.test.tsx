@@ -49,6 +49,12 @@ test("a new wallet greets its owner, leads back to all the old ones, and can mov
   expect(shown(<Move />, "b", stored, "/move?into=mars1c")).not.toContain("This is your new wallet");
 });
 
+test("a link cannot make a wallet pass for a new one", () => {
+  const arrival = (stored: Record<string, unknown>) => shown(<Move />, "a", stored, "/move?into=mars1a");
+  expect(arrival({})).toMatch(/Move my money to a new wallet .* Create a wallet/);
+  expect(arrival({ "mars.predecessor.mars1a": { doubted: true } })).toContain("This is your new wallet");
+});
+
 test("after a second move, the first wallet sends to the newest that has a backup", () => {
   const stored = movedAlong("a", "b", "c");
   expect(shown(<Move />, "a", stored)).toContain("Your new wallet is Wallet C.");

@@ -6,7 +6,7 @@ import { SwitchWallet } from "../features/move/switch-wallet";
 import { t } from "../i18n";
 import { useAccount, useTitle } from "../state/hooks";
 import { addressOf, currentPasskey } from "../wallet/passkey/store";
-import { relatedWallets } from "../wallet/passkey/succession";
+import { isSuccessor, relatedWallets } from "../wallet/passkey/succession";
 
 /** Takes a wallet's money out of reach of whoever has its passkey. From the new wallet, it leads back to the old ones. */
 export default function Move() {
@@ -14,7 +14,7 @@ export default function Move() {
   const passkey = account?.wallet === "Passkey" ? currentPasskey() : undefined;
   const earlier = passkey ? relatedWallets("predecessor", addressOf(passkey)) : [];
   const into = new URLSearchParams(useSearch()).get("into");
-  const hasMoved = passkey && into === addressOf(passkey);
+  const hasMoved = passkey && into === addressOf(passkey) && isSuccessor(into);
   const title = hasMoved ? t("This is your new wallet") : t("Move my money to a new wallet");
   useTitle(title);
   return (

@@ -112,8 +112,7 @@ export async function createSuccessor(home: NetworkFile, old: Passkey): Promise<
   const passkey = await walletOf(home, use.id, tagOf(use.user ?? use.id), use.secret);
   write(keyOf(passkey.id), passkey);
   relate("successor", addressOf(old), passkey);
-  // Under the id of a doubted passkey, the storage has another account or none.
-  if (!old.doubted) relate("predecessor", addressOf(passkey), old);
+  relate("predecessor", addressOf(passkey), old);
   dropDraftWith(passkey.id);
   return passkey;
 }

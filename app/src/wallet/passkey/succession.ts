@@ -12,8 +12,15 @@ export function relatedWallets(relation: Relation, address: string, seen: string
   return next ? [next, ...relatedWallets(relation, addressOf(next), [...seen, next.id])] : [];
 }
 
-export const relate = (relation: Relation, address: string, { id }: Passkey): void =>
-  deviceStore.setItem(`mars.${relation}.${address}`, JSON.stringify({ id }));
+/** Under the id of a doubted passkey, the storage has another account or none, so its entry leads nowhere. */
+export const relate = (relation: Relation, address: string, { id, doubted }: Passkey): void =>
+  deviceStore.setItem(`mars.${relation}.${address}`, JSON.stringify(doubted ? { doubted } : { id }));
+
+/** Whether this browser created the wallet to take over from another. */
+export function isSuccessor(address: string): boolean {
+  const { id, doubted } = readEntry<Pick<Passkey, "id" | "doubted">>(`mars.predecessor.${address}`);
+  return id !== undefined || doubted === true;
+}
 
 /** The page on which a new wallet leads back to the old ones, instead of offering another move. */
 export const arrivalLink = (address: string): string => `/move?into=${address}`;

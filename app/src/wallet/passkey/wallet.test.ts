@@ -376,4 +376,5 @@ test("a doubted account moves too, but is not confused with the one that its pas
   const next = await app.createSuccessor(network.file, doubted);
   expect(app.relatedWallets("successor", app.addressOf(doubted))).toEqual([next]);
   expect(app.relatedWallets("predecessor", app.addressOf(next))).toEqual([]);
+  expect([next, doubted].map(app.addressOf).map(app.isSuccessor)).toEqual([true, false]);
 });
