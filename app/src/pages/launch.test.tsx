@@ -164,10 +164,17 @@ test("pools show their size and the yield of their rewards, and no volume that t
   };
   // $100 of fees, however quickly they came.
   const fees = { asset: network.asset("USDM"), amount: 100_000_000n };
-  const shown = (changed: { farm?: object; pool?: object; seconds?: number }) =>
+  const shown = (changed: { farm?: object; pool?: object; seconds?: number; day?: object }) =>
     textOf(<Pools />, {
       loads: changed.seconds
-        ? { trades: { recent: [{ paid: fees, kept: fees }], seconds: changed.seconds } }
+        ? {
+            trades: {
+              recent: [{ paid: fees, kept: fees }],
+              seconds: changed.seconds,
+              peakSupply: 20_000_000n,
+              ...changed.day,
+            },
+          }
         : {},
       now: START,
       answers: {
@@ -187,6 +194,11 @@ test("pools show their size and the yield of their rewards, and no volume that t
   expect(shown({ farm: { min_staked: "10000001" } })).toContain("Reward APR Not started");
 
   expect(shown({ seconds: DAY })).toContain("Daily volume $100 Fee APR 3.64 %");
+  // After four fifths have left, after the pool has doubled, and after too many withdrawals to tell.
+  const peaked = (peakSupply?: bigint) => shown({ seconds: DAY, day: { peakSupply } });
+  expect(peaked(100_000_000n)).toContain("Size $1,000,000 Daily volume $100 Fee APR 0.72 %");
+  expect(peaked(10_000_000n)).toContain("Fee APR 3.64 %");
+  expect(peaked()).toContain("Daily volume $100 Fee APR –");
   expect(shown({ seconds: 99 })).toMatch(/Daily volume – Fee APR – .*cannot read a whole day/);
   for (const pool of [{ opened: START - DAY + 1 }, { reserves: ["200000000", "200000000"] }])
     expect(shown({ seconds: DAY, pool })).toContain("Daily volume $100 Fee APR –");

@@ -30,7 +30,7 @@ export const PoolMethods = () => (
     </p>
     <p>
       {rich(
-        "<b>Fee APR</b> is the liquidity providers' share of the last day's fees times 365, divided by the pool size. A pool has none in its first day.",
+        "<b>Fee APR</b> is the liquidity providers' share of the last day's fees times 365, divided by the pool's largest size that day. A pool has none in its first day.",
       )}
     </p>
     <p>

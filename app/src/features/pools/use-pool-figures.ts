@@ -4,7 +4,7 @@ import { fundedPerDay, waits } from "../../actions/farm";
 import { underlying } from "../../actions/liquidity";
 import { tradesOf } from "../../chain/trades";
 import { t } from "../../i18n";
-import { canLast, format, formatDollars, percent, UNKNOWN } from "../../money/amount";
+import { canLast, format, formatDollars, max, percent, UNKNOWN } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useApp, useFarms, useLoad, useNow } from "../../state/hooks";
@@ -43,6 +43,10 @@ export function usePoolFigures(pool: PoolResponse): Figures {
   // Part of a day is neither shown nor scaled up, or a minute of cheap trades could set any figure.
   const isPartial = trades.value !== undefined && trades.value.seconds < DAY;
   const day = isPartial ? undefined : trades.value?.recent;
+  // Liquidity that has left earned its share of the fees, so they are measured against the pool at its largest.
+  const peak = trades.value?.peakSupply;
+  const largest =
+    peak === undefined ? undefined : worth(underlying(network, pool, max(peak, BigInt(pool.lp_supply))));
   const isYoung = now - (pool.opened ?? now) < DAY;
   const farms = useFarms();
 
@@ -72,7 +76,7 @@ export function usePoolFigures(pool: PoolResponse): Figures {
   return {
     size: formatDollars(size, 0),
     volume: formatDollars(worth(day?.map(({ paid }) => paid)), 0),
-    feeApr: (!isYoung && yearlyRate(worth(day?.map(({ kept }) => kept)), size)) || UNKNOWN,
+    feeApr: (!isYoung && yearlyRate(worth(day?.map(({ kept }) => kept)), largest)) || UNKNOWN,
     rewards: rewards(),
     problem: problem(),
   };
