@@ -133,7 +133,7 @@ test.each([
   await sees(page, verdict);
 });
 
-test("every form that sends USDC from Noble warns of a short escrow", async () => {
+test("the first page and every form that sends USDC from Noble warn of a short escrow", async () => {
   const marsd = async (line: string) => (await stage.chain.marsd(...line.split(" "))).trim();
   await marsd("keys add till");
   await marsd("tx payments open Cafe --till till --from staker --yes");
@@ -141,8 +141,10 @@ test("every form that sends USDC from Noble warns of a short escrow", async () =
   const warning = "You could lose any USDC that you bring from Noble.";
   const page = await stage.open("/mint?pay=10USDC@noble-1", { wallet: withCounter("1"), width: 360 });
   await sees(page, warning);
-  await page.goto(`${stage.url}/transfer?way=back`);
-  await sees(page, warning);
+  for (const path of ["/overview", "/transfer?way=back"]) {
+    await page.goto(stage.url + path);
+    await sees(page, warning);
+  }
   await page.goto(invoice);
   await pick(page, "You pay", "USDC on Noble");
   await sees(page, warning);

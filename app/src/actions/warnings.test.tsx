@@ -2,10 +2,10 @@
 
 import { expect, test } from "vitest";
 import vectors from "../../../tests/vectors/warnings.json";
+import { badDebt } from "../features/loans/bad-debt";
 import Trade from "../pages/trade";
 import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
-import { badDebt } from "./warnings";
 
 const asset = { native: "uusdc" };
 const treasury = {

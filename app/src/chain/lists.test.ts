@@ -1,7 +1,7 @@
 import { allLoans, allPools, bankBalances } from "mars-sdk";
 import { decodeFields, encodeFields, fromHex, toBase64, toText } from "mars-sdk/wire";
 import { afterEach, expect, test, vi } from "vitest";
-import { untilDust } from "../features/loans/use-bad-debt";
+import { untilDust } from "../features/loans/bad-debt";
 import { network } from "../test/network";
 import { Live } from "./live";
 import { readPauses } from "./pauses";
@@ -79,7 +79,7 @@ test.each([
     return encodeFields(JSON.stringify({ loans: loans.slice(start_after?.borrower).slice(0, limit) }));
   });
   const query = untilDust(allLoans(network, 1));
-  expect(query && (await live.query(query)).loans).toHaveLength(count);
+  expect((await live.query(query)).loans).toHaveLength(count);
 });
 
 test("a pause of any pool is found, without reading the pools", async () => {

@@ -11,7 +11,7 @@ export function Guarantees() {
   const guarantees = [
     // Exits cannot reach assets that the DAO has put in a pool.
     ...(positions?.length ? [] : [t("Everybody can cash out at once.")]),
-    t("A change that lowers your payout waits seven days."),
+    t("A DAO vote to lower your payout waits seven days."),
     t("No transaction takes more than you allowed."),
   ];
   return (

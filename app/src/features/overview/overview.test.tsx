@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { network } from "../../test/network";
 import { fixedPrice, inspection, oracleOf } from "../../test/oracle";
-import { textOf } from "../../test/render";
+import { type Answers, textOf } from "../../test/render";
 import { treasury } from "../../test/treasury";
 import { Guarantees } from "./guarantees";
 import { LaunchLink } from "./launch-link";
@@ -22,29 +22,12 @@ test("the launch is announced only while it takes deposits", () => {
     expect(notice(shut)).toBe("");
 });
 
-test("the lending rate is for 1,000 USDM, in the maturity with the most to lend", () => {
-  const card = (dates: object) => textOf(<Uses />, { answers: { "fixed-income": { dates } }, now });
-  const market = (notes: number, cash: number, lend_rate: string) => ({
-    date: now + 365 * 86_400,
-    notes: `${notes}000000`,
-    cash: `${cash}000000`,
-    issued: `${notes}000000`,
-    lost: "0",
-    lend_rate,
-    terms: { floor: 200, slope: 1_500, fee: 500 },
-  });
-  const [large, small, tiny] = [
-    market(200_000, 300_000, "760"),
-    market(1_800, 200, "1473"),
-    market(180, 20, "1473"),
-  ];
-  // The pool's discount of 7.58% is 8.2% of what the lender pays.
-  expect(card({ dates: [tiny, small, large] })).toContain("Lend 1,000 USDM at 8.2 % a year until");
-  // Its first USDM would earn 17.27%.
-  expect(card({ dates: [small] })).toContain("at 11.79 %");
-  const unavailable = [tiny, { ...large, date: now }, { ...large, closed: { code: "paused" } }];
-  for (const dates of [{ dates: unavailable }, new Error("out of gas")])
-    expect(card(dates)).toContain("Lend and borrow At a fixed rate Earn");
+test("the lending offer waits for the first figure", () => {
+  const loads = { "lending offer": { date: now + 86_400, rate: 820n } };
+  const oracle = oracleOf({ USDC: fixedPrice() });
+  const card = (answers: Answers) => textOf(<Uses />, { answers, loads, now });
+  expect(card({ treasury, oracle })).toContain("Lend 1,000 USDM at 8.2 % a year until");
+  expect(card({ oracle })).toContain("Lend and borrow At a fixed rate Earn");
 });
 
 test("the risks name the missing audit and each backing asset", () => {
@@ -58,6 +41,7 @@ test("the risks name the missing audit and each backing asset", () => {
       now: 0,
     });
   expect(shown(fixedPrice(), usdc)).toContain("not been audited. If USDC falls, USDM falls too.");
+  expect(shown(inspection("1"), usdc)).toContain("If USDC falls, USDM falls too.");
   expect(shown(fixedPrice(), { ...usdc, held: "0" })).toContain("If USDC falls");
   expect(shown(inspection("1"), usdc, { ...usdc, asset: network.asset("BTC").id })).toContain(
     "If USDC or BTC falls, USDM can fall too.",

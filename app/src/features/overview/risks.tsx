@@ -24,12 +24,13 @@ export function Risks() {
   );
 }
 
-/** With market prices, the surplus and the XMS reserve may absorb a fall. At a fixed price, nothing does. */
+/** The surplus and the XMS reserve may absorb a fall, but USDM is no safer than a dollar coin that alone backs it. */
 function useBackingRisk(): string {
   const { network } = useApp();
   const backing = useBacking().value;
   const entries = useAnswer(network.query("treasury", { assets: {} })).value?.assets ?? [];
-  const coin = backing && soleCoin(backing);
+  const [first, second] = backing?.holdings ?? [];
+  const coin = !second && first?.asset.symbol === "USDC" ? first : backing && soleCoin(backing);
   if (coin) return t("If {symbol} falls, USDM falls too.", { symbol: coin.asset.symbol });
   const assets = backing?.holdings.length
     ? backing.holdings.map(({ asset }) => asset)

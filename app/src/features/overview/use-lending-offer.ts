@@ -1,29 +1,28 @@
-import { allDates } from "mars-sdk";
-import { lendApr, lendable } from "../../actions/note-pool";
 import { t } from "../../i18n";
 import { format, percent } from "../../money/amount";
 import { formatDate } from "../../money/time";
-import { useAnswer, useApp, useNow } from "../../state/hooks";
+import { useApp, useLoad, useNow } from "../../state/hooks";
+import { usePayout } from "../treasury/use-payout";
 
 /** The rate is for 1,000 USDM, because it falls with the amount. */
 const AMOUNT = 1_000_000_000n;
+const MINUTE = 60_000;
 
-/** What the maturity with the most to lend pays. Anybody could set the highest rate, with a tiny pool of their own. */
+/** Checking a maturity takes all its loans, so this waits for the page's first figure. */
 export function useLendingOffer(): { href: string; about: string } | undefined {
-  const { network } = useApp();
-  const markets = useAnswer(network.has("fixed-income") ? allDates(network) : undefined).value?.dates ?? [];
+  const { live, network } = useApp();
   const now = useNow();
-  const [deepest] = markets
-    .filter((market) => market.date > now && !market.closed && lendable(market, now) >= AMOUNT)
-    .sort((a, b) => Number(b.notes) - Number(a.notes));
-  const rate = deepest ? lendApr(deepest, now, AMOUNT) : 0n;
-  if (deepest === undefined || rate <= 0n) return undefined;
+  const isDue = usePayout().value !== undefined && network.has("fixed-income");
+  const load = async () =>
+    (await import("./lending-offer")).lendingOffer(live, network, AMOUNT, live.block?.time ?? now);
+  const { value: offer, error } = useLoad(["lending offer"], isDue ? load : undefined, { every: MINUTE });
+  if (!offer || error !== undefined) return undefined;
   return {
-    href: `/notes?way=lend&date=${deepest.date}`,
+    href: `/notes?way=lend&date=${offer.date}`,
     about: t("Lend {amount} USDM at {percent} a year until {date}", {
       amount: format(AMOUNT, 6, 0),
-      percent: percent(rate),
-      date: formatDate(deepest.date, now),
+      percent: percent(offer.rate),
+      date: formatDate(offer.date, now),
     }),
   };
 }
