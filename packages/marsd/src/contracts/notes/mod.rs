@@ -8,6 +8,7 @@ mod foreclose;
 mod health;
 pub mod limits;
 mod liquidate;
+mod offers;
 mod provide;
 pub mod query;
 pub mod repay;

@@ -28,8 +28,11 @@ pub async fn run(
 ) -> Outcome {
     let (chain, network, tx) = (context.chain()?, context.network()?, &call.tx);
     let (usdm, sender) = (of_token(context, amount, "usdm")?.value, tx.sender(context)?.to_string());
-    let query = QueryMsg::SimulateProvide { date, address: sender.clone(), usdm, buy: None };
-    let receipt: ProvideReceipt = simulate(context, &query).await?;
+    let buying = |buy| QueryMsg::SimulateProvide { date, address: sender.clone(), usdm, buy };
+    let needed: ProvideReceipt = simulate(context, &buying(None)).await?;
+    // Others may sell first, so it buys slightly more notes than it needs. That leaves less USDM for the pool's shares.
+    let buy = needed.bought.saturating_add(tolerated(needed.bought));
+    let receipt: ProvideReceipt = simulate(context, &buying(Some(buy))).await?;
     limits
         .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
         .await?;
@@ -39,9 +42,7 @@ pub async fn run(
         Some(slippage) => value.saturating_sub(slippage.below(value)),
         None => tolerated(value).saturating_mul(Uint128::new(2)),
     };
-    // Allow slightly more notes than currently needed, because others may sell first.
-    let buy = receipt.bought.saturating_add(tolerated(receipt.bought));
-    let own = receipt.notes.saturating_sub(receipt.bought);
+    let own = needed.notes.saturating_sub(needed.bought);
     let max_notes = own.saturating_add(margin(own));
     let (min_units, deadline) =
         (receipt.units.saturating_sub(margin(receipt.units)), call.deadline(context).await?);

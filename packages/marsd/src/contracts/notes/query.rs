@@ -11,6 +11,7 @@ use serde_json::json;
 
 use super::date::NoteDate;
 use super::health::{Appraiser, WithHealth};
+use super::offers::Offers;
 use super::show::{
     account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
 };
@@ -95,12 +96,18 @@ impl Notes {
         match self {
             Self::Dates => {
                 let answer = list::dates(chain, &context.network()?.contract(FIXED_INCOME)?.address).await?;
-                Ok(Output::new(json_of(&answer)?, dates(context, &answer, context.now().await?)?))
+                Ok(Output::new(
+                    json_of(&answer)?,
+                    dates(context, &answer, &Offers::query(context, chain).await?)?,
+                ))
             }
             Self::Date { date: NoteDate(date) } => {
                 let answer: DateResponse =
                     ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
-                Ok(Output::new(json_of(&answer)?, one_date(context, &answer, context.now().await?)?))
+                Ok(Output::new(
+                    json_of(&answer)?,
+                    one_date(context, &answer, &Offers::query(context, chain).await?)?,
+                ))
             }
             Self::Loans { date: NoteDate(date), limit } => {
                 let contract = &context.network()?.contract(FIXED_INCOME)?.address;

@@ -9,6 +9,7 @@ use mars_types::fixed_income::{
 use mars_types::{Asset, RefusalCode};
 
 use super::health::{WithHealth, liquidation_price, ratio};
+use super::offers::Offers;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::failure::refusal::refusal_text;
@@ -26,18 +27,6 @@ fn yearly(bps: Uint128) -> String {
     format!("{} % a year", decimal(bps, 2))
 }
 
-/// What the smallest trades earn and cost, if there can be any. The contract's rates are discounts on the face value,
-/// and so are lower than the interest on what is paid.
-fn aprs(market: &DateResponse, now: u64) -> [String; 2] {
-    let (year, seconds) =
-        (Uint128::new(365 * 86_400 * 10_000), Uint128::from(market.date.saturating_sub(now)));
-    [(market.lend_rate, market.notes), (market.borrow_rate, market.room)].map(|(discount, available)| {
-        let apr =
-            discount.checked_multiply_ratio(year, year.saturating_sub(discount.saturating_mul(seconds)));
-        apr.ok().filter(|_| market.closed.is_none() && !available.is_zero()).map_or("-".into(), yearly)
-    })
-}
-
 /// Whether a maturity's notes trade, or why not.
 pub fn state(context: &Context, maturity: &DateResponse) -> String {
     match &maturity.closed {
@@ -47,16 +36,16 @@ pub fn state(context: &Context, maturity: &DateResponse) -> String {
     }
 }
 
-pub fn dates(context: &Context, response: &DatesResponse, now: u64) -> Result<String, Failure> {
+pub fn dates(context: &Context, response: &DatesResponse, offers: &Offers) -> Result<String, Failure> {
     let mut rows = Vec::new();
     for date in &response.dates {
-        let [lend, borrow] = aprs(date, now);
+        let [lend, borrow] = offers.aprs(date).map(|apr| apr.map_or("-".into(), yearly));
         rows.push([
             day(date.date),
             lend,
             borrow,
             token(context, "usdm", date.notes)?,
-            token(context, "usdm", date.room)?,
+            token(context, "usdm", offers.room(date))?,
             state(context, date),
         ]);
     }
@@ -68,8 +57,8 @@ pub fn dates(context: &Context, response: &DatesResponse, now: u64) -> Result<St
     Ok(format!("{table}\nmaturities without a pool yet: {}", waiting.join(", ")))
 }
 
-pub fn date(context: &Context, response: &DateResponse, now: u64) -> Result<Table, Failure> {
-    let [lend, borrow] = aprs(response, now);
+pub fn date(context: &Context, response: &DateResponse, offers: &Offers) -> Result<Table, Failure> {
+    let [lend, borrow] = offers.aprs(response).map(|apr| apr.map_or("-".into(), yearly));
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
         ("maturity", utc(response.date)),

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::{refusal, up};
 use crate::bench::Home;
-use crate::protocol::Protocol;
+use crate::protocol::{Protocol, units};
 use crate::start::{FREE_PORTS, Running};
 
 const DAY: u64 = 86_400;
@@ -30,6 +30,7 @@ fn the_demo_is_ready_for_visitors_and_continues_after_a_restart() {
     the_week_ends_now_at_the_listed_prices(&mars);
     every_test_account_can_vote_and_claim(&mars);
     a_small_loan_costs_the_listed_rate(&mars);
+    a_market_that_is_nearly_lent_out_takes_deposits(&mars);
     let pay = |chain: &Running| {
         format!("tx payments pay {} --from keeper", chain.output["invoice"].as_str().unwrap())
     };
@@ -86,6 +87,8 @@ fn the_week_ends_now_at_the_listed_prices(mars: &Protocol) {
         let price: f64 = pool["prices"][0]["low"].as_str().unwrap().parse().unwrap();
         assert!((expected * 0.995..expected * 1.005).contains(&price), "{pool}");
     }
+    let xms = mars.text("query oracle price XMS");
+    assert_eq!(xms.matches(" 0.4 ").count(), 3, "the median and both ends of the band: {xms}");
     let open = mars.run("query gov proposal 6");
     assert!(open["ends"].as_u64().unwrap() > now + 7 * DAY, "{open}");
     assert_eq!(mars.run("query gov config")["params"]["voting"], 12);
@@ -111,6 +114,23 @@ fn a_small_loan_costs_the_listed_rate(mars: &Protocol) {
     let loan =
         mars.text(&format!("tx notes borrow {date} 100USDM --collateral 0.01BTC --from minter --dry-run"));
     assert!((rate(last)..rate(last) + 0.04).contains(&rate(&loan)), "{list}{loan}");
+}
+
+fn a_market_that_is_nearly_lent_out_takes_deposits(mars: &Protocol) {
+    let market = || mars.run("query notes maturities")["dates"][0].clone();
+    let list = || mars.text("query notes maturities");
+    let date = list().lines().nth(3).unwrap().split(' ').nth(1).unwrap().to_string();
+    let debt = units(&market()["room"]) / 1_000_000 * 85 / 100;
+    mars.run(&format!("tx notes borrow {date} {debt}USDM --collateral 5BTC --from staker"));
+    assert!(units(&market()["notes"]) > 4 * units(&market()["cash"]), "{}", market());
+    mars.run(&format!("tx notes provide {date} 1000USDM --from keeper"));
+
+    mars.run("tx notes pause borrow --from guardian");
+    assert!(
+        list().lines().filter(|line| line.contains("open")).all(|line| line.matches('%').count() == 1),
+        "{}",
+        list()
+    );
 }
 
 fn the_commands_of_the_readme_work(mars: &Protocol) {

@@ -1,0 +1,49 @@
+//! The amounts and rates that lenders and borrowers can get in a maturity.
+
+use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_types::fixed_income::{CollateralResponse, DAY, DateResponse, QueryMsg, Switch};
+use mars_types::pause::PausesResponse;
+
+use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+
+/// What holds for all maturities.
+pub struct Offers {
+    now: u64,
+    /// The largest loan that the debt caps and pauses allow.
+    max_debt: Uint128,
+}
+
+impl Offers {
+    pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
+        let CollateralResponse { collateral, .. } =
+            ask(context, chain, FIXED_INCOME, &QueryMsg::Collateral {}).await?;
+        let PausesResponse::<Switch> { pauses } =
+            ask(context, chain, FIXED_INCOME, &QueryMsg::Pauses {}).await?;
+        let is_paused = pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Borrow);
+        let open = collateral.iter().filter(|entry| entry.open && !is_paused);
+        let max_debt = open.map(|entry| entry.cap.saturating_sub(entry.debt)).max().unwrap_or_default();
+        Ok(Self { now: context.now().await?, max_debt })
+    }
+
+    /// The largest new loan.
+    pub fn room(&self, market: &DateResponse) -> Uint128 {
+        Some(market.room.min(self.max_debt)).filter(|room| *room >= market.terms.min_debt).unwrap_or_default()
+    }
+
+    /// What the smallest trades earn and cost a year, in basis points, if there can be any. The contract's rates are
+    /// discounts on the face value, and so are lower than the interest on what is paid.
+    pub fn aprs(&self, market: &DateResponse) -> [Option<Uint128>; 2] {
+        let (year, seconds) =
+            (Uint128::from(365 * DAY * 10_000), Uint128::from(market.date.saturating_sub(self.now)));
+        [(market.lend_rate, market.notes), (market.borrow_rate, self.room(market))].map(
+            |(discount, available)| {
+                let apr = discount
+                    .checked_multiply_ratio(year, year.saturating_sub(discount.saturating_mul(seconds)));
+                apr.ok().filter(|_| market.closed.is_none() && !available.is_zero())
+            },
+        )
+    }
+}
