@@ -27,8 +27,7 @@ const fn round(hour: u64, xms: u64, btc: u64, usdm: i64) -> Round {
 
 /// A pool's chart shows only the last day, so most rounds are there. Prices rise slowly, or the oracle would hold them.
 pub const ROUNDS: &[Round] = &[
-    round(0, 972, 981, 10),
-    round(12, 990, 969, 25),
+    round(12, 990, 969, 35),
     round(24, 964, 988, 15),
     round(36, 981, 1_004, -35),
     round(48, 1_006, 992, -40),
@@ -50,11 +49,13 @@ pub const ROUNDS: &[Round] = &[
     LAST,
 ];
 
+/// It has only reports, because the pools open at its prices.
+pub const FIRST: Round = round(0, 972, 981, 0);
 pub const LAST: Round = round(168, 1_000, 1_000, -5);
 
-/// The lowest and highest price of each asset that the test accounts can afford, in cents.
+/// The lowest and highest price of each asset with which the week works, in tenths of a cent.
 const RANGES: [(&str, u64, u64); 4] =
-    [("USDC", 99, 101), ("BUSD", 1, 200), ("XMS", 3, 200), ("BTC", 600_000, 60_000_000)];
+    [("USDC", 995, 1_005), ("BUSD", 1, 2_000), ("XMS", 10, 10_000), ("BTC", 1_000_000, 1_000_000_000)];
 
 /// Prices in US dollars, by symbol.
 #[derive(Clone)]
@@ -65,7 +66,7 @@ impl Prices {
     pub fn read(path: &Path) -> Result<Self, Failure> {
         let listed = price_list::read(path)?;
         let checked = RANGES.map(|(symbol, min, max)| {
-            let (min, max) = (Decimal::percent(min), Decimal::percent(max));
+            let (min, max) = (Decimal::permille(min), Decimal::permille(max));
             match listed.get(symbol) {
                 Some(price) if (min..=max).contains(price) => Ok((symbol, *price)),
                 found => Err(Failure::config(format!(
@@ -98,10 +99,27 @@ impl Prices {
         self.0.iter().map(|(symbol, price)| format!("{symbol}={price}")).collect::<Vec<_>>().join(" ")
     }
 
-    /// The amount of an asset that is worth `dollars`, to two decimals.
+    /// The amount of an asset that is worth `dollars`, to four decimals.
     pub fn worth(&self, dollars: u64, symbol: &str) -> String {
-        let cents = (Decimal::percent(dollars * 10_000) / self.of(symbol)).ceil();
-        format!("{}{symbol}", cents * Decimal::percent(1))
+        let parts = (Decimal::from_ratio(dollars * 10_000, 1_u8) / self.of(symbol)).ceil();
+        format!("{}{symbol}", parts * Decimal::bps(1))
+    }
+
+    /// Changes `deploy/local.toml` so that XMS and the pools open at the week's first prices. The oracle would take
+    /// longer than the week's reports allow to follow a jump.
+    pub fn deployment(&self, local: &str) -> Result<String, Failure> {
+        let first = self.at(FIRST);
+        let seed = |dollars: u64, symbol: &str| format!("\"{}\"", first.worth(dollars, symbol));
+        let changes = [
+            ("opening = \"0.25\"", format!("opening = \"{}\"", first.of("XMS"))),
+            ("\"8000000XMS\"", seed(2_000_000, "XMS")),
+            ("\"400000XMS\"", seed(100_000, "XMS")),
+            ("\"10BTC\"", seed(600_000, "BTC")),
+        ];
+        changes.iter().try_fold(local.to_string(), |text, (old, new)| match text.matches(old).count() {
+            1 => Ok(text.replace(old, new)),
+            _ => Err(Failure::internal(format!("the demo expects {old} once in the local deployment"))),
+        })
     }
 
     /// The arguments of `tx swap sell` that move a constant-product pool to these prices, fees aside.

@@ -9,7 +9,7 @@ use mars_types::swap;
 
 use super::WEEK;
 use super::console::Console;
-use super::market::{LAST, Prices, ROUNDS, Round};
+use super::market::{Prices, ROUNDS, Round};
 use crate::context::ask;
 use crate::context::names::SWAP;
 use crate::contracts::gov::choice::latest_of;
@@ -42,23 +42,19 @@ impl<'a> Stage<'a> {
         while let [round, later @ ..] = self.rounds
             && round.hour <= hour
         {
-            let prices = self.next_prices();
+            let prices = self.last_prices.at(*round);
             self.rounds = later;
             let time = self.end - WEEK - HEAD_START + round.hour * HOUR;
             let now = self.node.reader().time().0 / 1_000_000_000;
             self.wait(time.saturating_sub(now)).await?;
             self.feed(&prices).await?;
             self.send("keeper", ["treasury poke"]).await?;
-            self.follow(&prices, "trader", "--miner trader").await?;
+            self.follow(&prices).await?;
             let (sold, bought) = if round.usdm < 0 { ("USDM", "USDC") } else { ("USDC", "USDM") };
             let amount = round.usdm.abs() * 1_000;
             self.send("trader", [&format!("swap sell {amount}{sold} {bought} --miner trader")]).await?;
         }
         Ok(())
-    }
-
-    pub fn next_prices(&self) -> Prices {
-        self.last_prices.at(self.rounds.first().copied().unwrap_or(LAST))
     }
 
     pub async fn feed(&mut self, prices: &Prices) -> Done {
@@ -67,12 +63,12 @@ impl<'a> Stage<'a> {
     }
 
     /// Trades the volatile pools to these prices.
-    pub async fn follow(&mut self, prices: &Prices, trader: &str, options: &str) -> Done {
+    async fn follow(&mut self, prices: &Prices) -> Done {
         for (pool, symbols) in [(1, ["XMS", "USDC"]), (3, ["XMS", "USDM"]), (4, ["BTC", "USDC"])] {
             let context = self.console.context();
             let pool = ask(context, &context.chain()?, SWAP, &swap::QueryMsg::Pool { pool }).await?;
             let trade = prices.arbitrage(&pool, symbols)?;
-            self.send(trader, [&format!("swap sell {trade} {options}")]).await?;
+            self.send("trader", [&format!("swap sell {trade} --miner trader")]).await?;
         }
         Ok(())
     }

@@ -9,7 +9,7 @@ use mars_types::fixed_income::{self, DatesResponse};
 
 use super::AIRDROPS;
 use super::console::Console;
-use super::market::LAST;
+use super::market::{FIRST, LAST};
 use super::stage::{Done, Stage, text_of};
 use crate::context::ask;
 use crate::context::names::FIXED_INCOME;
@@ -56,7 +56,8 @@ impl Stage<'_> {
         progress("day 6: a buyback");
         self.until(120).await?;
         self.buy_back().await?;
-        self.send("minter", ["swap sell 40000XMS USDC --miner minter"]).await?;
+        let xms = self.last_prices.worth(10_000, "XMS");
+        self.send("minter", [&format!("swap sell {xms} USDC --miner minter")]).await?;
         self.buy("keeper", ("18.00", "Lunch")).await?;
         self.until(132).await?;
         self.send("trader", ["treasury exit 40000USDM", "treasury redeem 2000USDM"]).await?;
@@ -72,12 +73,8 @@ impl Stage<'_> {
         self.until(LAST.hour).await
     }
 
-    /// Moves the pools from the deployment's prices to the week's first ones, and funds everybody.
     async fn open(&mut self) -> Done {
-        let prices = self.next_prices();
-        self.feed(&prices).await?;
-        self.send("deployer", ["treasury mint 200000USDC"]).await?;
-        self.follow(&prices, "deployer", "--max-loss 99").await?;
+        self.feed(&self.last_prices.at(FIRST)).await?;
         self.send("deployer", ["incentives deposit 1", "incentives deposit 2"]).await?;
         self.send("trader", ["treasury mint 180000USDC"]).await?;
         self.send("staker", ["treasury mint 50000USDC"]).await?;
@@ -135,7 +132,7 @@ impl Stage<'_> {
         let lasting = can_open.into_iter().filter(|maturity| *maturity > self.end + 4 * 86_400);
         for (maturity, debt) in lasting.collect::<Vec<_>>().into_iter().zip([24_000, 30_000, 36_000]) {
             let (date, collateral) = (day(maturity), prices.worth(3 * debt, "BTC"));
-            self.send("deployer", ["treasury mint 80000USDC", &format!("notes provide {date} 80000USDM")])
+            self.send("deployer", ["treasury mint 81000USDC", &format!("notes provide {date} 80000USDM")])
                 .await?;
             self.send("trader", [&format!("notes borrow {date} {debt}USDM --collateral {collateral}")])
                 .await?;

@@ -24,6 +24,9 @@ impl Setup<'_> {
     /// Returns false if `stop` came first. The home then is as it was.
     pub(super) async fn create_demo(&self, stop: impl Future<Output = ()>) -> Result<bool, Failure> {
         let prices = Prices::read(&self.prices)?;
+        // The file is a temporary copy of the built-in one.
+        let local = fs::read_to_string(&self.deployment).map_err(file_error(&self.deployment))?;
+        fs::write(&self.deployment, prices.deployment(&local)?).map_err(file_error(&self.deployment))?;
         let draft = self.home.join(UNFINISHED);
         // A killed process leaves the folder behind. A running one has its chain locked.
         delete_chain(&draft.join(CHAIN_FOLDER))?;
