@@ -71,30 +71,36 @@ pub struct Verdict {
     pub satisfied_nodes: usize,
     /// How many gave no usable answer.
     pub failed_nodes: usize,
+    /// How many gave one.
+    judging_nodes: usize,
     source: Source,
+    /// The escrow's address on the other chain.
+    account: String,
 }
 
 impl Verdict {
     /// The figures in a line, in the voucher's display unit.
     pub fn describe(&self, voucher: &network::Asset) -> String {
-        let Self { figures, node, satisfied_nodes, failed_nodes, source } = self;
+        let Self { figures, node, satisfied_nodes, failed_nodes, judging_nodes, source, account } = self;
         let amount = |value| figures::shown(value, voucher);
         let mut text = format!(
-            "{} here, {} in escrow for {} of {}, escrow counter {}",
+            "{} here, {} in escrow for {} of {} at {account}, escrow counter {}",
             amount(figures.supply),
             amount(figures.escrow),
             source.channel,
             source.chain_id,
             figures.counter.map_or("not available".into(), amount)
         );
+        let mut dissenting = 0;
         if !figures.shortfall().is_zero() {
             text = format!("short by {} according to {node}: {text}", amount(figures.shortfall()));
-            if *satisfied_nodes > 0 {
-                text += &format!("; no shortfall according to {satisfied_nodes} of the other nodes");
-            }
+            dissenting = *satisfied_nodes;
         }
-        if *failed_nodes > 0 {
-            text += &format!("; no verdict from {failed_nodes} of the listed nodes");
+        text += &format!("; {} of {} nodes agree", judging_nodes - dissenting, judging_nodes + failed_nodes);
+        for (count, what) in [(dissenting, "found no shortfall"), (*failed_nodes, "gave no verdict")] {
+            if count > 0 {
+                text += &format!(", {count} {what}");
+            }
         }
         if source.denom.starts_with("ibc/") {
             text += "; it is a voucher there too, whose own escrow is not compared";
@@ -135,10 +141,11 @@ pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Ve
     let Some(issuer) = listed.filter(|issuer| issuer.rpc().is_some()) else {
         return Err(Unchecked::Unlisted(source.chain_id));
     };
+    let account = source.escrow_account(&issuer.bech32_prefix).map_err(Unchecked::There)?.to_string();
     let nodes = issuer.rpcs();
-    let comparisons = nodes.iter().map(|node| {
-        tokio::time::timeout(PATIENCE, compare(chain, voucher, &source, node, &issuer.bech32_prefix))
-    });
+    let comparisons = nodes
+        .iter()
+        .map(|node| tokio::time::timeout(PATIENCE, compare(chain, voucher, &source, node, &account)));
     let (mut found, mut failures) = (vec![], vec![]);
     for (node, result) in nodes.iter().zip(join_all(comparisons).await) {
         match result.unwrap_or(Err(Unchecked::Slow)) {
@@ -147,10 +154,10 @@ pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Ve
         }
     }
     let satisfied_nodes = found.iter().filter(|(_, figures)| figures.shortfall().is_zero()).count();
-    let failed_nodes = failures.len();
+    let (judging_nodes, failed_nodes) = (found.len(), failures.len());
     let worst = found.into_iter().rev().max_by_key(|(_, figures)| figures.shortfall());
     let (node, figures) = worst.ok_or(Unchecked::Nodes(failures))?;
-    Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, source })
+    Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, judging_nodes, source, account })
 }
 
 async fn compare(
@@ -158,14 +165,13 @@ async fn compare(
     voucher: &str,
     source: &Source,
     node: &str,
-    prefix: &str,
+    account: &str,
 ) -> Result<Figures, Unchecked> {
-    let account = source.escrow_account(prefix).map_err(Unchecked::There)?;
     let there = connect(node.into()).await.map_err(Unchecked::There)?;
     let (here, there) = moment::align(here, &there, &source.chain_id).await?;
     let (supply, escrow, counter) = tokio::join!(
         figures::supply(&here, voucher),
-        figures::escrow(&there, account.as_ref(), &source.denom),
+        figures::escrow(&there, account, &source.denom),
         figures::counter(&there, &source.denom)
     );
     let (supply, escrow) = (supply.map_err(Unchecked::Here)?, escrow.map_err(Unchecked::There)?);

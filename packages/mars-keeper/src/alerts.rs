@@ -4,6 +4,7 @@
 mod incidents;
 pub mod program;
 
+use cosmwasm_std::Uint256;
 use mars_client::text;
 use serde::{Deserialize, Serialize};
 
@@ -54,6 +55,7 @@ pub struct Alert {
     pub severity: Severity,
     hidden_by: Vec<String>,
     not_hiding: Vec<String>,
+    size: Option<Uint256>,
     has_news: bool,
     is_silent: bool,
 }
@@ -69,6 +71,7 @@ impl Alert {
             severity,
             hidden_by: vec![],
             not_hiding: vec![],
+            size: None,
             has_news: false,
             is_silent: false,
         }
@@ -82,6 +85,12 @@ impl Alert {
     /// Repeats an open alert at once, because its text says something that cannot wait.
     pub fn with_news(self) -> Self {
         Self { has_news: true, ..self }
+    }
+
+    /// Repeats an open alert at once if this amount has doubled since the last notice, so that a small loss cannot hide
+    /// a large one.
+    pub fn sized(self, size: impl Into<Uint256>) -> Self {
+        Self { size: Some(size.into()), ..self }
     }
 
     /// For a failure that is not worth a notice yet. It only keeps the alerts that it hides open.

@@ -6,7 +6,7 @@ use cosmrs::proto::cosmos::bank::v1beta1::{
 use cosmwasm_std::{Uint128, Uint256};
 use prost::Message;
 
-use crate::amount::decimal_text;
+use crate::amount::{decimal_text, grouped};
 use crate::chain::Chain;
 use crate::network::Asset;
 use crate::{Error, Result};
@@ -33,7 +33,7 @@ impl Figures {
 
 pub fn shown(value: Uint256, asset: &Asset) -> String {
     match Uint128::try_from(value) {
-        Ok(value) => format!("{} {}", decimal_text(value, asset.decimals()), asset.symbol),
+        Ok(value) => format!("{} {}", grouped(&decimal_text(value, asset.decimals())), asset.symbol),
         Err(_) => format!("{value} base units of {}", asset.symbol),
     }
 }

@@ -4,6 +4,7 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::{fmt, fs};
 
+use cosmwasm_std::Uint256;
 use mars_client::atomic_file;
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +25,10 @@ struct Incident {
     record: Record,
     /// When the operator last got a notice, or when this process took the alert over.
     sent: Option<u64>,
+    /// See [`Alert::sized`].
+    size: Option<Uint256>,
+    /// The size in the last notice.
+    sent_size: Option<Uint256>,
     /// Whether the condition held when it was last checked.
     holds: bool,
     /// Since when every round has found it to be gone.
@@ -97,22 +102,24 @@ impl Incidents {
 
     /// Takes in a round of checks. `found` is none if they could not run.
     pub fn update(&mut self, now: u64, found: Option<&[Alert]>) {
-        for Incident { record, sent, holds, quiet_since, is_inherited } in &mut self.open {
+        for Incident { record, sent, holds, quiet_since, is_inherited, .. } in &mut self.open {
             *sent = sent.or(is_inherited.then_some(now));
             let is_visible = found.is_some_and(|found| !found.iter().any(|alert| record.is_hidden_by(alert)));
             *holds &= !is_visible;
             *quiet_since = is_visible.then(|| quiet_since.unwrap_or(now));
         }
         for alert in found.unwrap_or_default().iter().filter(|alert| !alert.is_silent) {
-            let incident = Incident::new(alert.clone().into());
+            let incident = Incident { size: alert.size, ..Incident::new(alert.clone().into()) };
             match self
                 .open
                 .iter_mut()
                 .find(|open| open.record.kind == alert.kind && open.record.about == alert.about)
             {
                 Some(open) => {
-                    let sent = open.sent.filter(|_| !alert.has_news && !open.is_inherited);
-                    *open = Incident { sent, ..incident };
+                    let has_doubled =
+                        alert.size.zip(open.sent_size).is_some_and(|(now, sent)| now >> 1 >= sent);
+                    let sent = open.sent.filter(|_| !alert.has_news && !has_doubled && !open.is_inherited);
+                    *open = Incident { sent, sent_size: open.sent_size, ..incident };
                 }
                 None => self.open.push(incident),
             }
@@ -137,7 +144,9 @@ impl Incidents {
         let is_meant = |open: &Incident| open.record.key(&self.chain_id) == notice.key;
         match notice.status {
             Status::Firing => {
-                self.open.iter_mut().filter(|open| is_meant(open)).for_each(|open| open.sent = Some(now))
+                for open in self.open.iter_mut().filter(|open| is_meant(open)) {
+                    (open.sent, open.sent_size) = (Some(now), open.size);
+                }
             }
             Status::Resolved => self.open.retain(|open| !is_meant(open)),
         }
@@ -146,7 +155,15 @@ impl Incidents {
 
 impl Incident {
     fn new(record: Record) -> Self {
-        Self { record, sent: None, holds: true, quiet_since: None, is_inherited: false }
+        Self {
+            record,
+            sent: None,
+            size: None,
+            sent_size: None,
+            holds: true,
+            quiet_since: None,
+            is_inherited: false,
+        }
     }
 
     fn due(&self, now: u64) -> Option<Status> {

@@ -57,7 +57,8 @@ impl Escrows {
             let (standing, text) = match verdict {
                 Ok(verdict) if verdict.figures.shortfall().is_zero() => (Standing::Covered, "covered".into()),
                 Ok(verdict) => {
-                    alerts.push(alert("escrow", verdict.describe(voucher)));
+                    alerts
+                        .push(alert("escrow", verdict.describe(voucher)).sized(verdict.figures.shortfall()));
                     (Standing::Short, "short".into())
                 }
                 Err(why) => {

@@ -9,7 +9,7 @@ use mars_types::governance::Params;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
-use crate::bench::{Home, MINTER, TRADER};
+use crate::bench::{Home, MINTER, TRADER, text};
 use crate::start::Running;
 use crate::{proxy, stub};
 
@@ -42,6 +42,17 @@ fn a_short_escrow_is_a_problem_and_an_unchecked_one_is_not() {
     let short = problem(json!({"escrow": [[0, "99"]]})).unwrap();
     assert!(short.starts_with("short by 0.000001 USDC"), "{short}");
     assert_eq!([json!({}), json!({"chain_id": "other-1"})].map(problem), [None, None]);
+
+    let row = |issuer: Value| {
+        problem(issuer);
+        let table = text(&home.command(&["doctor"]).output().unwrap().stdout);
+        let row = table.lines().find(|line| line.contains("escrow of USDC")).unwrap();
+        row.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    let covered = row(json!({}));
+    assert!(covered.starts_with("│ ok ") && covered.contains("; 1 of 1 nodes agree"), "{covered}");
+    let unchecked = row(json!({"chain_id": "other-1"}));
+    assert!(unchecked.starts_with("│ ? escrow of USDC not checked"), "{unchecked}");
 }
 
 #[test]

@@ -105,6 +105,17 @@ async fn only_a_verdict_resolves_an_alert_even_after_a_restart() {
 }
 
 #[tokio::test]
+async fn a_shortfall_is_announced_again_once_it_has_doubled() {
+    let (mut rounds, mut announced) = (Rounds::new(), vec![]);
+    // Transfers under way can hide all or part of a shortfall.
+    for shortfall in [4, 7, 0, 1, 7, 8, 15, 90] {
+        let case = json!({"there": [{"escrow": [[0, (100 - shortfall).to_string()]]}]});
+        announced.extend(rounds.after(60, case).await.iter().map(|_| shortfall));
+    }
+    assert_eq!(announced, [4, 8, 90]);
+}
+
+#[tokio::test]
 async fn a_keeper_that_lists_no_other_chain_stays_quiet() {
     let mut rounds = Rounds::new();
     for seconds in [0, MAX_UNCHECKED] {
@@ -146,8 +157,9 @@ async fn a_node_that_hangs_holds_up_no_other_check_and_hides_no_shortfall() {
         alert,
         format!(
             "alert: escrow USDC: short by 0.00006 USDC according to {node}: 0.0001 USDC here, 0.0001 USDC in escrow \
-             for channel-141 of orbit-1, escrow counter 0.00004 USDC; no shortfall according to 1 of the other nodes; \
-             no verdict from 1 of the listed nodes"
+             for channel-141 of orbit-1 at cosmos1x54ltnyg88k0ejmk8ytwrhd3ltm84xehrnlslf, \
+             escrow counter 0.00004 USDC; 1 of 3 nodes agree, 1 found no \
+             shortfall, 1 gave no verdict"
         )
     );
 }

@@ -4,7 +4,7 @@ use mars_client::chain::Chain;
 use mars_client::escrow;
 use mars_client::network::Network;
 
-use super::Checkup;
+use super::{Checkup, NOT_CHECKED};
 
 impl Checkup {
     /// Only a shortfall is a problem: somebody else's node must not fail the checkup by being down.
@@ -14,7 +14,7 @@ impl Checkup {
             let found = match escrow::check(chain, network, &voucher.base).await {
                 Ok(verdict) if verdict.figures.shortfall().is_zero() => Ok(verdict.describe(&voucher)),
                 Ok(verdict) => Err(verdict.describe(&voucher)),
-                Err(why) => Ok(format!("not checked: {why}")),
+                Err(why) => Ok(format!("{NOT_CHECKED}: {why}")),
             };
             self.record(format!("escrow of {}", voucher.symbol), found);
         }

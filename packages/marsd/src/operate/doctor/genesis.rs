@@ -39,7 +39,7 @@ async fn judge(context: &Context, chain: &Chain) -> Result<Result<String, String
         Ok(receipt) => receipt,
         // Other checks report these.
         Err(refusal) if matches!(refusal.code, RefusalCode::NoPrice | RefusalCode::Paused) => {
-            return Ok(Ok("not checked while a price is missing or minting is paused".into()));
+            return Ok(Ok(format!("{} while a price is missing or minting is paused", super::NOT_CHECKED)));
         }
         Err(refusal) => return Ok(Err(format!("it could not launch now: {}", refusal_text(&refusal)))),
     };

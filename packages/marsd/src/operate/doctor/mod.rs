@@ -52,6 +52,9 @@ const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long to wait before asking whether the chain only produces blocks for transactions.
 const IDLE_CHECK_AFTER: Duration = Duration::from_secs(1);
 
+/// Begins the text of a check without a verdict. That is no problem, but the table does not call it ok.
+const NOT_CHECKED: &str = "not checked";
+
 /// Names of the contracts that the protocol needs, and of its others in the network file. LP tokens and outboxes are
 /// not listed there.
 fn contracts(network: &Network) -> Vec<&str> {
@@ -255,7 +258,7 @@ impl Checkup {
         // If blocks are produced for transactions only, the latest one can be old.
         let clock = match &next {
             Ok(Next::WaitsForTxs) => {
-                Ok("not checked: the chain only produces blocks for transactions".into())
+                Ok(format!("{NOT_CHECKED}: the chain only produces blocks for transactions"))
             }
             _ => drift(status.block_time),
         };
@@ -376,6 +379,7 @@ impl Checkup {
         });
         let json = json!({"problems": found, "checks": json.collect::<Vec<_>>()});
         let rows = self.checks.iter().map(|check| match &check.found {
+            Ok(text) if text.starts_with(NOT_CHECKED) => ["?".into(), check.name.clone(), text.clone()],
             Ok(text) => ["ok".into(), check.name.clone(), text.clone()],
             Err(text) => ["PROBLEM".into(), check.name.clone(), text.clone()],
         });
