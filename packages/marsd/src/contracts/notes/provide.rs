@@ -31,7 +31,7 @@ pub async fn run(
     let buying = |buy| QueryMsg::SimulateProvide { date, address: sender.clone(), usdm, buy };
     let needed: ProvideReceipt = simulate(context, &buying(None)).await?;
     // Others may sell first, so it buys slightly more notes than it needs. That leaves less USDM for the pool's shares.
-    let buy = needed.bought.saturating_add(tolerated(needed.bought));
+    let buy = needed.bought.saturating_add(tolerated(needed.bought.min(needed.usdm)));
     let receipt: ProvideReceipt = simulate(context, &buying(Some(buy))).await?;
     limits
         .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
