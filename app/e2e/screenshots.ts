@@ -250,8 +250,8 @@ test("the manual's pictures", async () => {
     await sees(overview, "Lend 1,000 USDM at");
     await saveForManual(overview, "overview");
     const payment = await demo.open(invoice, { width: 360 });
-    await payment.setViewportSize({ width: 390, height: 770 });
-    await sees(payment, "Network fee");
+    await payment.setViewportSize({ width: 390, height: 700 });
+    await sees(payment, /Network fee\s*\d/);
     await saveForManual(payment, "payment");
   } finally {
     await demo.end();
