@@ -22,7 +22,9 @@ const FORMS: &str =
 /// Why a text is not a valid duration or time.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum MomentError {
-    #[error("{text:?} is not a duration; expected whole numbers with ms, s, m, h, d or w, like 30s or 1h30m")]
+    #[error(
+        "{text:?} is not a duration; expected whole numbers with ms, s, m, h, d or w, like 30s, 1h30m or 8 days"
+    )]
     Duration { text: String },
     #[error("{text:?} is too long; the maximum is 36525d, 100 years")]
     Long { text: String },
@@ -236,6 +238,7 @@ mod tests {
         {
             assert_eq!(duration(invalid), Err(MomentError::Duration { text: invalid.into() }), "{invalid}");
         }
+        assert!(duration("8 Days").unwrap_err().to_string().ends_with("like 30s, 1h30m or 8 days"));
         assert_eq!(duration("36525d"), Ok(MAX_DURATION));
         for too_long in
             ["36525d1ms", "99999999999999999999d", "18446744073709551615d", "18446744073709551615ms"]
