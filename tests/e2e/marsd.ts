@@ -25,6 +25,7 @@ export const exit = {
   rejected: 6,
   failed: 7,
   timedOut: 8,
+  problems: 10,
 } as const;
 
 export interface Run {

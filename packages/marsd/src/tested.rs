@@ -23,7 +23,7 @@ pub use crate::contracts::swap::pools;
 pub use crate::cosmos::ibc::receiver;
 pub use crate::cosmos::wasm::{check as wasm_check, rules as wasm_rules};
 pub use crate::describe::messages::describe_all;
-pub use crate::describe::{Description, Facts, decisions, legend, settings, text};
+pub use crate::describe::{Description, Facts, chain_params, decisions, legend, settings, text};
 pub use crate::failure::meaning::hint;
 pub use crate::failure::{Failure, chain_codes, refusal};
 pub use crate::input::percent;
@@ -33,7 +33,7 @@ pub use crate::local::start::show::Announcement;
 pub use crate::local::up::show as up;
 pub use crate::local::{app, test_accounts};
 pub use crate::operate::doctor::chain_security::{
-    coins, consensus, denial_of_service, gas_prices, governance,
+    coins, consensus, denial_of_service, edits, gas_prices, governance,
 };
 pub use crate::operate::doctor::{control, feeders};
 pub use crate::operate::mars_chain::NODE;
@@ -45,3 +45,4 @@ pub use crate::operate::releases::Released;
 pub use crate::output::{OutputFormat, escape_control, event, figures, table};
 pub use crate::submit::gifts::lost_in;
 pub use crate::submit::replacements;
+pub use crate::tx_file::proposal as proposal_file;

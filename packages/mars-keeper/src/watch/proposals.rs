@@ -101,7 +101,9 @@ fn in_brief(outlook: &Outlook) -> String {
         (_, Some(Gap::Fails(_)), _) => "it would fail today, so its effect is not known".into(),
         (_, Some(_), _) => "whether the chain could go on after it is not known".into(),
         (_, _, Some(obstacle)) => format!("with or without it, {}", obstacle.effect),
-        (None, None, None) => return "a simulation found nothing that stops the chain".into(),
+        (None, None, None) => {
+            return "a simulation found nothing that stops the chain (marsd query gov chain-proposals judges the parameters)".into();
+        }
     };
     format!("{finding} (marsd query gov chain-proposals says why)")
 }

@@ -13,6 +13,7 @@ use super::text::{quoted, raw};
 use super::{Description, Facts, chain_params};
 use crate::context::Context;
 use crate::operate::doctor::chain_security::governance::known_plans;
+use crate::operate::doctor::chain_security::proposed::new_problems;
 use crate::output::figures::{grouped, utc};
 use crate::tx_file::message_json;
 use crate::tx_file::show::message::in_words;
@@ -22,14 +23,15 @@ const MAX_MESSAGES: usize = 50;
 /// Block times vary, so an upgrade should leave a tenth more blocks than the vote is expected to take.
 const MARGIN_DIVISOR: u64 = 10;
 
+/// A description, and those of its warnings that tell of an obstacle.
+pub struct Review {
+    pub description: Description,
+    pub obstacles: Vec<String>,
+}
+
 /// `decided` is the earliest time at which the DAO can vote on the proposal, or submit it. Without one, the DAO's
 /// proposal is closed, and nothing is checked.
-pub async fn describe(
-    context: &Context,
-    chain: &Chain,
-    proposal: &Proposal,
-    decided: Option<u64>,
-) -> Description {
+pub async fn review(context: &Context, chain: &Chain, proposal: &Proposal, decided: Option<u64>) -> Review {
     let mut found = Description { line: heading(proposal), ..Description::default() };
     let (messages, mut facts) = (proposal.unwrapped_messages(), Facts::default());
     let (mut decoded, mut params) = (Vec::new(), BTreeMap::new());
@@ -47,11 +49,12 @@ pub async fn describe(
             ));
             continue;
         };
-        let text = match chain_params::describe(context, chain, &json, &mut params).await {
-            Some(Description { line, warnings, .. }) => {
-                found.warnings.extend(warnings);
-                Some(line)
-            }
+        let comparison = chain_params::compare(context, chain, &json, &mut params).await.unwrap_or_default();
+        if decided.is_some() {
+            found.warnings.extend(comparison.warnings);
+        }
+        let text = match comparison.line {
+            Some(line) => Some(line),
             None => in_words(context, &mut facts, message).await,
         };
         // Not from `json`, which would hide a field that a contract's message has twice.
@@ -66,43 +69,46 @@ pub async fn describe(
             "the chain proposal has {count} messages, but only {MAX_MESSAGES} are shown; the others could do anything"
         )),
     }
-    let Some(decided) = decided else { return found };
+    let Some(decided) = decided else { return Review { description: found, obstacles: Vec::new() } };
     if messages.iter().any(spends) {
         found.warnings.push(
             "the chain proposal spends coins, but governance's account holds the deposits of open proposals; it \
              fails without them, and the chain halts if it cannot refund one".into(),
         );
     }
-    // The probes know only the vital ones.
-    if messages.iter().any(|message| message.type_url == "/cosmos.circuit.v1.MsgTripCircuitBreaker") {
-        found.warnings.push(
-            "the chain proposal disables messages for all accounts, contracts and later proposals, until a vote enables them again".into(),
-        );
-    }
+    let unchecked = |reason: String| vec![format!("the chain proposal cannot be checked: {reason}")];
+    let condemned = |problem| format!("if the chain proposal passes, marsd doctor fails: {problem}");
+    found.warnings.extend(match new_problems(context, chain, &messages).await {
+        Ok(problems) => problems.into_iter().map(condemned).collect(),
+        Err(failure) => unchecked(failure.text()),
+    });
     let plans: Vec<&Value> = decoded.iter().filter_map(upgrade_plan).collect();
-    for check in [lateness(chain, proposal, &plans, decided).await, fatal_names(chain, &plans).await] {
-        found.warnings.extend(
-            check.unwrap_or_else(|error| vec![format!("the chain proposal cannot be checked: {error}")]),
-        );
+    let (late, fatal) = (lateness(chain, proposal, &plans, decided).await, fatal_names(chain, &plans).await);
+    let mut obstacles = fatal.as_ref().cloned().unwrap_or_default();
+    for check in [late, fatal] {
+        found.warnings.extend(check.unwrap_or_else(|error| unchecked(error.to_string())));
     }
     if !messages.is_empty() {
-        add_outlook(&mut found, Outlook::of(chain, context.network().ok(), proposal).await);
+        add_outlook(&mut found, &mut obstacles, Outlook::of(chain, context.network().ok(), proposal).await);
     }
-    found
+    Review { description: found, obstacles }
 }
 
-fn add_outlook(found: &mut Description, outlook: Outlook) {
+fn add_outlook(found: &mut Description, obstacles: &mut Vec<String>, outlook: Outlook) {
     // A simulation does not show what the other warnings are about.
     if outlook.is_clear() && found.warnings.is_empty() {
         found.details.push(
-            "its simulation succeeds on today's state, and people could still pay, stake, propose and vote"
+            "its simulation succeeds on today's state; after it, a new account could pay, stake, and pass a proposal \
+             with 99% of the stake"
                 .into(),
         );
     }
     for obstacle in outlook.obstacles {
         // `fatal_names` has the node's own words for a known plan.
-        if !found.warnings.contains(&format!("{}, because {}", obstacle.effect, obstacle.cause)) {
-            found.warnings.push(format!("if the chain proposal passes, {obstacle}"));
+        if !obstacles.contains(&format!("{}, because {}", obstacle.effect, obstacle.cause)) {
+            let warning = format!("if the chain proposal passes, {obstacle}");
+            found.warnings.push(warning.clone());
+            obstacles.push(warning);
         }
     }
     found.details.extend(outlook.existing.iter().map(|obstacle| format!("with or without it, {obstacle}")));

@@ -3,7 +3,7 @@
 //! A call is decoded into the type that its contract reads, and all of that is shown. What cannot be decoded is
 //! shown raw and marked. Two messages that a contract reads differently never get the same description.
 
-mod chain_params;
+pub mod chain_params;
 pub mod chain_proposal;
 mod changes;
 pub mod conflicts;

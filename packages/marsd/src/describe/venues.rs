@@ -31,7 +31,7 @@ pub fn are_involved(context: &Context, messages: &[CosmosMsg]) -> bool {
 }
 
 /// Never fails, so that nobody can hide a proposal by making a query fail. For `decided`, see
-/// [`chain_proposal::describe`].
+/// [`chain_proposal::review`].
 pub async fn show(
     context: &Context,
     chain: &Chain,
@@ -51,7 +51,7 @@ pub async fn show(
         };
         match proposal {
             Ok(proposal) => {
-                let mut found = chain_proposal::describe(context, chain, &proposal, decided).await;
+                let mut found = chain_proposal::review(context, chain, &proposal, decided).await.description;
                 description.warnings.append(&mut found.warnings);
                 description.details.push(found.to_string());
             }

@@ -129,23 +129,39 @@ fn from_json<M: Message + Default>(name: &str, json: &str) -> Result<M, String> 
     let kind = interface.message(name).ok_or_else(|| format!("unknown type {name}"))?;
     let bytes = Codec::new(interface.pool().clone()).read(&kind, json.as_bytes())?.encode_to_vec();
     let value = |json: &str| serde_json::from_str::<Value>(json).map_err(reason);
-    match skipped_field(&value(json)?, &value(&to_json(name, &bytes)?)?) {
-        Some(field) => Err(format!("unknown field {field:?}")),
-        None => M::decode(bytes.as_slice()).map_err(reason),
+    assert_all_read(&value(json)?, &value(&to_json(name, &bytes)?)?)?;
+    M::decode(bytes.as_slice()).map_err(reason)
+}
+
+/// `read` has the fields' protobuf names. `given` may also have their JSON names, as the node allows.
+fn assert_all_read(given: &Value, read: &Value) -> Result<(), String> {
+    match (given, read) {
+        (Value::Object(given), _) => given.iter().try_for_each(|(name, value)| {
+            if let Some(read) = read.get(name) {
+                return assert_all_read(value, read);
+            }
+            match read.as_object().into_iter().flatten().find(|(field, _)| json_name(field) == *name) {
+                Some((field, _)) if given.contains_key(field) => {
+                    Err(format!("the field {field:?} is given twice, also as {name:?}"))
+                }
+                Some((_, read)) => assert_all_read(value, read),
+                None => Err(format!("unknown field {name:?}")),
+            }
+        }),
+        (Value::Array(given), Value::Array(read)) => {
+            given.iter().zip(read).try_for_each(|(given, read)| assert_all_read(given, read))
+        }
+        _ => Ok(()),
     }
 }
 
-fn skipped_field<'a>(given: &'a Value, read: &Value) -> Option<&'a str> {
-    match (given, read) {
-        (Value::Object(given), _) => given.iter().find_map(|(name, given)| match read.get(name) {
-            Some(read) => skipped_field(given, read),
-            None => Some(name.as_str()),
-        }),
-        (Value::Array(given), Value::Array(read)) => {
-            given.iter().zip(read).find_map(|(given, read)| skipped_field(given, read))
-        }
-        _ => None,
-    }
+/// Such as `minDeposit` for `min_deposit`.
+fn json_name(field: &str) -> String {
+    let with_previous = std::iter::once(' ').chain(field.chars()).zip(field.chars());
+    let letters = with_previous.filter(|(_, letter)| *letter != '_');
+    letters
+        .map(|(previous, letter)| if previous == '_' { letter.to_ascii_uppercase() } else { letter })
+        .collect()
 }
 
 fn reason(error: impl ToString) -> String {

@@ -8,7 +8,7 @@ use mars_codec::address;
 use mars_codec::interface::{Interface, set_option};
 use serde_json::value::RawValue;
 
-use super::{ANY, Fields, from_json, reason};
+use super::{ANY, Fields, from_json, message_json, reason};
 use crate::failure::Failure;
 
 pub fn load(path: &Path, prefix: &str) -> Result<Proposal, Failure> {
@@ -16,8 +16,10 @@ pub fn load(path: &Path, prefix: &str) -> Result<Proposal, Failure> {
         .map_err(|reason| Failure::config(format!("proposal file {}: {reason}", path.display())))
 }
 
-fn parse(text: &str, governance: &str) -> Result<Proposal, String> {
+pub fn parse(text: &str, governance: &str) -> Result<Proposal, String> {
     let fields: Fields = serde_json::from_str(text).map_err(reason)?;
+    // Go ignores the case of these names.
+    let fields: Fields = fields.into_iter().map(|(name, value)| (name.to_ascii_lowercase(), value)).collect();
     let listed = fields.get("messages").ok_or("it has no list of messages")?;
     let listed: Vec<&RawValue> = serde_json::from_str(listed.get()).map_err(reason)?;
     let messages = (1u64..).zip(listed).map(|(number, json)| {
@@ -30,7 +32,7 @@ fn parse(text: &str, governance: &str) -> Result<Proposal, String> {
 fn message(json: &str, governance: &str) -> Result<Any, String> {
     let message: Any = from_json(ANY, json)?;
     // A node would simulate it as that account, without any probes.
-    if let Some((field, address)) = signer(&message.type_url, json)
+    if let Some((field, address)) = signer(&message.type_url, &message_json(&message)?)
         && !address.eq_ignore_ascii_case(governance)
     {
         return Err(format!("its {field} is {address:?}, but must be the chain's governance, {governance}"));

@@ -11,7 +11,7 @@ import { MsgSoftwareUpgrade } from "cosmjs-types/cosmos/upgrade/v1beta1/tx";
 
 import * as chain from "../../chain.ts";
 import { withVotes } from "../../dao.ts";
-import { home, output } from "../../marsd.ts";
+import { exit, home, marsd, output } from "../../marsd.ts";
 import * as protocol from "../../protocol.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { bond, execute } from "./accounts.ts";
@@ -72,11 +72,20 @@ describe("the bond", () => {
   });
 
   test("an author learns before the deposit whether the chain could go on", async () => {
-    const check = (...messages: object[]) => {
-      const file = join(home, "draft.json");
-      writeFileSync(file, JSON.stringify({ messages }));
-      return output("query", "gov", "chain-proposals", "--file", file);
-    };
+    const exitsWith =
+      (expected: number) =>
+      async (...messages: object[]) => {
+        const file = join(home, "draft.json");
+        writeFileSync(file, JSON.stringify({ messages }));
+        const { status, stdout, stderr } = await marsd(["query", "gov", "chain-proposals", "--file", file]);
+        assert.equal(status, expected, stdout + stderr);
+        return stdout + stderr;
+      };
+    const [check, fatal, invalid] = [
+      exitsWith(exit.success),
+      exitsWith(exit.problems),
+      exitsWith(exit.config),
+    ];
     const { authority } = gov;
     const { params } = await get<{ params: object }>(`${marsRest}/cosmos/gov/v1/params/voting`);
     const change = (fields: object) => ({
@@ -84,8 +93,16 @@ describe("the bond", () => {
       authority,
       params: { ...params, ...fields },
     });
-    assert.match(await check(change({ quorum: "0.7" })), /people could still pay, stake, propose and vote/);
-    assert.match(await check(change({ expedited_voting_period: "1s" })), /before the DAO decides/);
+    assert.match(
+      await check(change({ quorum: "0.7" })),
+      /a new account could pay, stake, and pass a proposal/,
+    );
+    assert.match(await check(change({ quorum: "0.967" })), /quorum .*0.667 → 0.967.*not known to be safe/);
+    assert.match(
+      await check(change({ threshold: "0.0667" })),
+      /marsd doctor fails: threshold is 0.0667, less than 0.667/,
+    );
+    assert.match(await fatal(change({ expedited_voting_period: "1s" })), /before the DAO decides/);
 
     const grant = {
       "@type": "/cosmos.feegrant.v1beta1.MsgGrantAllowance",
@@ -95,7 +112,7 @@ describe("the bond", () => {
     };
     const msgs = [grant, change({ min_deposit_ratio: undefined })];
     assert.match(
-      await check({ "@type": "/cosmos.authz.v1beta1.MsgExec", grantee: authority, msgs }),
+      await fatal({ "@type": "/cosmos.authz.v1beta1.MsgExec", grantee: authority, msgs }),
       /min_deposit_ratio is missing.*refunding deposits could halt the chain.*was not simulated/s,
     );
 
@@ -106,11 +123,11 @@ describe("the bond", () => {
       { "@type": "/cosmos.protocolpool.v1.MsgFundCommunityPool", depositor: authority, amount },
       send,
     ])
-      assert.match(await check(payment), /refunding deposits could halt the chain/);
+      assert.match(await fatal(payment), /refunding deposits could halt the chain/);
     const pin = { "@type": "/cosmwasm.wasm.v1.MsgPinCodes", authority, code_ids: ["1"] };
-    assert.match(await check(pin, send), /only some of its messages, and those fail: .*insufficient funds/);
-    await assert.rejects(
-      check({ ...send, from_address: gov.proposer, to_address: authority }),
+    assert.match(await fatal(pin, send), /only some of its messages, and those fail: .*insufficient funds/);
+    assert.match(
+      await invalid({ ...send, from_address: gov.proposer, to_address: authority }),
       /its from_address is .* but must be the chain's governance/,
     );
 
@@ -118,7 +135,7 @@ describe("the bond", () => {
     assert.match(await check({ ...trip, msg_type_urls: [MsgSoftwareUpgrade.typeUrl] }), /disables messages/);
     const reset = { "@type": "/cosmos.circuit.v1.MsgResetCircuitBreaker", authority };
     const msg_type_urls = ["/cosmos.group.v1.MsgSubmitProposal"];
-    assert.match(await check({ ...reset, msg_type_urls }), /anyone could jam the chain/);
+    assert.match(await fatal({ ...reset, msg_type_urls }), /anyone could jam the chain/);
   });
 
   test("the validators' proposal to take the treasury fails, also after its votes were erased", async (t) => {

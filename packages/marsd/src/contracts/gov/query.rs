@@ -18,8 +18,9 @@ use super::standing::Standing;
 use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
+use crate::describe::chain_proposal::{self, Review};
 use crate::describe::text::{block_quote, one_line};
-use crate::describe::{self, chain_proposal, risks};
+use crate::describe::{self, risks};
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
 use crate::output::figures::utc;
@@ -51,7 +52,8 @@ pub enum Gov {
     Rehearse(Rehearse),
     /// Show the open proposals of the chain's own governance, on which the DAO's bond votes
     ChainProposals {
-        /// Check this file for 'marschaind tx gov submit-proposal' instead, before you pay its deposit
+        /// Check this file for 'marschaind tx gov submit-proposal' instead, before you pay its deposit. Exits
+        /// with 10 if the chain could not go on after it
         #[arg(long, value_name = "FILE")]
         file: Option<PathBuf>,
     },
@@ -223,20 +225,27 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
 
 async fn chain_draft(context: &Context, chain: &Chain, file: &Path) -> Outcome {
     let proposal = tx_file::proposal::load(file, context.prefix())?;
-    let found = chain_proposal::describe(context, chain, &proposal, Some(context.now().await?)).await;
-    Ok(Output::new(json!({"would_do": found.details, "warnings": found.warnings}), found.to_string()))
+    let Review { description: found, obstacles } =
+        chain_proposal::review(context, chain, &proposal, Some(context.now().await?)).await;
+    let json = json!({"would_do": found.details, "warnings": found.warnings, "obstacles": obstacles});
+    let shown = Output::new(json, found.to_string());
+    match obstacles.len() {
+        0 => Ok(shown),
+        found => Err(Failure::Problems { found, shown: Box::new(shown) }),
+    }
 }
 
 async fn chain_proposals(context: &Context, chain: &Chain) -> Outcome {
     let (now, mut entries, mut texts) = (context.now().await?, Vec::new(), Vec::new());
     for proposal in chain.open_proposals().await? {
-        let found = chain_proposal::describe(context, chain, &proposal, Some(now)).await;
+        let Review { description: found, obstacles } =
+            chain_proposal::review(context, chain, &proposal, Some(now)).await;
         texts.push(format!(
             "{found}\nthe bond's vote: marsd query delegator show bond\nto change it: marsd tx gov template delegator-vote {}",
             proposal.id
         ));
         entries.push(json!({"proposal": proposal.id, "title": proposal.title(), "ends": proposal.ends(),
-            "would_do": found.details, "warnings": found.warnings}));
+            "would_do": found.details, "warnings": found.warnings, "obstacles": obstacles}));
     }
     let text =
         if texts.is_empty() { "the chain is not voting on any proposal".into() } else { texts.join("\n\n") };

@@ -10,4 +10,5 @@ mod input;
 mod local;
 mod operate;
 mod output;
+mod proposal_file;
 mod submit;

@@ -1,6 +1,5 @@
 //! Anyone who can mint USDM or XMS coins can exchange them for all the locked tokens.
 
-use mars_client::chain::Chain;
 use mars_codec::proto::cosmos::mint::v1beta1::Params;
 use mars_types::token::{CoinsResponse, QueryMsg};
 
@@ -11,9 +10,9 @@ use crate::failure::Failure;
 use crate::output::figures::decimal;
 
 /// None if the token has no coin.
-pub async fn check(context: &Context, chain: &Chain, token: &str) -> Result<Option<Verdict>, Failure> {
+pub async fn check(context: &Context, modules: Modules<'_>, token: &str) -> Result<Option<Verdict>, Failure> {
     let address = &context.network()?.contract(token)?.address;
-    let response = if_supported(chain.smart(address, &QueryMsg::Coins {}).await)?;
+    let response = if_supported(modules.chain.smart(address, &QueryMsg::Coins {}).await)?;
     let Some(CoinsResponse { denom: Some(denom), open, locked, outside, .. }) = response else {
         return Ok(None);
     };
@@ -22,7 +21,7 @@ pub async fn check(context: &Context, chain: &Chain, token: &str) -> Result<Opti
             "{denom} is not open, so nothing backs it; see marsd tx token open-coins"
         ))));
     }
-    let (modules, mut problems) = (Modules(chain), Vec::new());
+    let mut problems = Vec::new();
     let amounts = format!("{} coins circulate for {} locked tokens", decimal(outside, 6), decimal(locked, 6));
     if outside > locked {
         problems.push(format!("some are counterfeit: {amounts}"));

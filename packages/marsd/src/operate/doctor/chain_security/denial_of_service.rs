@@ -1,7 +1,5 @@
 //! The defenses against a stranger who grows what a block or somebody else's transaction must process whole.
 
-use mars_client::chain::Chain;
-
 use super::modules::Modules;
 use super::{Finding, Verdict, verdict};
 use crate::context::Context;
@@ -12,9 +10,9 @@ use crate::output::figures::{count, length};
 /// Each fee coin adds to the gas of the bond's claim, for every validator.
 const MAX_FEE_COINS: usize = 10;
 
-pub async fn fees(context: &Context, chain: &Chain) -> Finding {
+pub async fn fees(context: &Context, modules: Modules<'_>) -> Finding {
     let offered: Vec<&str> = context.network()?.fees.fee_tokens.iter().map(|token| &*token.denom).collect();
-    Ok(judge_fees(&chain.app_name().await?, &Modules(chain).fee_coins().await?, &offered))
+    Ok(judge_fees(&modules.chain.app_name().await?, &modules.fee_coins().await?, &offered))
 }
 
 pub fn judge_fees(app: &str, listed: &[String], offered: &[&str]) -> Verdict {
@@ -34,8 +32,8 @@ pub fn judge_fees(app: &str, listed: &[String], offered: &[&str]) -> Verdict {
     verdict(problems, format!("a fee is one of {}", listed.join(", ")))
 }
 
-pub async fn messages(chain: &Chain) -> Finding {
-    Ok(judge_messages(&Modules(chain).disabled_messages().await?))
+pub async fn messages(modules: Modules<'_>) -> Finding {
+    Ok(judge_messages(&modules.disabled_messages().await?))
 }
 
 pub fn judge_messages(disabled: &[String]) -> Verdict {

@@ -8,12 +8,12 @@ use super::{Finding, Verdict, if_supported, verdict};
 use crate::context::Context;
 
 pub async fn check(context: &Context, chain: &Chain) -> Finding {
-    let Some(minimums) = if_supported(Modules(chain).min_gas_prices().await)? else {
+    let Some(minimums) = if_supported(Modules::today(chain).min_gas_prices().await)? else {
         return Ok(Ok("not checked: the node does not report its settings".into()));
     };
     let network = context.network()?;
     let offered: Result<Vec<_>, _> = network.fees.fee_tokens.iter().map(FeeToken::gas_price).collect();
-    let mut listed = Modules(chain).fee_coins().await?;
+    let mut listed = Modules::today(chain).fee_coins().await?;
     // The genesis lists a voucher before its channel exists.
     listed.retain(|denom| !denom.starts_with("ibc/") || network.native_asset(denom).is_some());
     Ok(judge(&listed, &minimums, &offered?))

@@ -21,8 +21,7 @@ use crate::operate::mars_chain::NODE;
 use crate::operate::mars_chain::rules::{MAX_BLOCK_GAS, Rules};
 use crate::output::figures::{count, exact_span, length, span};
 
-pub async fn parameters(chain: &Chain, dao: &ConfigResponse) -> Finding {
-    let modules = Modules(chain);
+pub async fn parameters(modules: Modules<'_>, dao: &ConfigResponse) -> Finding {
     let rules = modules.rules().await?;
     let minimum = if dao.pace == Pace::Test { Rules::DEVNET } else { Rules::PUBLIC };
     let mut problems = weaknesses(&rules, &minimum, &dao.params);
@@ -69,13 +68,13 @@ pub fn weaknesses(rules: &Rules, min: &Rules, dao: &Params) -> Vec<String> {
 }
 
 /// Looks for rights that need no vote.
-pub async fn permissions(context: &Context, chain: &Chain) -> Finding {
-    let (modules, mut problems) = (Modules(chain), Vec::new());
+pub async fn permissions(context: &Context, modules: Modules<'_>) -> Finding {
+    let mut problems = Vec::new();
     let upload = modules.upload_access().await?;
     if upload.permission() == AccessType::Everybody {
         problems.push("anyone can upload code".into());
     }
-    let deployer = chain.contract_info(&context.network()?.contract(DAO)?.address).await?.creator;
+    let deployer = modules.chain.contract_info(&context.network()?.contract(DAO)?.address).await?.creator;
     if upload.addresses.contains(&deployer) {
         problems.push(format!("the deployer, {deployer}, can still upload code"));
     }
@@ -132,7 +131,7 @@ fn vote_option(vote: ChainVote) -> VoteOption {
 }
 
 pub async fn upgrades(chain: &Chain) -> Finding {
-    let (modules, mut problems) = (Modules(chain), Vec::new());
+    let (modules, mut problems) = (Modules::today(chain), Vec::new());
     // Nodes stop as soon as a plan has a name for which they have a handler, because they take their binary for one that
     // was installed too early.
     let fatal = known_plans(&chain.app_name().await?, &chain.app_version().await?);
@@ -174,13 +173,13 @@ pub fn has_plan(proposal: &Proposal, name: &str) -> bool {
     upgrades.any(|any| Upgrade::decode(any.value.as_slice()).is_ok_and(|plan| plan.name == name))
 }
 
-pub async fn pins(context: &Context, chain: &Chain) -> Finding {
+pub async fn pins(context: &Context, modules: Modules<'_>) -> Finding {
     let mars = &context.network()?.mars;
     let contracts = mars.contracts.iter().map(|(name, contract)| (contract.code_id, name));
     let codes = mars.other.get("codes").and_then(Value::as_object).into_iter().flatten();
     let codes = codes.filter_map(|(name, code)| Some((code.get("code_id")?.as_u64()?, name)));
     let used: BTreeMap<u64, &String> = codes.chain(contracts).collect();
-    let pinned = Modules(chain).pinned_codes().await?;
+    let pinned = modules.pinned_codes().await?;
     let unpinned = used.iter().filter(|(id, _)| !pinned.contains(id));
     let problems = unpinned.map(|(id, name)| format!("code {id} of {name} is not pinned"));
     Ok(verdict(problems.collect(), count(length(used.len()), "code")))

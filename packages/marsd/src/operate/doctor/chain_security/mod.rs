@@ -4,9 +4,11 @@
 pub mod coins;
 pub mod consensus;
 pub mod denial_of_service;
+pub mod edits;
 pub mod gas_prices;
 pub mod governance;
 mod modules;
+pub mod proposed;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
@@ -26,15 +28,20 @@ type Verdict = Result<String, String>;
 type Finding = Result<Verdict, Failure>;
 
 const OVERRULE: &str = "who can overrule the DAO";
+/// The name of a check, and its token.
+const COINS: [(&str, &str); 2] = [("USDM coins", "usdm"), ("XMS coins", "xms")];
+/// Stands between the problems of a [`Verdict`].
+const SEPARATOR: &str = "; ";
 
 /// Returns the checks by name.
 pub async fn check(context: &Context, chain: &Chain) -> Vec<(String, Verdict)> {
-    if !context.network().is_ok_and(|network| network.contract(DAO).is_ok()) {
+    if !has_dao(context) {
         return Vec::new();
     }
     let mut findings = Vec::new();
-    for (name, token) in [("USDM coins", "usdm"), ("XMS coins", "xms")] {
-        findings.extend(coins::check(context, chain, token).await.transpose().map(|found| (name, found)));
+    for (name, token) in COINS {
+        let found = coins::check(context, Modules::today(chain), token).await;
+        findings.extend(found.transpose().map(|found| (name, found)));
     }
     match of_chain(context, chain).await {
         Ok(found) => findings.extend(found),
@@ -45,34 +52,42 @@ pub async fn check(context: &Context, chain: &Chain) -> Vec<(String, Verdict)> {
 }
 
 async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str, Finding)>, Failure> {
-    let modules = Modules(chain);
-    let staked = if_supported(modules.staking().await)?.map(|params| params.bond_denom);
-    if staked.as_deref() != Some(XMS.denom) {
+    if !is_mars_chain(chain).await? {
         let found = if_supported(host(context, chain).await)?.unwrap_or_else(|| {
             "the validators and the wasm authority of this chain, which has its own kind of governance".into()
         });
         return Ok(vec![(OVERRULE, Ok(Ok(found)))]);
     }
     let dao: ConfigResponse = ask(context, chain, DAO, &QueryMsg::Config {}).await?;
+    let modules = Modules::today(chain);
     Ok(vec![
-        ("chain parameters", governance::parameters(chain, &dao).await),
-        ("chain permissions", governance::permissions(context, chain).await),
-        ("chain fees", denial_of_service::fees(context, chain).await),
+        ("chain parameters", governance::parameters(modules, &dao).await),
+        ("chain permissions", governance::permissions(context, modules).await),
+        ("chain fees", denial_of_service::fees(context, modules).await),
         ("gas prices", gas_prices::check(context, chain).await),
-        ("chain messages", denial_of_service::messages(chain).await),
+        ("chain messages", denial_of_service::messages(modules).await),
         ("chain proposals", governance::proposals(context, chain).await),
         ("chain upgrades", governance::upgrades(chain).await),
         ("bond", consensus::bond(context, chain, &dao).await),
         ("validators", consensus::validators(chain, dao.pace).await),
         ("deployer's XMS", consensus::deployer(context, chain, &dao).await),
-        ("pinned codes", governance::pins(context, chain).await),
+        ("pinned codes", governance::pins(context, modules).await),
     ])
+}
+
+fn has_dao(context: &Context) -> bool {
+    context.network().is_ok_and(|network| network.contract(DAO).is_ok())
+}
+
+async fn is_mars_chain(chain: &Chain) -> Result<bool, Error> {
+    let staking = if_supported(Modules::today(chain).staking().await)?;
+    Ok(staking.is_some_and(|params| params.bond_denom == XMS.denom))
 }
 
 /// Reports who controls a third-party chain. This is informational, since the protocol's operators cannot
 /// change it.
 async fn host(context: &Context, chain: &Chain) -> Result<String, Error> {
-    let modules = Modules(chain);
+    let modules = Modules::today(chain);
     let (denom, rules) = (modules.staking().await?.bond_denom, modules.rules().await?);
     let stakes = consensus::Stakes::new(&chain.bonded_validators().await?);
     let show = |amount: Uint128| context.show_coin(&denom, &amount.to_string());
@@ -104,7 +119,7 @@ fn if_supported<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
 }
 
 fn verdict(problems: Vec<String>, otherwise: String) -> Verdict {
-    if problems.is_empty() { Ok(otherwise) } else { Err(problems.join("; ")) }
+    if problems.is_empty() { Ok(otherwise) } else { Err(problems.join(SEPARATOR)) }
 }
 
 fn xms(amount: Uint128) -> String {

@@ -1,4 +1,4 @@
-//! Queries of the chain's own modules.
+//! Queries of the chain's own modules, as they are or as a proposal would leave them.
 
 use std::str::FromStr;
 
@@ -16,12 +16,17 @@ use mars_codec::proto::cosmos::upgrade::v1beta1 as upgrade;
 use mars_codec::proto::{QueryPinnedCodesResponse, wasm};
 use prost::Message;
 
+use super::edits::{Edit, WASM};
 use crate::operate::mars_chain::rules::Rules;
 
 /// A node that returns more pages than this is broken.
 const MAX_PAGES: usize = 100;
 
-pub struct Modules<'a>(pub &'a Chain);
+#[derive(Clone, Copy)]
+pub struct Modules<'a> {
+    pub chain: &'a Chain,
+    edits: &'a [Edit],
+}
 
 /// Of a message for which `cosmos-sdk-proto` has no type, the first field. As a message, a `String` is
 /// likewise the first field.
@@ -60,7 +65,15 @@ struct CircuitAccount {
     level: i32,
 }
 
-impl Modules<'_> {
+impl<'a> Modules<'a> {
+    pub fn today(chain: &'a Chain) -> Self {
+        Self::after(chain, &[])
+    }
+
+    pub fn after(chain: &'a Chain, edits: &'a [Edit]) -> Self {
+        Self { chain, edits }
+    }
+
     pub async fn staking(&self) -> Result<staking::Params> {
         self.params("cosmos.staking.v1beta1").await
     }
@@ -70,26 +83,34 @@ impl Modules<'_> {
     }
 
     pub async fn upload_access(&self) -> Result<wasm::AccessConfig> {
-        Ok(self.params::<wasm::Params>("cosmwasm.wasm.v1").await?.code_upload_access.unwrap_or_default())
+        let mut params: wasm::Params = self.stored_params(WASM).await?;
+        for edit in self.edits {
+            edit.apply_to_params(WASM, &mut params);
+            if let Edit::Uploaders(members) = edit {
+                members.apply_to(&mut params.code_upload_access.get_or_insert_default().addresses);
+            }
+        }
+        Ok(params.code_upload_access.unwrap_or_default())
     }
 
     /// None if there is no limit.
     pub async fn max_block_gas(&self) -> Result<Option<u64>> {
-        let block = self.params::<First<BlockParams>>("cosmos.consensus.v1").await?.field;
+        const MODULE: &str = "cosmos.consensus.v1";
+        let block = self.edited(MODULE, self.stored_params::<First<BlockParams>>(MODULE).await?.field);
         Ok(u64::try_from(block.max_gas).ok().filter(|gas| *gas > 0))
     }
 
     pub async fn allowed_clients(&self) -> Result<Vec<String>> {
-        let params: First<Strings> = self.0.query("/ibc.core.client.v1.Query/ClientParams", &()).await?;
-        Ok(params.field.values)
+        let params: First<Strings> = self.chain.query("/ibc.core.client.v1.Query/ClientParams", &()).await?;
+        Ok(self.edited("ibc.core.client.v1", params.field).values)
     }
 
     pub async fn rules(&self) -> Result<Rules> {
         let staking = self.staking().await?;
         let request = gov::QueryParamsRequest { params_type: "tallying".into() };
         let response: gov::QueryParamsResponse =
-            self.0.query("/cosmos.gov.v1.Query/Params", &request).await?;
-        let gov = response.params.unwrap_or_default();
+            self.chain.query("/cosmos.gov.v1.Query/Params", &request).await?;
+        let gov = self.edited("cosmos.gov.v1", response.params.unwrap_or_default());
         let deposit = |coins: &[Coin]| {
             let coin = coins.iter().find(|coin| coin.denom == staking.bond_denom);
             number(coin.map_or("", |coin| &coin.amount))
@@ -112,14 +133,20 @@ impl Modules<'_> {
 
     pub async fn upgrade_plan(&self) -> Result<Option<upgrade::Plan>> {
         let response: upgrade::QueryCurrentPlanResponse =
-            self.0.query("/cosmos.upgrade.v1beta1.Query/CurrentPlan", &()).await?;
+            self.chain.query("/cosmos.upgrade.v1beta1.Query/CurrentPlan", &()).await?;
         Ok(response.plan)
     }
 
     pub async fn pinned_codes(&self) -> Result<Vec<u64>> {
         let request = |page| wasm::QueryPinnedCodesRequest { pagination: Some(page) };
         let split = |page: QueryPinnedCodesResponse| (page.code_ids, page.pagination);
-        self.all("/cosmwasm.wasm.v1.Query/PinnedCodes", request, split).await
+        let mut pinned = self.all("/cosmwasm.wasm.v1.Query/PinnedCodes", request, split).await?;
+        for edit in self.edits {
+            if let Edit::Pins(members) = edit {
+                members.apply_to(&mut pinned);
+            }
+        }
+        Ok(pinned)
     }
 
     /// Accounts that may send messages in the name of `granter`.
@@ -139,15 +166,20 @@ impl Modules<'_> {
     }
 
     pub async fn disabled_messages(&self) -> Result<Vec<String>> {
-        let list: Strings = self.0.query("/cosmos.circuit.v1.Query/DisabledList", &()).await?;
+        let mut list: Strings = self.chain.query("/cosmos.circuit.v1.Query/DisabledList", &()).await?;
+        for edit in self.edits {
+            if let Edit::DisabledMessages(members) = edit {
+                members.apply_to(&mut list.values);
+            }
+        }
         Ok(list.values)
     }
 
     pub async fn can_send(&self, denom: &str) -> Result<bool> {
         let request = bank::QuerySendEnabledRequest { denoms: vec![denom.into()], pagination: None };
         let response: bank::QuerySendEnabledResponse =
-            self.0.query("/cosmos.bank.v1beta1.Query/SendEnabled", &request).await?;
-        match response.send_enabled.first() {
+            self.chain.query("/cosmos.bank.v1beta1.Query/SendEnabled", &request).await?;
+        match self.edited_sending(response.send_enabled).iter().find(|entry| entry.denom == denom) {
             Some(entry) => Ok(entry.enabled),
             None => Ok(self.params::<bank::Params>("cosmos.bank.v1beta1").await?.default_send_enabled),
         }
@@ -158,23 +190,38 @@ impl Modules<'_> {
         let request = |page| bank::QuerySendEnabledRequest { denoms: vec![], pagination: Some(page) };
         let split = |page: bank::QuerySendEnabledResponse| (page.send_enabled, page.pagination);
         let entries = self.all("/cosmos.bank.v1beta1.Query/SendEnabled", request, split).await?;
-        Ok(entries.into_iter().filter(|entry| entry.enabled).map(|entry| entry.denom).collect())
+        let entries = self.edited_sending(entries).into_iter();
+        Ok(entries.filter(|entry| entry.enabled).map(|entry| entry.denom).collect())
     }
 
     /// The node's own `minimum-gas-prices`.
     pub async fn min_gas_prices(&self) -> Result<Vec<GasPrice>> {
-        let prices: String = self.0.query("/cosmos.base.node.v1beta1.Service/Config", &()).await?;
+        let prices: String = self.chain.query("/cosmos.base.node.v1beta1.Service/Config", &()).await?;
         prices.split_terminator(',').map(str::parse).collect()
     }
 
     /// Who can mint a denom of the token factory. Empty if nobody can.
     pub async fn factory_admin(&self, denom: &str) -> Result<String> {
         let path = "/osmosis.tokenfactory.v1beta1.Query/DenomAuthorityMetadata";
-        Ok(self.0.query::<String, First<String>>(path, &denom.into()).await?.field)
+        Ok(self.chain.query::<String, First<String>>(path, &denom.into()).await?.field)
+    }
+
+    fn edited<T: Message + Default>(&self, module: &str, mut params: T) -> T {
+        self.edits.iter().for_each(|edit| edit.apply_to_params(module, &mut params));
+        params
+    }
+
+    fn edited_sending(&self, mut entries: Vec<bank::SendEnabled>) -> Vec<bank::SendEnabled> {
+        self.edits.iter().for_each(|edit| edit.apply_to_sending(&mut entries));
+        entries
     }
 
     async fn params<T: Message + Default>(&self, module: &str) -> Result<T> {
-        Ok(self.0.query::<(), First<T>>(&format!("/{module}.Query/Params"), &()).await?.field)
+        Ok(self.edited(module, self.stored_params(module).await?))
+    }
+
+    async fn stored_params<T: Message + Default>(&self, module: &str) -> Result<T> {
+        Ok(self.chain.query::<(), First<T>>(&format!("/{module}.Query/Params"), &()).await?.field)
     }
 
     async fn all<Request: Message, Page: Message + Default, T>(
@@ -186,7 +233,7 @@ impl Modules<'_> {
         let (mut all, mut key) = (Vec::new(), Vec::new());
         for _ in 0..MAX_PAGES {
             let page = PageRequest { key, limit: 100, ..Default::default() };
-            let (entries, next) = split(self.0.query(path, &request(page)).await?);
+            let (entries, next) = split(self.chain.query(path, &request(page)).await?);
             all.extend(entries);
             key = next.unwrap_or_default().next_key;
             if key.is_empty() {
@@ -202,5 +249,5 @@ fn number<T: FromStr + Default>(text: &str) -> Result<T> {
     if text.is_empty() {
         return Ok(T::default());
     }
-    text.parse().map_err(|_| Error::Internal(format!("the node sent {text:?} as a number")))
+    text.parse().map_err(|_| Error::Internal(format!("the chain's parameter {text:?} is not a number")))
 }

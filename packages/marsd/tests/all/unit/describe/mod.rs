@@ -1,3 +1,4 @@
+mod chain_params;
 mod decisions;
 mod schemas;
 mod settings;

@@ -3,6 +3,7 @@ mod coins;
 mod consensus;
 mod control;
 mod denial_of_service;
+mod edits;
 mod feeders;
 mod gas_prices;
 mod governance;

@@ -1,0 +1,93 @@
+//! What the messages of a chain proposal would do to the settings that the checks read.
+
+use mars_client::Any;
+use mars_codec::proto::cosmos::bank::v1beta1::{MsgSetSendEnabled, SendEnabled};
+use prost::Message;
+
+pub const WASM: &str = "cosmwasm.wasm.v1";
+
+/// The effect of one message.
+pub enum Edit {
+    /// A module, and all its parameters, still encoded. Of consensus, only those of the block.
+    Params(String, Vec<u8>),
+    Uploaders(Members<String>),
+    DisabledMessages(Members<String>),
+    Pins(Members<u64>),
+    Sending(MsgSetSendEnabled),
+}
+
+/// A change to a set.
+pub enum Members<T> {
+    Add(Vec<T>),
+    Remove(Vec<T>),
+}
+
+/// Of a `MsgUpdateParams`, the field after its signer.
+#[derive(Message)]
+struct Params {
+    #[prost(bytes = "vec", tag = "2")]
+    params: Vec<u8>,
+}
+
+/// The list in a message that has only that and its signer. `MsgResetCircuitBreaker` skips a tag.
+#[derive(Message)]
+struct Texts {
+    #[prost(string, repeated, tag = "2")]
+    second: Vec<String>,
+    #[prost(string, repeated, tag = "3")]
+    third: Vec<String>,
+}
+
+#[derive(Message)]
+struct Codes {
+    #[prost(uint64, repeated, tag = "2")]
+    ids: Vec<u64>,
+}
+
+impl Edit {
+    pub fn of(message: &Any) -> Option<Self> {
+        use Members::{Add, Remove};
+        let (module, name) = message.type_url.strip_prefix('/')?.rsplit_once('.')?;
+        let bytes = message.value.as_slice();
+        let (texts, codes) = (|| Texts::decode(bytes).ok(), || Codes::decode(bytes).ok());
+        Some(match (module, name) {
+            (_, "MsgUpdateParams") => Self::Params(module.into(), Params::decode(bytes).ok()?.params),
+            (WASM, "MsgAddCodeUploadParamsAddresses") => Self::Uploaders(Add(texts()?.second)),
+            (WASM, "MsgRemoveCodeUploadParamsAddresses") => Self::Uploaders(Remove(texts()?.second)),
+            (WASM, "MsgPinCodes") => Self::Pins(Add(codes()?.ids)),
+            (WASM, "MsgUnpinCodes") => Self::Pins(Remove(codes()?.ids)),
+            ("cosmos.circuit.v1", "MsgTripCircuitBreaker") => Self::DisabledMessages(Add(texts()?.second)),
+            ("cosmos.circuit.v1", "MsgResetCircuitBreaker") => Self::DisabledMessages(Remove(texts()?.third)),
+            ("cosmos.bank.v1beta1", "MsgSetSendEnabled") => {
+                Self::Sending(MsgSetSendEnabled::decode(bytes).ok()?)
+            }
+            _ => return None,
+        })
+    }
+
+    /// Replaces the parameters of `module`, if this sets them.
+    pub fn apply_to_params<T: Message + Default>(&self, module: &str, params: &mut T) {
+        if let Self::Params(edited, bytes) = self
+            && edited == module
+        {
+            *params = T::decode(bytes.as_slice()).unwrap_or_default();
+        }
+    }
+
+    pub fn apply_to_sending(&self, entries: &mut Vec<SendEnabled>) {
+        let Self::Sending(MsgSetSendEnabled { send_enabled, use_default_for, .. }) = self else { return };
+        entries.retain(|old| send_enabled.iter().all(|new| new.denom != old.denom));
+        entries.extend_from_slice(send_enabled);
+        entries.retain(|entry| !use_default_for.contains(&entry.denom));
+    }
+}
+
+impl<T: Clone + PartialEq> Members<T> {
+    pub fn apply_to(&self, set: &mut Vec<T>) {
+        let (Self::Add(members) | Self::Remove(members)) = self;
+        set.retain(|member| !members.contains(member));
+        if let Self::Add(members) = self {
+            set.extend_from_slice(members);
+        }
+    }
+}
