@@ -33,7 +33,7 @@ use self::delivery::Pending;
 pub(crate) use self::delivery::Validity;
 use self::fee_market::Discovery;
 use crate::debts::Debtors;
-use crate::error::Refused;
+use crate::error::{Refused, UNEXPECTED_CONTRACT_RESPONSE};
 use crate::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
 pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
 use crate::rpc::Responder;
@@ -429,7 +429,7 @@ impl Chain {
         let response: wasm::QuerySmartContractStateResponse =
             self.query("/cosmwasm.wasm.v1.Query/SmartContractState", &request).await?;
         serde_json::from_slice(&response.data)
-            .map_err(|e| self.protocol(format!("unexpected response of contract {contract}: {e}")))
+            .map_err(|e| self.protocol(format!("{UNEXPECTED_CONTRACT_RESPONSE} {contract}: {e}")))
     }
 
     /// Like [`Chain::smart`], but returns none if the contract has no such entry.

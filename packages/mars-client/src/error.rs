@@ -1,12 +1,21 @@
 use std::fmt;
 
 use mars_types::Refusal;
+use reqwest::StatusCode;
 
 use crate::amount::AmountError;
 use crate::keyring::KeyringError;
 
 /// The result type of this crate.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
+
+/// Begins the reason for a contract's response that cannot be decoded.
+pub(crate) const UNEXPECTED_CONTRACT_RESPONSE: &str = "unexpected response of contract";
+
+/// The reason for a response that has nothing but an error status.
+pub(crate) fn http_status(status: StatusCode) -> String {
+    format!("HTTP status {status}")
+}
 
 /// The kind of an error. Each has its own exit code in command lines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -226,6 +235,17 @@ impl Error {
         }
     }
 
+    /// Whether the node delivered a contract's response, but that is not of the expected type.
+    pub fn is_unexpected_contract_response(&self) -> bool {
+        matches!(self, Self::Protocol { reason, .. } if reason.starts_with(UNEXPECTED_CONTRACT_RESPONSE))
+    }
+
+    /// Whether the node, or a proxy in front of it, refused a request for its size.
+    pub fn is_request_too_large(&self) -> bool {
+        matches!(self, Self::Protocol { reason, .. } | Self::Unreachable { reason, .. }
+            if reason.contains(&http_status(StatusCode::PAYLOAD_TOO_LARGE)))
+    }
+
     /// Code and message of the chain, if it rejected or failed the transaction.
     pub fn refused(&self) -> Option<&Refused> {
         match self {
@@ -261,6 +281,13 @@ mod tests {
 
     fn refused(codespace: &str, code: u32, log: &str) -> Refused {
         Refused { codespace: codespace.into(), code, log: log.into() }
+    }
+
+    #[test]
+    fn only_status_413_means_too_large() {
+        let error = |status| Error::Protocol { node: "a".into(), reason: http_status(status) };
+        assert!(error(StatusCode::PAYLOAD_TOO_LARGE).is_request_too_large());
+        assert!(!error(StatusCode::BAD_GATEWAY).is_request_too_large());
     }
 
     #[test]

@@ -209,7 +209,7 @@ fn parse_response(status: StatusCode, bytes: &[u8]) -> Result<Value, RpcError> {
 }
 
 fn unexpected(status: StatusCode) -> RpcError {
-    RpcError::Protocol(format!("HTTP status {status}"))
+    RpcError::Protocol(crate::error::http_status(status))
 }
 
 fn unreachable(error: reqwest::Error) -> RpcError {

@@ -226,9 +226,7 @@ impl Failure {
             _ => return None,
         };
         let hint = match error.as_ref() {
-            Error::Protocol { reason, .. } | Error::Unreachable { reason, .. }
-                if reason.contains("HTTP status 413") =>
-            {
+            error if error.is_request_too_large() => {
                 "the request is too large for this node; send code uploads and deployments to a private node, with --node"
             }
             Error::Unreachable { .. } => {

@@ -92,9 +92,7 @@ fn unless<T>(reasons: &[&str], response: Result<T, Error>) -> Result<Option<T>, 
 /// A contract that cannot be queried may be the very one that the proposal repairs.
 fn unless_broken<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
     match response {
-        Err(Error::Protocol { reason, .. }) if reason.starts_with("unexpected response of contract") => {
-            Ok(None)
-        }
+        Err(error) if error.is_unexpected_contract_response() => Ok(None),
         response => unless(&["query wasm contract failed", "wasmvm error", "out of gas"], response),
     }
 }
