@@ -1,6 +1,6 @@
 //! Puts the old and the new values of settings side by side.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -25,8 +25,32 @@ impl Change {
     }
 
     pub fn values(&self) -> String {
-        self.old.as_ref().map_or_else(|| self.new.clone(), |old| format!("{old} → {}", self.new))
+        let Some(old) = &self.old else { return self.new.clone() };
+        gains_and_losses(old, &self.new).unwrap_or_else(|| format!("{old} → {}", self.new))
     }
+}
+
+/// The entries of a formatted list of addresses or names. In other lists, such as amounts or keys, position matters.
+fn members(list: &str) -> Option<Vec<&str>> {
+    let is_name = |entry: &&str| {
+        entry.starts_with(|c: char| c.is_ascii_lowercase())
+            && !entry.contains([' ', '"'])
+            && !entry.chars().all(|c| c.is_ascii_hexdigit())
+    };
+    let entries: Vec<&str> = list.strip_prefix('[')?.strip_suffix(']')?.split(", ").collect();
+    let is_set = BTreeSet::from_iter(&entries).len() == entries.len();
+    (is_set && entries.iter().all(is_name)).then_some(entries)
+}
+
+/// None unless some members stay and others change.
+fn gains_and_losses(old: &str, new: &str) -> Option<String> {
+    let (old, new) = (members(old)?, members(new)?);
+    let (kept, gained): (Vec<&str>, _) = new.iter().partition(|member| old.contains(member));
+    let lost = old.into_iter().filter(|member| !new.contains(member)).collect();
+    let changed = [("gains", gained), ("loses", lost)].into_iter().filter(|(_, members)| !members.is_empty());
+    let parts: Vec<String> =
+        changed.map(|(verb, members)| format!("{verb} [{}]", members.join(", "))).collect();
+    (!kept.is_empty() && !parts.is_empty()).then(|| format!("{} and keeps {}", parts.join(", "), kept.len()))
 }
 
 /// Lists fields as `name: old → new`, without the `prefix` of their paths. Those that stay come last.
@@ -76,4 +100,31 @@ pub fn in_call(
 
 fn is_within(path: &str, parent: &str) -> bool {
     path.strip_prefix(parent).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_list_of_members_shows_gains_and_losses() {
+        let shown = |old: &str, new: &str| {
+            Change { path: String::new(), old: Some(old.into()), new: new.into() }.values()
+        };
+        assert_eq!(
+            shown("[swap, usdm, xms]", "[swap, oracle, xms]"),
+            "gains [oracle], loses [usdm] and keeps 2"
+        );
+        assert_eq!(shown("[swap, usdm]", "[swap]"), "loses [usdm] and keeps 1");
+        for (old, new) in [
+            ("[swap, usdm]", "[usdm, swap]"),
+            ("[swap]", "[usdm]"),
+            ("[swap]", "[swap, swap, usdm]"),
+            ("[80 %, 70 %]", "[80 %, 60 %]"),
+            ("[ab01, cd02]", "[ab01, ef03]"),
+            ("[swap]", r#"[swap, "x, swap, y"]"#),
+        ] {
+            assert_eq!(shown(old, new), format!("{old} → {new}"));
+        }
+    }
 }

@@ -109,6 +109,19 @@ fn production() -> (Protocol, Running) {
     (mars, chain)
 }
 
+/// [`production`], in which `trader` has farmed in the USDM pool for a day.
+fn with_a_farmer() -> (Protocol, Running) {
+    let (mars, chain) = production();
+    mars.run("tx token send trader 100000USDM --from minter");
+    mars.run("tx swap provide 2 100000USDM,100000USDC --from trader");
+    mars.run("tx incentives deposit 2 --from trader");
+    mars.run("tx swap sell 8USDM USDC --from trader");
+    mars.run("dev mine 2 --step 12h");
+    mars.feed("XMS=0.25 BTC=60000");
+    mars.run("tx treasury poke --from keeper");
+    (mars, chain)
+}
+
 fn practice() -> (Protocol, Running) {
     let home = Home::deployed();
     let chain = Running::with(&home, &["--step", "100ms"]);
@@ -131,9 +144,11 @@ fn a_voter_without_keys_gets_a_report_for_a_forum() {
     let run = voter
         .exits(0, &["query", "gov", "rehearse", "1", "--markdown", "--network", network.to_str().unwrap()]);
     let report = text(&run.get_output().stdout);
-    for part in
-        ["**The rehearsal found no harm.**", "\n    treasury pays 1 XMS to mars1", "\n    \"``` @all\""]
-    {
+    for part in [
+        "**The rehearsal found no harm in what it measures.",
+        "\n    treasury pays 1 XMS to mars1",
+        "\n    \"``` @all\"",
+    ] {
         assert!(report.contains(part), "{report}");
     }
     assert_eq!(fs::read_dir(voter.folder.path()).unwrap().count(), 0, "it stores nothing");

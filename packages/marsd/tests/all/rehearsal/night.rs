@@ -2,3 +2,4 @@
 
 mod accidents;
 mod templates;
+mod users;

@@ -13,7 +13,9 @@ mod reading;
 mod records;
 pub mod replica;
 mod report;
+mod requests;
 mod upgrades;
+mod users;
 
 use std::io::{self, IsTerminal};
 
@@ -26,6 +28,7 @@ use self::market::Market;
 use self::observe::Observation;
 use self::replica::Replica;
 use self::report::Report;
+use self::users::Users;
 use crate::context::Context;
 use crate::describe;
 use crate::failure::{Failure, Outcome};
@@ -103,11 +106,15 @@ impl Rehearse {
             payments::check(&mut report, replica, live, &download, &sent).await?;
             upgrades::check(&mut report, replica, &download, &sent).await?;
             context.say("comparing the protocol with and without the proposal");
-            market.pass(replica, &aftermath).await?;
-            let with = Observation::of(replica, &market).await?;
+            let executed = replica.snapshot();
             replica.revert(&crossing)?;
             market.pass(replica, &aftermath).await?;
-            with.compare(&Observation::of(replica, &market).await?, &mut report);
+            let users = Users::find(replica, &download, &crossing, proposal).await?;
+            let without = Observation::of(replica, &market).await?;
+            replica.revert(&executed)?;
+            market.pass(replica, &aftermath).await?;
+            Observation::of(replica, &market).await?.compare(&without, &mut report);
+            users.compare(replica, &mut report)?;
         }
         Ok(report)
     }

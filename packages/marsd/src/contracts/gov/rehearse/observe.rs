@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmwasm_std::{Decimal, Uint128};
+use cosmwasm_std::{Addr, Decimal, Uint128};
 use mars_types::AssetUnchecked;
 use mars_types::oracle::{self, PriceResponse, SourceEntry};
 use mars_types::treasury::{self, EpochResponse, SolvencyResponse};
@@ -21,8 +21,9 @@ use crate::output::units::token;
 #[derive(Default)]
 pub struct Observation {
     readings: Vec<(String, Reading)>,
-    /// What the copy takes on trust, with the reason.
-    unverified: BTreeSet<(String, &'static str)>,
+    feeders: BTreeSet<Addr>,
+    /// The coins that the network file does not list, with the decimals that a contract has for them.
+    unlisted: BTreeSet<(String, u8)>,
     doctor: doctor::Concerns,
 }
 
@@ -37,8 +38,7 @@ impl Observation {
         for declared in declared.iter().filter(|it| replica.context.file_asset(&it.asset).is_none()) {
             // A token reports its own decimals.
             if let AssetUnchecked::Native(denom) = &declared.asset {
-                let reason = "the network file does not list this coin; confirm them with its issuer";
-                seen.unverified.insert((format!("the {} decimals of {denom}", declared.decimals), reason));
+                seen.unlisted.insert((denom.clone(), declared.decimals));
             }
         }
         Probes { replica, prices, declared: &declared, readings: &mut seen.readings }.run().await?;
@@ -50,10 +50,7 @@ impl Observation {
     async fn prices(&mut self, replica: &Replica, market: &Market) -> BTreeMap<AssetUnchecked, Decimal> {
         let mut prices = market.prices();
         for SourceEntry { asset, source, .. } in sources(replica).await {
-            for feeder in source.feeders().iter().flat_map(|(feeders, _)| *feeders) {
-                let reason = "it is no feeder today, and the rehearsal assumes that it will report";
-                self.unverified.insert((format!("the feeder {feeder}"), reason));
-            }
+            self.feeders.extend(source.feeders().iter().flat_map(|(feeders, _)| *feeders).cloned());
             let query = oracle::QueryMsg::Price { asset: asset.clone().into() };
             let reading = match replica.ask(ORACLE, &query).await {
                 Ok(PriceResponse { price: Some(price), .. }) => {
@@ -112,7 +109,9 @@ impl Observation {
 
     /// Reports how this observation, with the proposal, differs from the one without it.
     pub fn compare(&self, without: &Self, report: &mut Report) {
-        let gone = without.readings.iter().filter(|(subject, _)| self.reading(subject).is_none());
+        let gone = without.readings.iter().filter(|(subject, reading)| {
+            self.reading(subject).is_none() && !matches!(reading.kind, Kind::Size(_))
+        });
         for (subject, _) in self.readings.iter().chain(gone) {
             let sides = [without, self].map(|side| side.reading(subject));
             let [old, new] = sides.map(|reading| reading.map(|it| &it.kind));
@@ -137,8 +136,13 @@ impl Observation {
         for (check, found) in without.concerns_beyond(self) {
             report.changes.push(Finding::change(&check, &found, "no longer so"));
         }
-        for (subject, reason) in self.unverified.difference(&without.unverified) {
-            report.not_rehearsed.push(Finding::new(subject, *reason));
+        for feeder in self.feeders.difference(&without.feeders) {
+            let text = "it will report, although it is no feeder today";
+            report.assumptions.push(Finding::new(format!("the feeder {feeder}"), text));
+        }
+        for (denom, decimals) in self.unlisted.difference(&without.unlisted) {
+            let text = "the network file does not list this coin; confirm them with its issuer";
+            report.not_rehearsed.push(Finding::new(format!("the {decimals} decimals of {denom}"), text));
         }
     }
 }

@@ -18,7 +18,7 @@ use crate::submit::gifts::lost_in_proposal;
 #[derive(Serialize)]
 pub struct Payment {
     /// None if it is minted.
-    from: Option<String>,
+    pub from: Option<String>,
     /// None if it is burned.
     pub to: Option<String>,
     pub asset: AssetUnchecked,

@@ -1,11 +1,11 @@
 //! What a newcomer tries on the copy, with real messages. Each attempt is undone afterwards.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use cosmwasm_std::{Binary, Coin, Decimal, Decimal256, Uint128};
+use cosmwasm_std::{Decimal, Decimal256, Uint128};
 use cw20::Cw20ExecuteMsg;
 use mars_client::pools;
-use mars_node::{Event, bank};
+use mars_node::Event;
 use mars_types::fixed_income::{CollateralResponse, DatesResponse};
 use mars_types::governance::{self, Choice, ProposalResponse, ProposalsResponse, TIMELOCK_BLOCKS};
 use mars_types::swap::PoolResponse;
@@ -26,8 +26,8 @@ const TOKEN: u128 = 1_000_000;
 const TOKEN_DECIMALS: u32 = 6;
 /// A whole coin can exceed the cap of a new asset, so a sample is worth at most this many dollars.
 const MAX_SAMPLE: Decimal256 = Decimal256::percent(200_000);
-/// The prefix of a cw20 token's balances. A map's name follows its length.
-const BALANCES: &str = "\0\x07balance";
+/// An action is tried with up to this power of ten times its sample.
+const MAX_SCALE: u32 = 8;
 const NO_DEADLINE: u64 = u64::MAX;
 
 pub struct Probes<'a> {
@@ -68,10 +68,7 @@ impl Probes<'_> {
         let listed: Option<AssetsResponse> = self.replica.ask(TREASURY, &json!({"assets": {}})).await.ok();
         for entry in listed.into_iter().flat_map(|it| it.assets).filter(|it| it.listed && !it.cap.is_zero()) {
             let asset = entry.asset.into();
-            // One coin passes a limit that was written in base units by mistake, but a thousand do not.
-            for amount in BTreeSet::from([1, 1_000].map(|coins| self.sample(&asset, coins))) {
-                self.trade("mint with", (&asset, amount), TREASURY, &mint, Kind::Trade)?;
-            }
+            self.trade("mint with", (&asset, self.sample(&asset, 1)), TREASURY, &mint, Kind::Trade)?;
         }
         Ok(())
     }
@@ -85,13 +82,16 @@ impl Probes<'_> {
         };
         let provide =
             json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
-        self.pay((&self.token("usdm")?, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
+        let (usdm, notes) = (self.token("usdm")?, 1_000 * TOKEN);
+        self.pay((&usdm, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
-            let (asset, notes) = (entry.asset.into(), Uint128::new(1_000 * TOKEN));
-            let borrow = json!({"borrow": {"date": date, "asset": asset, "notes": notes, "min_out": "0", "deadline": NO_DEADLINE}});
+            let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);
-            self.trade("loan of 1,000 USDM against", (&asset, collateral), FIXED_INCOME, &borrow, |_| {
-                Kind::Figure
+            let action = format!("loan against {} of", self.replica.context.symbol(&asset));
+            self.probe(&action, (&usdm, notes), |_| Kind::Figure, |probes, scale| {
+                let notes = Uint128::new(notes.saturating_mul(scale));
+                let borrow = json!({"borrow": {"date": date, "asset": asset, "notes": notes, "min_out": "0", "deadline": NO_DEADLINE}});
+                probes.pay((&asset, collateral.saturating_mul(scale)), FIXED_INCOME, &borrow)
             })?;
         }
         Ok(())
@@ -154,7 +154,7 @@ impl Probes<'_> {
         replica.call(&voter, STAKING, &staking::ExecuteMsg::Unstake { amount: stake.into() }).map(drop)
     }
 
-    /// Pays a contract, and records what comes back.
+    /// Probes an action that consists of paying a contract.
     fn trade(
         &mut self,
         action: &str,
@@ -163,8 +163,22 @@ impl Probes<'_> {
         msg: &Value,
         kind: fn(Worth) -> Kind,
     ) -> Result<(), Failure> {
+        self.probe(action, (asset, amount), kind, |probes, scale| {
+            probes.pay((asset, amount.saturating_mul(scale)), contract, msg)
+        })
+    }
+
+    /// Records what comes back for a sample, and the largest power of ten that works. `act` takes a multiple of the
+    /// sample.
+    fn probe(
+        &mut self,
+        action: &str,
+        (asset, amount): (&AssetUnchecked, u128),
+        kind: fn(Worth) -> Kind,
+        act: impl Fn(&mut Self, u128) -> Result<Vec<Event>, Failure>,
+    ) -> Result<(), Failure> {
         let (start, user, xms) = (self.replica.snapshot(), self.replica.newcomer(), self.token("xms")?);
-        let reading = self.pay((asset, amount), contract, msg).map(|events| {
+        let reading = act(self, 1).map(|events| {
             let (mut worth, mut texts) =
                 (Worth { given: self.value(asset, amount), ..Worth::default() }, vec![]);
             for payment in Payment::all(&events).filter(|payment| payment.to.as_ref() == Some(&user)) {
@@ -180,41 +194,38 @@ impl Probes<'_> {
                 false => Reading { text: texts.join(" and "), kind: kind(worth) },
             }
         });
+        let works = reading.as_ref().is_ok_and(|it| !matches!(it.kind, Kind::Refused));
         self.record(format!("{action} {}", self.replica.context.show_amount(asset, amount.into())), reading);
-        self.replica.revert(&start)
+        self.replica.revert(&start)?;
+        if !works {
+            return Ok(());
+        }
+        let mut largest = amount;
+        for scale in (1..=MAX_SCALE).map(|digits| 10u128.pow(digits)) {
+            let outcome = act(self, scale);
+            self.replica.revert(&start)?;
+            if outcome.is_err() {
+                break;
+            }
+            largest = amount.saturating_mul(scale);
+        }
+        let context = &self.replica.context;
+        let subject = format!("largest {action} {}, as a power of ten", context.symbol(asset));
+        let text = context.show_amount(asset, largest.into());
+        self.readings.push((subject, Reading { text, kind: Kind::Size(largest) }));
+        Ok(())
     }
 
-    /// Gives the newcomer an amount, who sends it to a contract. A token's supply stays, as if a holder had paid.
+    /// Gives the newcomer an amount, who sends it to a contract.
     fn pay(
         &mut self,
-        (asset, amount): (&AssetUnchecked, u128),
+        payment: (&AssetUnchecked, u128),
         contract: &str,
         msg: &Value,
     ) -> Result<Vec<Event>, Failure> {
-        let replica = &mut *self.replica;
-        let (user, contract) = (replica.newcomer(), replica.address(contract)?);
-        let message = match asset {
-            AssetUnchecked::Native(denom) => {
-                replica.edit(|ctx| {
-                    bank::overwrite(ctx, &ctx.address(&user)?, &mars_node::Coin::new(denom, amount))
-                })?;
-                execute(contract, msg, vec![Coin::new(amount, denom)])?
-            }
-            AssetUnchecked::Cw20(token) => {
-                replica.set_state(
-                    token,
-                    format!("{BALANCES}{user}").as_bytes(),
-                    Some(amount.to_string().into()),
-                )?;
-                let msg = Binary::from(msg.to_string().into_bytes());
-                execute(
-                    token.clone(),
-                    &Cw20ExecuteMsg::Send { contract, amount: amount.into(), msg },
-                    vec![],
-                )?
-            }
-        };
-        replica.send(&user, &message, None)
+        let (user, contract) = (self.replica.newcomer(), self.replica.address(contract)?);
+        let message = self.replica.funded(&user, payment, contract, msg)?;
+        self.replica.send(&user, &message, None)
     }
 
     fn record(&mut self, subject: String, reading: Result<Reading, Failure>) {

@@ -8,6 +8,10 @@ use mars_node::address;
 use mars_node::dev::{Action, Step};
 use mars_types::Asset;
 
+/// Of each map, this many pools, maturities or the like are tried, each with this many accounts.
+const MAX_SUBJECTS: usize = 8;
+const MAX_ACCOUNTS: usize = 3;
+
 /// Every part of a map's key but the last follows its length.
 fn split(key: &[u8]) -> Option<(&[u8], &[u8])> {
     let (length, rest) = key.split_first_chunk()?;
@@ -26,6 +30,35 @@ pub fn is_in_map(key: &[u8]) -> bool {
 /// The last key under each name.
 pub fn samples(state: &[Model]) -> BTreeMap<String, &[u8]> {
     state.iter().map(|entry| (name(&entry.key), entry.key.as_slice())).collect()
+}
+
+/// An example for some records of each map, from its end. A record without an account keeps that of `plain`.
+pub fn holders(
+    state: &[Model],
+    plain: &Example,
+    prefix: &str,
+    is_user: impl Fn(&str) -> bool,
+) -> BTreeSet<Example> {
+    let mut maps = BTreeMap::<String, BTreeMap<_, BTreeSet<String>>>::new();
+    for Model { key, .. } in state.iter().rev() {
+        let Example { account, asset, number, text } = example(key, plain, prefix);
+        let (subjects, subject) = (maps.entry(name(key)).or_default(), (asset, number, text));
+        if is_user(&account) && (subjects.len() < MAX_SUBJECTS || subjects.contains_key(&subject)) {
+            let accounts = subjects.entry(subject).or_default();
+            if accounts.len() < MAX_ACCOUNTS {
+                accounts.insert(account);
+            }
+        }
+    }
+    let examples = maps.into_values().flatten().flat_map(|((asset, number, text), accounts)| {
+        accounts.into_iter().map(move |account| Example {
+            account,
+            asset: asset.clone(),
+            number,
+            text: text.clone(),
+        })
+    });
+    examples.collect()
 }
 
 /// The names under which a contract looked for records in these steps.

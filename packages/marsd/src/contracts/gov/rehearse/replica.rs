@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use cosmwasm_std::{Binary, Coin, CosmosMsg, WasmMsg};
+use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
 use mars_client::rpc::{METHOD_NOT_FOUND, Responder, RpcError};
 use mars_client::{Error, Refused};
@@ -13,6 +14,7 @@ use mars_node::dev::Recorder;
 use mars_node::gas::GasMeter;
 use mars_node::wasm::{self, keeper};
 use mars_node::{AbciError, Event, Genesis, Memory, Reader, Retention, Snapshot, address, auth, bank, coin};
+use mars_types::AssetUnchecked;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -26,6 +28,8 @@ use crate::output::json_of;
 const NANOS_PER_SECOND: u64 = 1_000_000_000;
 /// Ends a message that would run for ever. A block of the Mars chain has this much.
 const MAX_GAS: u64 = 50_000_000;
+/// The prefix of a cw20 token's balances. A map's name follows its length.
+const BALANCES: &str = "\0\x07balance";
 
 pub struct Replica {
     /// Its queries go to the copy.
@@ -102,6 +106,43 @@ impl Replica {
         })
     }
 
+    /// A token's supply stays, as if a holder had paid.
+    pub fn set_balance(
+        &mut self,
+        account: &str,
+        asset: &AssetUnchecked,
+        amount: u128,
+    ) -> Result<(), Failure> {
+        match asset {
+            AssetUnchecked::Native(denom) => {
+                self.edit(|ctx| bank::overwrite(ctx, &ctx.address(account)?, &coin::Coin::new(denom, amount)))
+            }
+            AssetUnchecked::Cw20(token) => self.set_state(
+                token,
+                format!("{BALANCES}{account}").as_bytes(),
+                Some(amount.to_string().into()),
+            ),
+        }
+    }
+
+    /// Gives `sender` an amount, and returns the call that pays it to a contract.
+    pub fn funded(
+        &mut self,
+        sender: &str,
+        (asset, amount): (&AssetUnchecked, u128),
+        contract: String,
+        msg: &Value,
+    ) -> Result<CosmosMsg, Failure> {
+        self.set_balance(sender, asset, amount)?;
+        match asset {
+            AssetUnchecked::Native(denom) => execute(contract, msg, vec![Coin::new(amount, denom)]),
+            AssetUnchecked::Cw20(token) => {
+                let msg = Binary::from(msg.to_string().into_bytes());
+                execute(token.clone(), &Cw20ExecuteMsg::Send { contract, amount: amount.into(), msg }, vec![])
+            }
+        }
+    }
+
     pub fn send(
         &mut self,
         sender: &str,
@@ -142,6 +183,11 @@ impl Replica {
 
     pub fn address(&self, name: &str) -> Result<String, Failure> {
         Ok(self.context.network()?.contract(name)?.address.clone())
+    }
+
+    /// USDM and XMS.
+    pub fn tokens(&self) -> Result<[AssetUnchecked; 2], Failure> {
+        Ok([self.address("usdm")?, self.address("xms")?].map(AssetUnchecked::Cw20))
     }
 
     /// An account that has never used the protocol.

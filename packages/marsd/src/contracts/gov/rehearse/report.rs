@@ -15,7 +15,7 @@ use crate::output::figures::{count, length, utc};
 use crate::output::{Output, json_of};
 
 const LIMITS: [&str; 4] = [
-    "It tries small mints, exits, redemptions, swaps, loans and a vote, and runs doctor. Judge all else by the messages.",
+    "It tries users' messages with made-up values, and runs doctor. Judge all else by the proposal's messages.",
     "It assumes today's prices, $1 for a new asset, and no other proposal.",
     "It looks 25 hours past the execution, and has no staking, IBC or chain governance.",
     "It finds accidents. Hostile code can behave during a rehearsal, so check the checksums too.",
@@ -36,6 +36,10 @@ pub struct Report {
     pub would_do: Vec<String>,
     pub warnings: Vec<Finding>,
     pub not_rehearsed: Vec<Finding>,
+    /// What the rehearsal takes for granted because of this proposal. It does not affect the verdict.
+    pub assumptions: Vec<Finding>,
+    /// The kinds of users' messages that work without the proposal.
+    pub tried: BTreeSet<String>,
     pub payments: Vec<Payment>,
     pub changes: Vec<Finding>,
 }
@@ -69,7 +73,15 @@ type Section = (&'static str, Vec<String>);
 impl Report {
     pub fn outcome(self, context: &Context, as_markdown: bool) -> Outcome {
         let (verdict, summary) = match (self.warnings.len(), self.not_rehearsed.len()) {
-            (0, 0) => ("no_harm_found", "The rehearsal found no harm.".into()),
+            (0, 0) if self.changes.is_empty() && self.payments.is_empty() => (
+                "no_harm_found",
+                "Nothing that the rehearsal measures changes. Judge this proposal by its messages.".into(),
+            ),
+            (0, 0) => (
+                "no_harm_found",
+                "The rehearsal found no harm in what it measures. Check that the effects below are intended."
+                    .into(),
+            ),
             (0, _) => (
                 "incomplete",
                 "The rehearsal is incomplete, so the proposal's full effect is not known.".into(),
@@ -90,7 +102,7 @@ impl Report {
         }
     }
 
-    fn sections(&self, context: &Context) -> [Section; 7] {
+    fn sections(&self, context: &Context) -> [Section; 8] {
         let Self { chain_id, height, .. } = self;
         let lines = |findings: &[Finding]| findings.iter().map(Finding::line).collect();
         let proposal = self.proposal.map_or("FILE".into(), |id| id.to_string());
@@ -98,11 +110,13 @@ impl Report {
             self.assumed_prices.iter().map(|(symbol, price)| format!("{symbol} {price}")).collect();
         let mut basis = vec![
             format!("{}, executed at {} on a copy of {chain_id}", quoted(&self.title), utc(self.executed_at)),
-            format!("assumed prices in USD: {}", prices.join(", ")),
+            format!("compared {} of users' messages", count(length(self.tried.len()), "kind")),
             format!("to repeat it with marsd {VERSION}:"),
             format!("marsd query gov rehearse {proposal} --height {height}"),
         ];
-        basis.extend(
+        let mut assumed: Vec<String> = lines(&self.assumptions);
+        assumed.push(format!("prices in USD: {}", prices.join(", ")));
+        assumed.extend(
             self.silent_feeders
                 .iter()
                 .map(|feeder| format!("the feeder {feeder} is silent today, and stays so")),
@@ -118,6 +132,7 @@ impl Report {
             ("Payments", self.payments.iter().map(|payment| payment.text(context)).collect()),
             ("Changes, without → with the proposal", lines(&self.changes)),
             ("Messages", self.would_do.clone()),
+            ("Assumed", assumed),
             ("Proposal", basis),
             ("Limits of a rehearsal", LIMITS.map(String::from).into()),
         ]

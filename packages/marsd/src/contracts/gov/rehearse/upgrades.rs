@@ -3,20 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmwasm_std::Binary;
-use mars_client::decode::{Example, Form};
-use mars_client::older::name_of;
 use mars_node::Snapshot;
 use mars_node::dev::Recorder;
-use mars_types::{AssetUnchecked, Contract};
+use mars_types::Contract;
 use serde_json::{Value, json};
 
 use super::download::Download;
 use super::execution::Sent;
 use super::payments::{Payment, attribute};
 use super::records;
-use super::replica::{Replica, execute};
+use super::replica::Replica;
 use super::report::{Finding, Report};
+use super::requests::{self, Request};
 use crate::context::names::DAO;
 use crate::failure::Failure;
 
@@ -33,12 +31,9 @@ struct Upgrade<'a> {
     migration: &'a Sent,
 }
 
-struct Request {
-    /// Like `the message withdraw`.
-    subject: String,
-    /// None for a query.
-    sender: Option<String>,
-    body: Value,
+enum Trial {
+    Query(Value),
+    Message(Request),
 }
 
 /// A query's response or a message's payments, or the reason for a refusal.
@@ -92,12 +87,12 @@ impl Upgrade<'_> {
         let [mut before, mut after, mut end] = [&self.migration.before, &self.migration.after, end]
             .map(|state| Side { state, read: BTreeSet::new() });
         let mut found = BTreeMap::<String, BTreeSet<Difference>>::new();
-        for request in self.requests(replica)? {
-            let old = self.send(replica, &request, &mut before)?;
+        for (subject, trial) in self.trials(replica)? {
+            let old = self.send(replica, &trial, &mut before)?;
             // Settings that other messages change do not count, nor does a gap that a later message closes.
-            if difference(&old, &self.send(replica, &request, &mut after)?).is_some() {
-                let lasting = difference(&old, &self.send(replica, &request, &mut end)?);
-                found.entry(format!("{}, {}", self.subject, request.subject)).or_default().extend(lasting);
+            if difference(&old, &self.send(replica, &trial, &mut after)?).is_some() {
+                let lasting = difference(&old, &self.send(replica, &trial, &mut end)?);
+                found.entry(format!("{}, {subject}", self.subject)).or_default().extend(lasting);
             }
         }
         for (subject, mut differences) in found {
@@ -118,61 +113,40 @@ impl Upgrade<'_> {
             if before.read.contains(name) {
                 report.warnings.push(Finding::new(subject, "it no longer reads them"));
             } else if records::is_in_map(key) {
-                report.not_rehearsed.push(Finding::new(subject, "no request of the rehearsal reaches them"));
+                report
+                    .assumptions
+                    .push(Finding::new(subject, "it can still read them; no request reaches them"));
             }
         }
         Ok(())
     }
 
-    fn send(
-        &self,
-        replica: &mut Replica,
-        request: &Request,
-        side: &mut Side<'_>,
-    ) -> Result<Response, Failure> {
+    fn send(&self, replica: &mut Replica, trial: &Trial, side: &mut Side<'_>) -> Result<Response, Failure> {
         replica.revert(side.state)?;
         let recorder = Recorder::default();
-        let response = match &request.sender {
-            None => replica.traced_query(self.address, &request.body, recorder.clone()),
-            Some(sender) => replica
-                .send(sender, &execute(self.address.into(), &request.body, vec![])?, Some(recorder.clone()))
+        let response = match trial {
+            Trial::Query(query) => replica.traced_query(self.address, query, recorder.clone()),
+            Trial::Message(request) => request
+                .send(replica, self.address, Some(recorder.clone()))
                 .map(|events| json!({"pays": Payment::all(&events).collect::<Vec<_>>()})),
         };
         side.read.extend(records::read_in(&recorder.steps(), self.address));
         Ok(response.map_err(|failure| failure.text_in(&replica.context)))
     }
 
-    /// A sample without an account is tried by the DAO.
-    fn requests(&self, replica: &Replica) -> Result<Vec<Request>, Failure> {
-        let asset = AssetUnchecked::Cw20(replica.address("xms")?);
-        let plain = Example { account: replica.address(DAO)?, asset, number: 1, text: "example".into() };
-        let examples: BTreeSet<Example> = self
-            .samples
-            .values()
-            .map(|key| records::example(key, &plain, replica.context.prefix()))
-            .collect();
-        let mut all = BTreeMap::new();
-        let mut add = |kind: &str, named: &Value, sender: Option<String>, body: Value| {
-            let subject = format!("the {kind} {}", name_of(named).unwrap_or_default());
-            all.insert((sender.clone(), body.to_string()), Request { subject, sender, body });
-        };
-        for example in examples {
-            for query in example.queries(self.contract) {
-                add("query", &query, None, query.clone());
-            }
-            for message in example.messages(self.contract, Form::Execute) {
-                add("message", &message, Some(example.account.clone()), message.clone());
-            }
-            for hook in example.messages(self.contract, Form::Hook) {
-                let msg = Binary::from(hook.to_string().into_bytes());
-                let receive =
-                    json!({"receive": {"sender": example.account, "amount": "1000000", "msg": msg}});
-                for token in ["usdm", "xms"] {
-                    add("hook", &hook, Some(replica.address(token)?), receive.clone());
-                }
-            }
+    /// Each with its subject. A sample without an account is tried by the DAO.
+    fn trials(&self, replica: &Replica) -> Result<Vec<(String, Trial)>, Failure> {
+        let (plain, tokens) = (requests::plain(replica, replica.address(DAO)?)?, replica.tokens()?);
+        let (mut queries, mut messages) = (BTreeMap::new(), BTreeMap::new());
+        let examples =
+            self.samples.values().map(|key| records::example(key, &plain, replica.context.prefix()));
+        for example in examples.collect::<BTreeSet<_>>() {
+            queries.extend(example.queries(self.contract).into_iter().map(|it| (it.to_string(), it)));
+            messages
+                .extend(Request::all(self.contract, &example, &tokens).into_iter().map(|it| (it.key(), it)));
         }
-        Ok(all.into_values().collect())
+        let queries = queries.into_values().map(|it| (requests::subject("query", &it), Trial::Query(it)));
+        Ok(queries.chain(messages.into_values().map(|it| (it.subject.clone(), Trial::Message(it)))).collect())
     }
 }
 

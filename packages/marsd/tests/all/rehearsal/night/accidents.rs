@@ -62,7 +62,7 @@ fn mistaken_messages_warn() {
 fn mistaken_settings_warn_and_assumptions_are_named() {
     let (mars, chain) = production();
     let cap = "update_collateral = { asset.native = 'sats', cap = '500000', open = true }";
-    mars.assert_warns(&call("fixed-income", cap), "loan of 1,000 USDM", "refused");
+    mars.assert_warns(&call("fixed-income", cap), "loan against BTC of 1,000 USDM", "refused");
     let fees = "update_config.fee_collector = '${staking}'";
     mars.assert_warns(&call("swap", fees), "links between contracts", "the fee_collector of swap is staking");
     mars.assert_warns(
@@ -73,8 +73,11 @@ fn mistaken_settings_warn_and_assumptions_are_named() {
 
     let feeders =
         mars.messages_of("price").replace(r#""${feeder3}""#, r#""${feeder3}", "${faucet}", "${trader}""#);
-    let report = mars.assert_verdict(&feeders, "incomplete");
-    assert_eq!(report["not_rehearsed"][0]["subject"], format!("the feeder {}", crate::bench::TRADER));
+    let report = mars.assert_verdict(&feeders, "no_harm_found");
+    assert_eq!(report["assumptions"][0]["subject"], format!("the feeder {}", crate::bench::TRADER));
+
+    let gain = format!("feeders: gains [{}], loses [", crate::bench::TRADER);
+    assert!(report["would_do"].to_string().contains(&gain), "{report:#}");
 
     // Two of the five feeders have never reported.
     let quorum = feeders.replace("trader", "staker").replace("min_fresh = 3", "min_fresh = 4");
@@ -97,6 +100,8 @@ fn broken_upgrades_warn_and_a_sound_one_does_not() {
     let (mars, chain) = production();
     let report = mars.assert_verdict(&mars.upgrade("treasury", ("", "")), "no_harm_found");
     assert_eq!(report["unreleased_codes"].as_array().unwrap().len(), 1);
+    let report = mars.assert_verdict(&mars.upgrade("swap", ("", "")), "no_harm_found");
+    assert_eq!(report["assumptions"][0]["subject"], r#"the new code of swap, the records "p""#);
     let report = mars.assert_verdict(&mars.upgrade("gateway", ("", "")), "incomplete");
     assert_eq!(report["not_rehearsed"][0]["subject"], "the new code of gateway");
     mars.run("tx staking unstake 1000000XMS --from deployer");

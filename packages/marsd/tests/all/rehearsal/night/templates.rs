@@ -7,14 +7,14 @@ use mars_client::proposal::TEMPLATES;
 
 use crate::bench::text;
 use crate::protocol::{Protocol, units};
-use crate::rehearsal::{FEEDERS, call, production};
+use crate::rehearsal::{FEEDERS, call, with_a_farmer};
 
 /// These need a bond, another DAO or source of votes, Hyperlane, an older release or a launch that is still ahead.
 const DO_NOT_APPLY: [&str; 6] = ["bond", "delegator", "vote", "hyperlane", "migrate", "launch"];
 
 #[test]
 fn no_template_raises_a_false_alarm() {
-    let (mars, chain) = production();
+    let (mars, chain) = with_a_farmer();
     mars.run("tx treasury exit 100000USDM --from minter");
     mars.run("dev set-balance governance 500000USDC");
     mars.run("dev set-balance gateway 5USDC");

@@ -1,0 +1,244 @@
+//! Whatever worked without a proposal must work with it. Tries every kind of message on every contract, as a newcomer
+//! and as accounts that hold records, and repeats those that work on the copy that has the proposal.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cosmwasm_std::Uint128;
+use mars_client::pools;
+use mars_node::Snapshot;
+use mars_types::{AssetUnchecked, Contract, RefusalCode};
+
+use super::download::Download;
+use super::payments::Payment;
+use super::reading::is_collapse;
+use super::records;
+use super::replica::Replica;
+use super::report::{Finding, Report};
+use super::requests::{self, Funds, Request};
+use crate::context::Context;
+use crate::describe::values::{amount, word};
+use crate::failure::Failure;
+
+/// A payment that changes by less than one part in this many has only been rounded differently.
+const PRECISION: u128 = 1_000_000;
+
+/// The requests that work without the proposal.
+pub struct Users(Vec<Working>);
+
+struct Working {
+    /// The address.
+    contract: String,
+    request: Request,
+    paid: Paid,
+    /// At the time of the execution, if the request worked then and costs nothing.
+    paid_earlier: Option<Paid>,
+}
+
+/// The totals of a request's payments.
+struct Paid(BTreeMap<Flow, Uint128>);
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Flow {
+    asset: AssetUnchecked,
+    /// None if it is burned.
+    to: Option<String>,
+    is_from_sender: bool,
+}
+
+impl Users {
+    /// The copy must be at the end of the days without the proposal, and stays there. `crossing` is its state just
+    /// before the execution, and `proposal` the id of the rehearsed one.
+    pub async fn find(
+        replica: &mut Replica,
+        download: &Download,
+        crossing: &Snapshot,
+        proposal: Option<u64>,
+    ) -> Result<Self, Failure> {
+        let (end, mut working) = (replica.snapshot(), vec![]);
+        let (tokens, coins) = assets(replica).await?;
+        let plain = requests::plain(replica, replica.newcomer())?;
+        for (address, instance) in &download.contracts {
+            let Some(contract) = Contract::from_key(&replica.context.name(address)) else { continue };
+            let is_user = |account: &str| !download.contracts.contains_key(account);
+            let holders = records::holders(&instance.state, &plain, replica.context.prefix(), is_user);
+            let all = [&plain].into_iter().chain(&holders).flat_map(|it| Request::all(contract, it, &tokens));
+            // The copy has executed the proposal's messages, but its DAO does not know that.
+            let is_own_proposal = |request: &Request| {
+                contract == Contract::Governance
+                    && proposal
+                        .is_some_and(|id| request.body.pointer("/execute/proposal") == Some(&id.into()))
+            };
+            let all = all.filter(|request| !is_own_proposal(request)).collect();
+            working.extend(Working::among(all, replica, &end, address, &coins)?);
+        }
+        for Working { contract, request, paid, paid_earlier } in &mut working {
+            if request.funds == Funds::None && !paid.0.is_empty() {
+                *paid_earlier = attempt(replica, crossing, contract, request)?.ok();
+            }
+        }
+        replica.revert(&end).map(|()| Self(working))
+    }
+
+    /// The copy must be at the end of the days with the proposal. Reports each kind of message once, at its worst.
+    pub fn compare(&self, replica: &mut Replica, report: &mut Report) -> Result<(), Failure> {
+        let (end, mut warnings, mut changes) = (replica.snapshot(), BTreeMap::new(), BTreeMap::new());
+        for working @ Working { contract, request, paid, .. } in &self.0 {
+            let outcome = attempt(replica, &end, contract, request)?;
+            let context = &replica.context;
+            let kind = format!("{}, {}", context.name(contract), request.subject);
+            report.tried.insert(kind.clone());
+            let subject = match request.sender == replica.newcomer() {
+                true => kind.clone(),
+                false => format!("{kind} from {}", request.sender),
+            };
+            let (list, finding) = match outcome {
+                Err(failure) => {
+                    let refusal = format!("refused: {}", failure.text_in(context));
+                    // A new fee is a changed payment.
+                    let asks_for_funds = request.funds == Funds::None
+                        && matches!(code(&failure), Some(RefusalCode::WrongFunds | RefusalCode::Allowance));
+                    let list = if asks_for_funds { &mut changes } else { &mut warnings };
+                    (list, Finding::change(&subject, "works", &refusal))
+                }
+                Ok(new) if new.beyond(paid).chain(paid.beyond(&new)).next().is_none() => continue,
+                Ok(new) => {
+                    let [before, after] = [(paid, &new), (&new, paid)]
+                        .map(|(side, other)| side.text_beyond(other, context, &request.sender));
+                    match working.harm(&new) {
+                        Some(harm) => {
+                            (&mut warnings, Finding::change(&subject, &before, &format!("{after}; {harm}")))
+                        }
+                        None => (&mut changes, Finding::change(&subject, &before, &after)),
+                    }
+                }
+            };
+            list.entry(kind).or_insert(finding);
+        }
+        changes.retain(|kind, _| !warnings.contains_key(kind));
+        report.warnings.extend(warnings.into_values());
+        report.changes.extend(changes.into_values());
+        replica.revert(&end)
+    }
+}
+
+impl Working {
+    /// The newcomer's requests must come first. A kind for which the newcomer lacks a role is no user's message.
+    fn among(
+        mut requests: Vec<Request>,
+        replica: &mut Replica,
+        state: &Snapshot,
+        contract: &str,
+        coins: &[AssetUnchecked],
+    ) -> Result<Vec<Self>, Failure> {
+        let (mut working, mut seen, mut privileged) = (vec![], BTreeSet::new(), BTreeSet::new());
+        requests.reverse();
+        while let Some(request) = requests.pop() {
+            let kind = (request.subject.clone(), request.funds.clone());
+            if privileged.contains(&kind) || !seen.insert(request.key()) {
+                continue;
+            }
+            let failure = match attempt(replica, state, contract, &request)? {
+                Ok(paid) => {
+                    working.push(Self { contract: contract.into(), request, paid, paid_earlier: None });
+                    continue;
+                }
+                Err(failure) => failure,
+            };
+            let with = |funds| Request { funds, ..request.clone() };
+            match (code(&failure), &request.funds) {
+                (Some(RefusalCode::Unauthorized), _) if request.sender == replica.newcomer() => {
+                    privileged.insert(kind);
+                }
+                (Some(RefusalCode::WrongFunds), Funds::None) => {
+                    requests.extend(coins.iter().cloned().map(Funds::Sent).map(with));
+                }
+                (Some(RefusalCode::Allowance), Funds::None) => requests.push(with(Funds::Allowance)),
+                _ => {}
+            }
+        }
+        Ok(working)
+    }
+
+    /// A reward includes what accrued before the proposal, which would hide that nothing accrues any more.
+    fn harm(&self, new: &Paid) -> Option<&'static str> {
+        let collapses_since = |start: &Paid| {
+            let gain = |paid: &Paid, asset| paid.out(asset).saturating_sub(start.out(asset));
+            let assets = self.paid.0.keys().map(|flow| &flow.asset);
+            let mut gains =
+                assets.map(|it| (gain(&self.paid, it), gain(new, it))).filter(|(old, _)| *old > 0).peekable();
+            gains.peek().is_some() && gains.all(|(old, new)| is_collapse(old, new))
+        };
+        if collapses_since(&Paid(BTreeMap::new())) {
+            return Some("that is a hundredth or less");
+        }
+        self.paid_earlier
+            .as_ref()
+            .is_some_and(collapses_since)
+            .then_some("almost nothing accrues after the execution")
+    }
+}
+
+impl Paid {
+    /// The most of an asset that anybody gets from the protocol. A sum would count twice what is passed on.
+    fn out(&self, asset: &AssetUnchecked) -> u128 {
+        let flows = self
+            .0
+            .iter()
+            .filter(|(flow, _)| flow.asset == *asset && flow.to.is_some() && !flow.is_from_sender);
+        flows.map(|(_, amount)| amount.u128()).max().unwrap_or_default()
+    }
+
+    /// The payments that `other` lacks.
+    fn beyond(&self, other: &Self) -> impl Iterator<Item = (&Flow, &Uint128)> {
+        let differs = |a: u128, b: u128| a.abs_diff(b) > a.max(b) / PRECISION;
+        self.0
+            .iter()
+            .filter(move |(flow, own)| other.0.get(flow).is_none_or(|it| differs(own.u128(), it.u128())))
+    }
+
+    fn text_beyond(&self, other: &Self, context: &Context, sender: &str) -> String {
+        let text = |(Flow { asset, to, .. }, total): (&Flow, &Uint128)| {
+            let total = amount(context, asset, *total);
+            match to.as_deref() {
+                None => format!("{total} burned"),
+                Some(to) if to == sender => format!("{total} to the sender"),
+                Some(to) => format!("{total} to {}", word(context, to)),
+            }
+        };
+        let texts: Vec<String> = self.beyond(other).map(text).collect();
+        if texts.is_empty() { "nothing".into() } else { texts.join(" and ") }
+    }
+}
+
+fn code(failure: &Failure) -> Option<RefusalCode> {
+    let Failure::Client(error) = failure else { return None };
+    Some(error.refused()?.refusal()?.code)
+}
+
+/// The inner error is the request's refusal.
+fn attempt(
+    replica: &mut Replica,
+    state: &Snapshot,
+    contract: &str,
+    request: &Request,
+) -> Result<Result<Paid, Failure>, Failure> {
+    replica.revert(state)?;
+    Ok(request.send(replica, contract, None).map(|events| {
+        let mut totals = BTreeMap::<Flow, Uint128>::new();
+        for Payment { from, to, asset, amount } in Payment::all(&events) {
+            let is_from_sender = from.as_ref() == Some(&request.sender);
+            let total = totals.entry(Flow { asset, to, is_from_sender }).or_default();
+            *total = total.saturating_add(amount);
+        }
+        Paid(totals)
+    }))
+}
+
+/// USDM, XMS and the LP tokens of known pools; and the coins of the network file.
+async fn assets(replica: &Replica) -> Result<(Vec<AssetUnchecked>, Vec<AssetUnchecked>), Failure> {
+    let pools = pools::known(&replica.client, replica.context.network()?, &[]).await.unwrap_or_default();
+    let mut tokens = replica.tokens()?.to_vec();
+    tokens.extend(pools.iter().map(|pool| AssetUnchecked::cw20(&pool.lp_token)));
+    let listed = replica.context.file_assets().iter().map(AssetUnchecked::from);
+    Ok((tokens, listed.filter(|asset| matches!(asset, AssetUnchecked::Native(_))).collect()))
+}

@@ -1,0 +1,82 @@
+//! Whatever worked without a proposal must work with it.
+
+use serde_json::json;
+
+use crate::bench::TRADER;
+use crate::rehearsal::{action, call, with_a_farmer};
+
+fn weights(first: u32, second: u32) -> String {
+    let farm = |pool, weight| format!("{{ pool = {pool}, weight = {weight}, min_staked = '90000LP' }}");
+    call("incentives", &format!("set_pools.pools = [{}, {}]", farm(1, first), farm(2, second)))
+}
+
+#[test]
+fn a_new_refusal_or_a_hundredfold_fall_warns() {
+    let (mars, chain) = with_a_farmer();
+    let harvest = format!("incentives, the message harvest from {TRADER}");
+    let staking_code = &mars.home.network()["mars"]["contracts"]["staking"]["code_id"];
+    for (messages, subject, found) in [
+        (
+            call("vesting", "set_grantors = { add = [], remove = ['${incentives}'] }"),
+            &*harvest,
+            "only a grantor",
+        ),
+        (call("incentives", "recover.purpose = 'mining'"), &harvest, "almost nothing accrues"),
+        (
+            call("incentives", "set_pools.pools = []"),
+            "incentives, the hook deposit",
+            "not listed for rewards",
+        ),
+        (weights(7_000, 30), &harvest, "almost nothing accrues"),
+        (call("swap", &format!("update_config.lp_code_id = {staking_code}")), "create_pool", "missing field"),
+        (
+            call("swap", "set_share_limits = { pool = 2, limits = [80, 80] }"),
+            "largest swap in pool 2 of USDM",
+            "100 USDM",
+        ),
+        (
+            action(
+                "patch_params = { contract = 'treasury', params.mint_limit = { floor = '5000USDM', rate = 0 } }",
+            ),
+            "largest mint with USDC",
+            "1,000 USDC",
+        ),
+    ] {
+        mars.assert_warns(&messages, subject, found);
+    }
+    chain.stop();
+}
+
+#[test]
+fn a_changed_payment_is_listed_and_no_change_is_said() {
+    let (mars, chain) = with_a_farmer();
+    let fee = call("swap", "set_creation_fee.fee = { asset.cw20 = '${xms}', amount = '100XMS' }");
+    let report = mars.assert_verdict(&(weights(70, 30) + &fee), "no_harm_found");
+    let changed: Vec<_> =
+        report["changes"].as_array().unwrap().iter().map(|it| it["subject"].clone()).collect();
+    assert_eq!(
+        changed,
+        [&format!("incentives, the message harvest from {TRADER}"), "swap, the message create_pool"]
+    );
+
+    mars.draft(&weights(50, 50));
+    let shown = mars.text("query gov rehearse p.toml");
+    assert!(shown.contains("\nNothing that the rehearsal measures changes."), "{shown}");
+    chain.stop();
+}
+
+/// Anybody can execute a queued proposal, but not twice.
+#[test]
+fn a_queued_proposal_does_not_conflict_with_itself() {
+    let (mars, chain) = with_a_farmer();
+    mars.draft(&call("swap", "register_native = { denom = 'ubusd', decimals = 6 }"));
+    mars.run("tx gov propose p.toml --from deployer");
+    mars.run("dev mine 2 --step 1d");
+    mars.run("tx gov vote 1 for --from deployer");
+    mars.run("dev mine 2 --step 5d");
+    mars.run("tx gov queue 1 --from keeper");
+    mars.run("dev mine 5100 --step 2m");
+    mars.feed("XMS=0.25 BTC=60000");
+    assert_eq!(mars.run("query gov rehearse 1")["warnings"], json!([]));
+    chain.stop();
+}
