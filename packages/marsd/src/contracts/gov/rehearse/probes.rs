@@ -73,7 +73,7 @@ impl Probes<'_> {
         Ok(())
     }
 
-    /// Borrows at a new maturity, because only that gets the present parameters.
+    /// Borrows at a new maturity if one can open, because only that gets the present parameters.
     async fn loans(&mut self) -> Result<(), Failure> {
         let dates: DatesResponse = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
         let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
@@ -83,7 +83,10 @@ impl Probes<'_> {
         let provide =
             json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
         let (usdm, notes) = (self.token("usdm")?, 1_000 * TOKEN);
-        self.pay((&usdm, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
+        // An open maturity has its liquidity, and a provider there would need notes too.
+        if !dates.can_open.is_empty() {
+            self.pay((&usdm, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
+        }
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
             let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);

@@ -46,17 +46,18 @@ pub fn subject(kind: &str, body: &Value) -> String {
 }
 
 impl Request {
-    /// Every kind of message, from the example's account. A hook comes with each of `tokens`, and a list has one entry
-    /// or two.
-    pub fn all(contract: Contract, example: &Example, tokens: &[AssetUnchecked]) -> Vec<Self> {
-        let with_tokens = tokens.iter().map(|token| Funds::Sent(token.clone())).collect();
+    /// Every kind of message, from the example's account. A hook comes with each token among `assets`, and a list has
+    /// one entry or two.
+    pub fn all(contract: Contract, example: &Example, assets: &[AssetUnchecked]) -> Vec<Self> {
+        let tokens = assets.iter().filter(|asset| matches!(asset, AssetUnchecked::Cw20(_)));
+        let with_tokens = tokens.cloned().map(Funds::Sent).collect();
         let mut all = vec![];
         for (kind, form, funds) in
             [("message", Form::Execute, vec![Funds::None]), ("hook", Form::Hook, with_tokens)]
         {
             for message in example.messages(contract, form) {
                 let mut bodies = vec![message.clone()];
-                bodies.extend(tokens.iter().map(|token| with_pairs(&message, token)));
+                bodies.extend(assets.iter().map(|asset| with_pairs(&message, asset)));
                 bodies.dedup();
                 for body in bodies {
                     all.extend(funds.iter().map(|funds| Self {

@@ -55,13 +55,13 @@ impl Users {
         proposal: Option<u64>,
     ) -> Result<Self, Failure> {
         let (end, mut working) = (replica.snapshot(), vec![]);
-        let (tokens, coins) = assets(replica).await?;
+        let assets = assets(replica).await?;
         let plain = requests::plain(replica, replica.newcomer())?;
         for (address, instance) in &download.contracts {
             let Some(contract) = Contract::from_key(&replica.context.name(address)) else { continue };
             let is_user = |account: &str| !download.contracts.contains_key(account);
             let holders = records::holders(&instance.state, &plain, replica.context.prefix(), is_user);
-            let all = [&plain].into_iter().chain(&holders).flat_map(|it| Request::all(contract, it, &tokens));
+            let all = [&plain].into_iter().chain(&holders).flat_map(|it| Request::all(contract, it, &assets));
             // The copy has executed the proposal's messages, but its DAO does not know that.
             let is_own_proposal = |request: &Request| {
                 contract == Contract::Governance
@@ -69,7 +69,7 @@ impl Users {
                         .is_some_and(|id| request.body.pointer("/execute/proposal") == Some(&id.into()))
             };
             let all = all.filter(|request| !is_own_proposal(request)).collect();
-            working.extend(Working::among(all, replica, &end, address, &coins)?);
+            working.extend(Working::among(all, replica, &end, address, &assets)?);
         }
         for Working { contract, request, paid, paid_earlier } in &mut working {
             if request.funds == Funds::None && !paid.0.is_empty() {
@@ -128,7 +128,7 @@ impl Working {
         replica: &mut Replica,
         state: &Snapshot,
         contract: &str,
-        coins: &[AssetUnchecked],
+        assets: &[AssetUnchecked],
     ) -> Result<Vec<Self>, Failure> {
         let (mut working, mut seen, mut privileged) = (vec![], BTreeSet::new(), BTreeSet::new());
         requests.reverse();
@@ -150,7 +150,8 @@ impl Working {
                     privileged.insert(kind);
                 }
                 (Some(RefusalCode::WrongFunds), Funds::None) => {
-                    requests.extend(coins.iter().cloned().map(Funds::Sent).map(with));
+                    let coins = assets.iter().filter(|asset| matches!(asset, AssetUnchecked::Native(_)));
+                    requests.extend(coins.cloned().map(Funds::Sent).map(with));
                 }
                 (Some(RefusalCode::Allowance), Funds::None) => requests.push(with(Funds::Allowance)),
                 _ => {}
@@ -234,11 +235,11 @@ fn attempt(
     }))
 }
 
-/// USDM, XMS and the LP tokens of known pools; and the coins of the network file.
-async fn assets(replica: &Replica) -> Result<(Vec<AssetUnchecked>, Vec<AssetUnchecked>), Failure> {
+/// USDM, XMS, the other assets of the network file, and the LP tokens of known pools.
+async fn assets(replica: &Replica) -> Result<Vec<AssetUnchecked>, Failure> {
     let pools = pools::known(&replica.client, replica.context.network()?, &[]).await.unwrap_or_default();
-    let mut tokens = replica.tokens()?.to_vec();
-    tokens.extend(pools.iter().map(|pool| AssetUnchecked::cw20(&pool.lp_token)));
-    let listed = replica.context.file_assets().iter().map(AssetUnchecked::from);
-    Ok((tokens, listed.filter(|asset| matches!(asset, AssetUnchecked::Native(_))).collect()))
+    let mut assets = BTreeSet::from(replica.tokens()?);
+    assets.extend(replica.context.file_assets().iter().map(AssetUnchecked::from));
+    assets.extend(pools.iter().map(|pool| AssetUnchecked::cw20(&pool.lp_token)));
+    Ok(assets.into_iter().collect())
 }
