@@ -30,7 +30,9 @@ impl Offers {
 
     /// The largest new loan.
     pub fn room(&self, market: &DateResponse) -> Uint128 {
-        Some(market.room.min(self.max_debt)).filter(|room| *room >= market.terms.min_debt).unwrap_or_default()
+        Some(market.room.min(self.max_debt))
+            .filter(|room| market.closed.is_none() && *room >= market.terms.min_debt)
+            .unwrap_or_default()
     }
 
     /// What the smallest trades earn and cost a year, in basis points, if there can be any. The contract's rates are

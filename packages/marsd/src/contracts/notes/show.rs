@@ -49,7 +49,8 @@ pub fn dates(context: &Context, response: &DatesResponse, offers: &Offers) -> Re
             state(context, date),
         ]);
     }
-    let table = list(&["maturity", ">lend rate", ">borrow rate", ">to lend", ">to borrow", "state"], rows);
+    let table =
+        list(&["maturity", ">lend rate", ">borrow rate", ">to lend", ">room for debt", "state"], rows);
     if response.can_open.is_empty() {
         return Ok(table.to_string());
     }
