@@ -9,8 +9,10 @@ mod figures;
 mod moment;
 mod source;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use cosmwasm_std::Uint256;
 use futures_util::future::join_all;
 use mars_types::{Asset, fixed_income, treasury};
 
@@ -71,8 +73,8 @@ pub struct Verdict {
     pub satisfied_nodes: usize,
     /// How many gave no usable answer.
     pub failed_nodes: usize,
-    /// How many gave one.
-    judging_nodes: usize,
+    /// What each of the others finds missing, by its place among the listed nodes.
+    pub shortfalls: BTreeMap<usize, Uint256>,
     source: Source,
     /// The escrow's address on the other chain.
     account: String,
@@ -81,7 +83,7 @@ pub struct Verdict {
 impl Verdict {
     /// The figures in a line, in the voucher's display unit.
     pub fn describe(&self, voucher: &network::Asset) -> String {
-        let Self { figures, node, satisfied_nodes, failed_nodes, judging_nodes, source, account } = self;
+        let Self { figures, node, failed_nodes, shortfalls, source, account, .. } = self;
         let amount = |value| figures::shown(value, voucher);
         let mut text = format!(
             "{} here, {} in escrow for {} of {} at {account}, escrow counter {}",
@@ -91,13 +93,18 @@ impl Verdict {
             source.chain_id,
             figures.counter.map_or("not available".into(), amount)
         );
-        let mut dissenting = 0;
-        if !figures.shortfall().is_zero() {
-            text = format!("short by {} according to {node}: {text}", amount(figures.shortfall()));
-            dissenting = *satisfied_nodes;
+        let worst = figures.shortfall();
+        if !worst.is_zero() {
+            text = format!("short by {} according to {node}: {text}", amount(worst));
         }
-        text += &format!("; {} of {} nodes agree", judging_nodes - dissenting, judging_nodes + failed_nodes);
-        for (count, what) in [(dissenting, "found no shortfall"), (*failed_nodes, "gave no verdict")] {
+        // Transfers under way make the nodes' figures differ a little.
+        let agreeing = shortfalls.values().filter(|found| **found >= worst - (worst >> 1)).count();
+        text += &format!("; {agreeing} of {} nodes agree", shortfalls.len() + failed_nodes);
+        let others = [
+            (shortfalls.len() - agreeing, "found under half as much missing"),
+            (*failed_nodes, "gave no verdict"),
+        ];
+        for (count, what) in others {
             if count > 0 {
                 text += &format!(", {count} {what}");
             }
@@ -142,22 +149,27 @@ pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Ve
         return Err(Unchecked::Unlisted(source.chain_id));
     };
     let account = source.escrow_account(&issuer.bech32_prefix).map_err(Unchecked::There)?.to_string();
-    let nodes = issuer.rpcs();
+    let (mut nodes, mut seen) = (issuer.rpcs(), BTreeSet::new());
+    // A node that is listed twice is no second opinion.
+    nodes.retain(|node| seen.insert(node.trim_end_matches('/')));
     let comparisons = nodes
         .iter()
         .map(|node| tokio::time::timeout(PATIENCE, compare(chain, voucher, &source, node, &account)));
-    let (mut found, mut failures) = (vec![], vec![]);
-    for (node, result) in nodes.iter().zip(join_all(comparisons).await) {
+    let (mut found, mut failures, mut shortfalls) = (vec![], vec![], BTreeMap::new());
+    for (place, (node, result)) in nodes.iter().zip(join_all(comparisons).await).enumerate() {
         match result.unwrap_or(Err(Unchecked::Slow)) {
-            Ok(figures) => found.push((http::redact(node), figures)),
+            Ok(figures) => {
+                shortfalls.insert(place, figures.shortfall());
+                found.push((http::redact(node), figures));
+            }
             Err(why) => failures.push((http::redact(node), why)),
         }
     }
     let satisfied_nodes = found.iter().filter(|(_, figures)| figures.shortfall().is_zero()).count();
-    let (judging_nodes, failed_nodes) = (found.len(), failures.len());
+    let failed_nodes = failures.len();
     let worst = found.into_iter().rev().max_by_key(|(_, figures)| figures.shortfall());
     let (node, figures) = worst.ok_or(Unchecked::Nodes(failures))?;
-    Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, judging_nodes, source, account })
+    Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, shortfalls, source, account })
 }
 
 async fn compare(

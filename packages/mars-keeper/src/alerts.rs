@@ -46,6 +46,9 @@ pub enum Severity {
     Critical,
 }
 
+/// The amount that is missing, by the number of the node that reports it.
+pub type Sizes = std::collections::BTreeMap<usize, Uint256>;
+
 /// Something that the operator should look at. `kind` and `about` identify it, so figures belong in `text`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alert {
@@ -55,7 +58,7 @@ pub struct Alert {
     pub severity: Severity,
     hidden_by: Vec<String>,
     not_hiding: Vec<String>,
-    size: Option<Uint256>,
+    sizes: Sizes,
     has_news: bool,
     is_silent: bool,
 }
@@ -71,7 +74,7 @@ impl Alert {
             severity,
             hidden_by: vec![],
             not_hiding: vec![],
-            size: None,
+            sizes: Sizes::new(),
             has_news: false,
             is_silent: false,
         }
@@ -87,10 +90,12 @@ impl Alert {
         Self { has_news: true, ..self }
     }
 
-    /// Repeats an open alert at once if this amount has doubled since the last notice, so that a small loss cannot hide
-    /// a large one.
-    pub fn sized(self, size: impl Into<Uint256>) -> Self {
-        Self { size: Some(size.into()), ..self }
+    /// Repeats an open alert at once if one of these has doubled since the last notice. So a small loss cannot hide a
+    /// large one, and one node's false alarm cannot hide what another finds.
+    pub fn sized(self, mut sizes: Sizes) -> Self {
+        // Transfers under way can hide a small loss for a while, and its return is no news.
+        sizes.retain(|_, size| !size.is_zero());
+        Self { sizes, ..self }
     }
 
     /// For a failure that is not worth a notice yet. It only keeps the alerts that it hides open.

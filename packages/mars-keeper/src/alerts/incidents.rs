@@ -4,11 +4,10 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::{fmt, fs};
 
-use cosmwasm_std::Uint256;
 use mars_client::atomic_file;
 use serde::{Deserialize, Serialize};
 
-use super::{Alert, Severity};
+use super::{Alert, Severity, Sizes};
 
 const MINUTE: u64 = 60;
 const HOUR: u64 = 3_600;
@@ -26,9 +25,9 @@ struct Incident {
     /// When the operator last got a notice, or when this process took the alert over.
     sent: Option<u64>,
     /// See [`Alert::sized`].
-    size: Option<Uint256>,
-    /// The size in the last notice.
-    sent_size: Option<Uint256>,
+    sizes: Sizes,
+    /// Each one as of the last notice that had it.
+    sent_sizes: Sizes,
     /// Whether the condition held when it was last checked.
     holds: bool,
     /// Since when every round has found it to be gone.
@@ -109,17 +108,19 @@ impl Incidents {
             *quiet_since = is_visible.then(|| quiet_since.unwrap_or(now));
         }
         for alert in found.unwrap_or_default().iter().filter(|alert| !alert.is_silent) {
-            let incident = Incident { size: alert.size, ..Incident::new(alert.clone().into()) };
+            let incident = Incident { sizes: alert.sizes.clone(), ..Incident::new(alert.clone().into()) };
             match self
                 .open
                 .iter_mut()
                 .find(|open| open.record.kind == alert.kind && open.record.about == alert.about)
             {
                 Some(open) => {
-                    let has_doubled =
-                        alert.size.zip(open.sent_size).is_some_and(|(now, sent)| now >> 1 >= sent);
+                    let has_doubled = alert
+                        .sizes
+                        .iter()
+                        .any(|(who, size)| open.sent_sizes.get(who).is_none_or(|sent| *size >> 1 >= *sent));
                     let sent = open.sent.filter(|_| !alert.has_news && !has_doubled && !open.is_inherited);
-                    *open = Incident { sent, sent_size: open.sent_size, ..incident };
+                    *open = Incident { sent, sent_sizes: std::mem::take(&mut open.sent_sizes), ..incident };
                 }
                 None => self.open.push(incident),
             }
@@ -145,7 +146,8 @@ impl Incidents {
         match notice.status {
             Status::Firing => {
                 for open in self.open.iter_mut().filter(|open| is_meant(open)) {
-                    (open.sent, open.sent_size) = (Some(now), open.size);
+                    open.sent = Some(now);
+                    open.sent_sizes.extend(open.sizes.clone());
                 }
             }
             Status::Resolved => self.open.retain(|open| !is_meant(open)),
@@ -158,8 +160,8 @@ impl Incident {
         Self {
             record,
             sent: None,
-            size: None,
-            sent_size: None,
+            sizes: Sizes::new(),
+            sent_sizes: Sizes::new(),
             holds: true,
             quiet_since: None,
             is_inherited: false,

@@ -120,7 +120,8 @@ impl Standing {
             |kind, text: String| Alert::new(kind, about, text).hidden_by(format!("route_unchecked/{about}"));
         let mut alerts = vec![];
         if self.confirmed_deficit(now).is_some() {
-            let deficit = alert("route_deficit", verdict.to_string()).sized(self.new_deficit(verdict));
+            let size = [(0, self.new_deficit(verdict).into())];
+            let deficit = alert("route_deficit", verdict.to_string()).sized(size.into());
             alerts.push(deficit.hidden_by(format!("route_burns/{about}")));
         }
         if let Some(why) = verdict.caveat.as_ref().filter(|_| age(self.complete_at) >= MAX_SILENCE) {

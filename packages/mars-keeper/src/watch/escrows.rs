@@ -57,8 +57,7 @@ impl Escrows {
             let (standing, text) = match verdict {
                 Ok(verdict) if verdict.figures.shortfall().is_zero() => (Standing::Covered, "covered".into()),
                 Ok(verdict) => {
-                    alerts
-                        .push(alert("escrow", verdict.describe(voucher)).sized(verdict.figures.shortfall()));
+                    alerts.push(alert("escrow", verdict.describe(voucher)).sized(verdict.shortfalls));
                     (Standing::Short, "short".into())
                 }
                 Err(why) => {

@@ -116,6 +116,22 @@ async fn a_shortfall_is_announced_again_once_it_has_doubled() {
 }
 
 #[tokio::test]
+async fn one_nodes_false_alarm_does_not_hide_what_another_finds() {
+    let mut rounds = Rounds::new();
+    let mut round = async |escrows: [&str; 2]| {
+        rounds.after(60, json!({"there": escrows.map(|escrow| json!({"escrow": [[0, escrow]]}))})).await
+    };
+    let false_alarm = round(["0", "99"]).await;
+    assert!(
+        false_alarm[0].ends_with("1 of 2 nodes agree, 1 found under half as much missing"),
+        "{false_alarm:?}"
+    );
+    assert!(round(["100", "100"]).await.is_empty());
+    let theft = round(["70", "70"]).await;
+    assert!(theft[0].ends_with("2 of 2 nodes agree"), "{theft:?}");
+}
+
+#[tokio::test]
 async fn a_keeper_that_lists_no_other_chain_stays_quiet() {
     let mut rounds = Rounds::new();
     for seconds in [0, MAX_UNCHECKED] {
@@ -158,8 +174,8 @@ async fn a_node_that_hangs_holds_up_no_other_check_and_hides_no_shortfall() {
         format!(
             "alert: escrow USDC: short by 0.00006 USDC according to {node}: 0.0001 USDC here, 0.0001 USDC in escrow \
              for channel-141 of orbit-1 at cosmos1x54ltnyg88k0ejmk8ytwrhd3ltm84xehrnlslf, \
-             escrow counter 0.00004 USDC; 1 of 3 nodes agree, 1 found no \
-             shortfall, 1 gave no verdict"
+             escrow counter 0.00004 USDC; 1 of 3 nodes agree, 1 found under half as much missing, \
+             1 gave no verdict"
         )
     );
 }
