@@ -17,9 +17,14 @@ pub fn load(path: &Path, prefix: &str) -> Result<Proposal, Failure> {
 }
 
 pub fn parse(text: &str, governance: &str) -> Result<Proposal, String> {
-    let fields: Fields = serde_json::from_str(text).map_err(reason)?;
-    // Go ignores the case of these names.
-    let fields: Fields = fields.into_iter().map(|(name, value)| (name.to_ascii_lowercase(), value)).collect();
+    let mut fields = Fields::new();
+    for (name, value) in serde_json::from_str::<Fields>(text).map_err(reason)? {
+        // Go ignores the case of these names, and takes a long s for an s.
+        let name = name.replace('ſ', "s").to_ascii_lowercase();
+        if fields.insert(name.clone(), value).is_some() {
+            return Err(format!("the field {name:?} is given twice"));
+        }
+    }
     let listed = fields.get("messages").ok_or("it has no list of messages")?;
     let listed: Vec<&RawValue> = serde_json::from_str(listed.get()).map_err(reason)?;
     let messages = (1u64..).zip(listed).map(|(number, json)| {

@@ -9,7 +9,7 @@ use mars_client::chain_gov::DISABLED_MESSAGES;
 use prost::Message;
 use serde_json::{Map, Value};
 
-use self::safe::is_safe;
+use self::safe::{SAFE_MESSAGES, is_safe};
 use super::changes::{UNKNOWN, in_call, listed};
 use super::settings::{Replaced, at};
 use super::text::quoted;
@@ -67,7 +67,7 @@ pub async fn compare(
             let new = message.get("new_instantiate_permission")?;
             Some(of_code(context, code, instantiate_permission(chain, code).await.as_ref(), new))
         }
-        _ => Some(Comparison { line: None, warnings: switched_off(message) }),
+        _ => Some(Comparison { line: None, warnings: of_other(message) }),
     }
 }
 
@@ -103,21 +103,24 @@ pub fn of_code(context: &Context, code: u64, old: Option<&Value>, new: &Value) -
     Comparison { line: Some(format!("set {setting}: {values}")), warnings }
 }
 
-/// Warns of the coins that a message freezes, and of the messages that it disables and the protocol does not.
-pub fn switched_off(message: &Value) -> Vec<String> {
+/// Warns of a message that sets no parameters, unless it is known to be safe.
+pub fn of_other(message: &Value) -> Vec<String> {
     let list = |name| at(message, name).as_array().into_iter().flatten();
-    match message.get("@type").and_then(Value::as_str) {
-        Some("/cosmos.bank.v1beta1.MsgSetSendEnabled") => list("send_enabled")
+    match at(message, "@type").as_str().unwrap_or_default() {
+        "/cosmos.bank.v1beta1.MsgSetSendEnabled" => list("send_enabled")
             .filter(|entry| at(entry, "enabled") != true)
             .filter_map(|entry| at(entry, "denom").as_str())
             .map(|denom| format!("the chain proposal disables sending {}", quoted(denom)))
             .collect(),
-        Some("/cosmos.circuit.v1.MsgTripCircuitBreaker")
-            if list("msg_type_urls").any(|url| DISABLED_MESSAGES.iter().all(|unused| url != unused)) =>
-        {
-            vec!["the chain proposal disables messages for all accounts, contracts and later proposals, until a vote enables them again".into()]
+        "/cosmos.circuit.v1.MsgTripCircuitBreaker" => {
+            let is_used =
+                list("msg_type_urls").any(|url| DISABLED_MESSAGES.iter().all(|unused| url != unused));
+            let warning = "the chain proposal disables messages for all accounts, contracts and later proposals, until \
+                a vote enables them again";
+            Vec::from_iter(is_used.then(|| warning.into()))
         }
-        _ => Vec::new(),
+        name if SAFE_MESSAGES.contains(&name) => Vec::new(),
+        name => vec![format!("the chain proposal sends {}, which is not known to be safe", quoted(name))],
     }
 }
 

@@ -1,20 +1,26 @@
-//! The changes to the chain's parameters that are known to be safe. Any other one gets a warning.
+//! The changes to the chain that are known to be safe. Any other one gets a warning.
 
 use cosmwasm_std::Decimal256;
 use serde_json::Value;
 
-use self::Safe::{Any, Becomes, RisesTo};
+use self::Safe::{Becomes, RisesTo};
 
 const HOUR: u64 = 3_600;
 const DAY: u64 = 24 * HOUR;
 const MILLION_XMS: u64 = 1_000_000_000_000;
+
+/// An upgrade's name and height have checks of their own.
+pub const SAFE_MESSAGES: [&str; 3] = [
+    "/cosmos.upgrade.v1beta1.MsgCancelUpgrade",
+    "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade",
+    "/cosmwasm.wasm.v1.MsgPinCodes",
+];
 
 enum Safe {
     /// Up to this limit. Durations are in seconds.
     RisesTo(Decimal256),
     /// This JSON.
     Becomes(&'static str),
-    Any,
 }
 
 /// `doctor` has the lower limits, and those that depend on several parameters.
@@ -35,8 +41,7 @@ fn rule(module: &str, path: &str) -> Option<Safe> {
         ("cosmos.staking.v1beta1", "max_entries") => whole(14),
         ("cosmos.staking.v1beta1", "min_commission_rate") => percent(5),
         ("cosmos.staking.v1beta1", "historical_entries") => Becomes("0"),
-        // Only the MarsDAO can make one of its contracts run an uploader's code.
-        ("cosmwasm.wasm.v1", "code_upload_access.addresses") => Any,
+        // A change of the addresses themselves gets a warning.
         ("cosmwasm.wasm.v1", "code_upload_access.permission") => Becomes(r#""AnyOfAddresses""#),
         ("cosmwasm.wasm.v1", "instantiate_default_permission") => Becomes(r#""Everybody""#),
         ("ibc.applications.interchain_accounts.controller.v1", "controller_enabled")
@@ -53,7 +58,6 @@ pub fn is_safe(module: &str, path: &str, old: &Value, new: &Value) -> bool {
             number(old).zip(number(new)).is_some_and(|(old, new)| (old..=limit).contains(&new))
         }
         Some(Becomes(json)) => serde_json::from_str::<Value>(json).is_ok_and(|safe| safe == *new),
-        Some(Any) => true,
         None => false,
     }
 }

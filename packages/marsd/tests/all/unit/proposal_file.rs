@@ -21,6 +21,8 @@ fn fields_may_have_any_name_that_the_node_accepts() {
 #[test]
 fn no_field_is_skipped() {
     for (name, other, reason) in [
+        ("expedited", "Messages", r#"the field "messages" is given twice"#),
+        ("expedited", "meſſages", r#"the field "messages" is given twice"#),
         ("to_address", "toaddress", r#"message 1: unknown field "toaddress""#),
         ("sig_verify_cost_ed25519", "sigVerifyCost", r#"message 2: unknown field "sigVerifyCost""#),
         (

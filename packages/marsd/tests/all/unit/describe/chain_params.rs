@@ -1,4 +1,4 @@
-use marsd::tested::chain_params::{of_code, of_params, switched_off};
+use marsd::tested::chain_params::{of_code, of_other, of_params};
 use serde_json::{Value, json};
 
 use super::context;
@@ -36,10 +36,8 @@ fn a_parameter_may_rise_to_its_limit_and_neither_pass_it_nor_fall() {
 
 #[test]
 fn the_manuals_changes_are_safe_and_their_reversals_are_not() {
-    let upload = |permission, addresses: &[&str]| json!({"permission": permission, "addresses": addresses});
     for (module, name, old, new) in [
         (STAKING, "historical_entries", json!(10_000), json!(0)),
-        (WASM, "code_upload_access", upload("Nobody", &[]), upload("AnyOfAddresses", &["mars1release"])),
         (WASM, "instantiate_default_permission", json!("Nobody"), json!("Everybody")),
         ("ibc.applications.interchain_accounts.host.v1", "host_enabled", json!(true), json!(false)),
         ("ibc.applications.interchain_accounts.host.v1", "allow_messages", json!(["*"]), json!([])),
@@ -95,6 +93,23 @@ fn any_other_change_is_named_with_both_values() {
 }
 
 #[test]
+fn voters_are_asked_to_check_a_new_uploader() {
+    let upload =
+        |who, addresses: &[&str]| json!({"code_upload_access": {"permission": who, "addresses": addresses}});
+    let found = warnings(WASM, &upload("Nobody", &[]), &upload("AnyOfAddresses", &["mars1release"]));
+    assert!(matches!(&found[..], [one] if one.contains("mars1release")), "{found:?}");
+}
+
+#[test]
+fn a_message_is_unsafe_unless_it_is_known() {
+    let of = |name: &str| of_other(&json!({"@type": format!("/cosmwasm.wasm.v1.{name}")}));
+    let expected =
+        r#"the chain proposal sends "/cosmwasm.wasm.v1.MsgClearAdmin", which is not known to be safe"#;
+    assert_eq!(of("MsgClearAdmin"), [expected]);
+    assert_eq!(of("MsgPinCodes"), [""; 0]);
+}
+
+#[test]
 fn another_spelling_is_no_change() {
     let old = json!({"veto_threshold": "0.334000000000000000", "ratio": "10.000", "names": ["one", "two"]});
     let new = json!({"veto_threshold": "0.334", "ratio": "10", "names": ["two", "one"]});
@@ -115,10 +130,10 @@ fn a_code_may_only_be_opened_to_everybody() {
 fn the_shipped_proposal_switches_off_nothing_that_is_used() {
     let file = include_str!("../../../../../../deploy/mars-chain/fee-coins.json");
     let mut messages = serde_json::from_str::<Value>(file).unwrap()["messages"].take();
-    assert!(messages.as_array().unwrap().iter().all(|message| switched_off(message).is_empty()));
+    assert!(messages.as_array().unwrap()[..2].iter().all(|message| of_other(message).is_empty()));
 
     messages[0]["send_enabled"][1]["enabled"] = false.into();
-    assert_eq!(switched_off(&messages[0]), [r#"the chain proposal disables sending "uxms""#]);
+    assert_eq!(of_other(&messages[0]), [r#"the chain proposal disables sending "uxms""#]);
     messages[1]["msg_type_urls"][5] = "/cosmos.bank.v1beta1.MsgSend".into();
-    assert!(switched_off(&messages[1])[0].contains("disables messages for all accounts"));
+    assert!(of_other(&messages[1])[0].contains("disables messages for all accounts"));
 }
