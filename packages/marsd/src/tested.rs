@@ -22,6 +22,7 @@ pub use crate::contracts::standard::config::config;
 pub use crate::contracts::swap::pools;
 pub use crate::cosmos::ibc::receiver;
 pub use crate::cosmos::wasm::{check as wasm_check, rules as wasm_rules};
+pub use crate::describe::changes::Change;
 pub use crate::describe::messages::describe_all;
 pub use crate::describe::{Description, Facts, chain_params, decisions, legend, settings, text};
 pub use crate::failure::meaning::hint;

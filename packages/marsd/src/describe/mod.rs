@@ -5,7 +5,7 @@
 
 pub mod chain_params;
 pub mod chain_proposal;
-mod changes;
+pub mod changes;
 pub mod conflicts;
 pub mod decisions;
 mod facts;

@@ -5,6 +5,7 @@ use std::io::{BufRead, BufReader};
 use std::process::{Command, Stdio};
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use cosmwasm_std::Decimal;
 use serde_json::{Value, json};
 
 use super::{refusal, up};
@@ -81,11 +82,11 @@ fn query(mars: &Protocol, contract: &str, message: &Value) -> Value {
 
 fn the_week_ends_now_at_the_listed_prices(mars: &Protocol) {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs();
-    for (pool, expected) in [(1, 0.4), (3, 0.4), (4, 95_000.0)] {
+    for (pool, expected) in [(1, 0.399..0.401), (3, 0.399..0.401), (4, 94_800.0..95_200.0)] {
         let pool = query(mars, "swap", &json!({"pool": {"pool": pool}}));
         assert!((now - 7 * DAY).abs_diff(pool["opened"].as_u64().unwrap()) < 900, "{pool}");
         let price: f64 = pool["prices"][0]["low"].as_str().unwrap().parse().unwrap();
-        assert!((expected * 0.995..expected * 1.005).contains(&price), "{pool}");
+        assert!(expected.contains(&price), "{pool}");
     }
     let xms = mars.text("query oracle price XMS");
     assert_eq!(xms.matches(" 0.4 ").count(), 3, "the median and both ends of the band: {xms}");
@@ -104,7 +105,7 @@ fn every_test_account_can_vote_and_claim(mars: &Protocol) {
 }
 
 fn a_small_loan_costs_the_listed_rate(mars: &Protocol) {
-    let rate = |text: &str| -> f64 {
+    let rate = |text: &str| -> Decimal {
         let before: Vec<&str> = text.split(" % a year").collect();
         before[before.len() - 2].rsplit(' ').next().unwrap().parse().unwrap()
     };
@@ -113,7 +114,7 @@ fn a_small_loan_costs_the_listed_rate(mars: &Protocol) {
     let date = last.split(' ').nth(1).unwrap();
     let loan =
         mars.text(&format!("tx notes borrow {date} 100USDM --collateral 0.01BTC --from minter --dry-run"));
-    assert!((rate(last)..rate(last) + 0.04).contains(&rate(&loan)), "{list}{loan}");
+    assert!((rate(last)..rate(last) + Decimal::percent(4)).contains(&rate(&loan)), "{list}{loan}");
 }
 
 fn a_market_that_is_nearly_lent_out_takes_deposits(mars: &Protocol) {

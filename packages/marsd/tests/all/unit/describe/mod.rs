@@ -1,4 +1,5 @@
 mod chain_params;
+mod changes;
 mod decisions;
 mod schemas;
 mod settings;
