@@ -84,7 +84,7 @@ impl Verdict {
     /// The figures in a line, in the voucher's display unit.
     pub fn describe(&self, voucher: &network::Asset) -> String {
         let Self { figures, node, failed_nodes, shortfalls, source, account, .. } = self;
-        let amount = |value| figures::shown(value, voucher);
+        let amount = |value: Uint256| figures::shown(value, voucher);
         let mut text = format!(
             "{} here, {} in escrow for {} of {} at {account}, escrow counter {}",
             amount(figures.supply),
@@ -98,16 +98,19 @@ impl Verdict {
             text = format!("short by {} according to {node}: {text}", amount(worst));
         }
         // Transfers under way make the nodes' figures differ a little.
-        let agreeing = shortfalls.values().filter(|found| **found >= worst - (worst >> 1)).count();
-        text += &format!("; {agreeing} of {} nodes agree", shortfalls.len() + failed_nodes);
-        let others = [
-            (shortfalls.len() - agreeing, "found under half as much missing"),
-            (*failed_nodes, "gave no verdict"),
-        ];
-        for (count, what) in others {
-            if count > 0 {
-                text += &format!(", {count} {what}");
-            }
+        let differing = Vec::from_iter(
+            shortfalls.values().copied().filter(|found| *found < worst - (worst >> 1)).map(amount),
+        );
+        text += &format!(
+            "; {} of {} nodes agree",
+            shortfalls.len() - differing.len(),
+            shortfalls.len() + failed_nodes
+        );
+        if !differing.is_empty() {
+            text += &format!("; the others find it short by {}", differing.join(" and "));
+        }
+        if *failed_nodes > 0 {
+            text += &format!("; no verdict from {failed_nodes} of them");
         }
         if source.denom.starts_with("ibc/") {
             text += "; it is a voucher there too, whose own escrow is not compared";

@@ -1,6 +1,7 @@
 //! Alerts for the operator. A check returns an [`Alert`] in every round in which it finds the condition, and
 //! [`Incidents`] decides which notices the operator gets.
 
+mod growth;
 mod incidents;
 pub mod program;
 
@@ -92,9 +93,7 @@ impl Alert {
 
     /// Repeats an open alert at once if one of these has doubled since the last notice. So a small loss cannot hide a
     /// large one, and one node's false alarm cannot hide what another finds.
-    pub fn sized(self, mut sizes: Sizes) -> Self {
-        // Transfers under way can hide a small loss for a while, and its return is no news.
-        sizes.retain(|_, size| !size.is_zero());
+    pub fn sized(self, sizes: Sizes) -> Self {
         Self { sizes, ..self }
     }
 

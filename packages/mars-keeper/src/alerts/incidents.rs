@@ -7,7 +7,8 @@ use std::{fmt, fs};
 use mars_client::atomic_file;
 use serde::{Deserialize, Serialize};
 
-use super::{Alert, Severity, Sizes};
+use super::growth::Growth;
+use super::{Alert, Severity};
 
 const MINUTE: u64 = 60;
 const HOUR: u64 = 3_600;
@@ -24,10 +25,7 @@ struct Incident {
     record: Record,
     /// When the operator last got a notice, or when this process took the alert over.
     sent: Option<u64>,
-    /// See [`Alert::sized`].
-    sizes: Sizes,
-    /// Each one as of the last notice that had it.
-    sent_sizes: Sizes,
+    growth: Growth,
     /// Whether the condition held when it was last checked.
     holds: bool,
     /// Since when every round has found it to be gone.
@@ -101,26 +99,28 @@ impl Incidents {
 
     /// Takes in a round of checks. `found` is none if they could not run.
     pub fn update(&mut self, now: u64, found: Option<&[Alert]>) {
-        for Incident { record, sent, holds, quiet_since, is_inherited, .. } in &mut self.open {
+        for Incident { record, sent, holds, quiet_since, is_inherited, growth } in &mut self.open {
+            if quiet_since.is_some() {
+                growth.was_gone();
+            }
             *sent = sent.or(is_inherited.then_some(now));
             let is_visible = found.is_some_and(|found| !found.iter().any(|alert| record.is_hidden_by(alert)));
             *holds &= !is_visible;
             *quiet_since = is_visible.then(|| quiet_since.unwrap_or(now));
         }
         for alert in found.unwrap_or_default().iter().filter(|alert| !alert.is_silent) {
-            let incident = Incident { sizes: alert.sizes.clone(), ..Incident::new(alert.clone().into()) };
+            let incident =
+                Incident { growth: Growth::new(alert.sizes.clone()), ..Incident::new(alert.clone().into()) };
             match self
                 .open
                 .iter_mut()
                 .find(|open| open.record.kind == alert.kind && open.record.about == alert.about)
             {
                 Some(open) => {
-                    let has_doubled = alert
-                        .sizes
-                        .iter()
-                        .any(|(who, size)| open.sent_sizes.get(who).is_none_or(|sent| *size >> 1 >= *sent));
-                    let sent = open.sent.filter(|_| !alert.has_news && !has_doubled && !open.is_inherited);
-                    *open = Incident { sent, sent_sizes: std::mem::take(&mut open.sent_sizes), ..incident };
+                    let has_grown =
+                        open.growth.follow(&alert.sizes, now.saturating_sub(open.sent.unwrap_or(now)));
+                    let sent = open.sent.filter(|_| !alert.has_news && !has_grown && !open.is_inherited);
+                    *open = Incident { sent, growth: std::mem::take(&mut open.growth), ..incident };
                 }
                 None => self.open.push(incident),
             }
@@ -147,7 +147,7 @@ impl Incidents {
             Status::Firing => {
                 for open in self.open.iter_mut().filter(|open| is_meant(open)) {
                     open.sent = Some(now);
-                    open.sent_sizes.extend(open.sizes.clone());
+                    open.growth.announced();
                 }
             }
             Status::Resolved => self.open.retain(|open| !is_meant(open)),
@@ -160,8 +160,7 @@ impl Incident {
         Self {
             record,
             sent: None,
-            sizes: Sizes::new(),
-            sent_sizes: Sizes::new(),
+            growth: Growth::default(),
             holds: true,
             quiet_since: None,
             is_inherited: false,

@@ -113,6 +113,13 @@ async fn a_shortfall_is_announced_again_once_it_has_doubled() {
         announced.extend(rounds.after(60, case).await.iter().map(|_| shortfall));
     }
     assert_eq!(announced, [4, 8, 90]);
+
+    let mut round = async |seconds, escrow| {
+        rounds.after(seconds, json!({"there": [{"escrow": [[0, escrow]]}]})).await.len()
+    };
+    let refilled_and_robbed =
+        [round(60, "100").await, round(60, "50").await, round(480, "50").await, round(600, "50").await];
+    assert_eq!(refilled_and_robbed, [0, 0, 1, 0]);
 }
 
 #[tokio::test]
@@ -123,7 +130,7 @@ async fn one_nodes_false_alarm_does_not_hide_what_another_finds() {
     };
     let false_alarm = round(["0", "99"]).await;
     assert!(
-        false_alarm[0].ends_with("1 of 2 nodes agree, 1 found under half as much missing"),
+        false_alarm[0].ends_with("1 of 2 nodes agree; the others find it short by 0.000001 USDC"),
         "{false_alarm:?}"
     );
     assert!(round(["100", "100"]).await.is_empty());
@@ -174,8 +181,8 @@ async fn a_node_that_hangs_holds_up_no_other_check_and_hides_no_shortfall() {
         format!(
             "alert: escrow USDC: short by 0.00006 USDC according to {node}: 0.0001 USDC here, 0.0001 USDC in escrow \
              for channel-141 of orbit-1 at cosmos1x54ltnyg88k0ejmk8ytwrhd3ltm84xehrnlslf, \
-             escrow counter 0.00004 USDC; 1 of 3 nodes agree, 1 found under half as much missing, \
-             1 gave no verdict"
+             escrow counter 0.00004 USDC; 1 of 3 nodes agree; the others find it short by 0 USDC; no \
+             verdict from 1 of them"
         )
     );
 }
