@@ -91,6 +91,12 @@ pub async fn review(context: &Context, chain: &Chain, proposal: &Proposal, decid
     if !messages.is_empty() {
         add_outlook(&mut found, &mut obstacles, Outlook::of(chain, context.network().ok(), proposal).await);
     }
+    if !plans.is_empty() {
+        found.details.push(
+            "the chain stops at the upgrade's height until its nodes run a program with a plan of that name; no such \
+             program was tried".into(),
+        );
+    }
     Review { description: found, obstacles }
 }
 

@@ -111,6 +111,9 @@ pub fn of_other(message: &Value) -> Vec<String> {
             .filter(|entry| at(entry, "enabled") != true)
             .filter_map(|entry| at(entry, "denom").as_str())
             .map(|denom| format!("the chain proposal disables sending {}", quoted(denom)))
+            .chain(list("use_default_for").filter_map(Value::as_str).map(|denom| {
+                format!("the chain proposal removes {} from the list of fee coins", quoted(denom))
+            }))
             .collect(),
         "/cosmos.circuit.v1.MsgTripCircuitBreaker" => {
             let is_used =

@@ -134,6 +134,8 @@ fn the_shipped_proposal_switches_off_nothing_that_is_used() {
 
     messages[0]["send_enabled"][1]["enabled"] = false.into();
     assert_eq!(of_other(&messages[0]), [r#"the chain proposal disables sending "uxms""#]);
+    messages[0]["use_default_for"] = json!(["uusdc"]);
+    assert!(of_other(&messages[0])[1].contains(r#"removes "uusdc" from the list of fee coins"#));
     messages[1]["msg_type_urls"][5] = "/cosmos.bank.v1beta1.MsgSend".into();
     assert!(of_other(&messages[1])[0].contains("disables messages for all accounts"));
 }
