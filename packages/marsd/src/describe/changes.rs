@@ -46,7 +46,11 @@ fn members(list: &str) -> Option<Vec<&str>> {
 fn gains_and_losses(old: &str, new: &str) -> Option<String> {
     let (old, new) = (members(old)?, members(new)?);
     let (kept, gained): (Vec<&str>, _) = new.iter().partition(|member| old.contains(member));
-    let lost = old.into_iter().filter(|member| !new.contains(member)).collect();
+    let (stayed, lost): (Vec<&str>, _) = old.iter().partition(|member| new.contains(member));
+    // One that has moved may have been removed and added again with another role.
+    if stayed != kept {
+        return None;
+    }
     let changed = [("gains", gained), ("loses", lost)].into_iter().filter(|(_, members)| !members.is_empty());
     let parts: Vec<String> =
         changed.map(|(verb, members)| format!("{verb} [{}]", members.join(", "))).collect();
@@ -80,8 +84,9 @@ pub fn in_call(
     leaves: impl Fn(&Value) -> Vec<(String, String)>,
 ) -> Vec<Change> {
     let is_in = |path: &str, settings: &[String]| settings.iter().any(|setting| is_within(path, setting));
-    let existed = |path: &str| !at(&replaced.before, path).is_null();
-    let old = leaves(&replaced.before).into_iter();
+    let before = aligned(&replaced.before, call);
+    let existed = |path: &str| !at(&before, path).is_null();
+    let old = leaves(&before).into_iter();
     let mut old: BTreeMap<_, _> =
         old.filter(|(path, _)| is_in(path, &replaced.known) && existed(path)).collect();
     let compare = |(path, new): (String, String)| {
@@ -96,6 +101,32 @@ pub fn in_call(
     let dropped = old.into_iter().filter(|(path, _)| at(call, path).is_null());
     changes.extend(dropped.map(|(path, old)| Change { path, old: Some(old), new: NONE.into() }));
     changes
+}
+
+/// In a list of objects that gets shorter or longer, moves each old entry to the place of its equal in the new list. So
+/// only the entries that come or go show as changes.
+fn aligned(old: &Value, new: &Value) -> Value {
+    match (old, new) {
+        (Value::Object(fields), _) => fields
+            .iter()
+            .map(|(name, it)| (name, aligned(it, new.get(name).unwrap_or(&Value::Null))))
+            .collect(),
+        (Value::Array(old), Value::Array(new))
+            if old.len() != new.len() && old.iter().all(Value::is_object) =>
+        {
+            let mut rest = old.clone();
+            let mut take = |entry: &Value| rest.iter().position(|it| it == entry).map(|at| rest.remove(at));
+            let equals: Vec<Option<Value>> = new.iter().map(&mut take).collect();
+            let mut rest = rest.into_iter();
+            let mut list =
+                Vec::from_iter(equals.into_iter().map(|it| it.or_else(|| rest.next()).unwrap_or_default()));
+            list.extend(rest);
+            // Entries at the end are simply new.
+            list.truncate(list.iter().rposition(|it| !it.is_null()).map_or(0, |last| last + 1));
+            list.into()
+        }
+        _ => old.clone(),
+    }
 }
 
 fn is_within(path: &str, parent: &str) -> bool {

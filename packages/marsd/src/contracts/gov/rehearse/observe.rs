@@ -41,7 +41,7 @@ impl Observation {
                 seen.unlisted.insert((denom.clone(), declared.decimals));
             }
         }
-        Probes { replica, prices, declared: &declared, readings: &mut seen.readings }.run().await?;
+        Probes { replica, market, prices, declared: &declared, readings: &mut seen.readings }.run().await?;
         seen.doctor = doctor::concerns(&replica.context, &replica.client, replica.now()).await?;
         Ok(seen)
     }

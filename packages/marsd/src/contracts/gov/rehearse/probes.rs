@@ -14,6 +14,7 @@ use mars_types::treasury::AssetsResponse;
 use mars_types::{AssetUnchecked, staking};
 use serde_json::{Value, json};
 
+use super::market::Market;
 use super::payments::Payment;
 use super::reading::{Kind, Reading, Worth};
 use super::replica::{Replica, execute};
@@ -28,10 +29,14 @@ const TOKEN_DECIMALS: u32 = 6;
 const MAX_SAMPLE: Decimal256 = Decimal256::percent(200_000);
 /// An action is tried with up to this power of ten times its sample.
 const MAX_SCALE: u32 = 8;
+/// Maturities are multiples of 30 days, and a new one comes up within three of those.
+const MONTH: u64 = 30 * 86_400;
+const MAX_MONTHS: usize = 4;
 const NO_DEADLINE: u64 = u64::MAX;
 
 pub struct Probes<'a> {
     pub replica: &'a mut Replica,
+    pub market: &'a Market,
     /// In USD.
     pub prices: BTreeMap<AssetUnchecked, Decimal>,
     pub declared: &'a [Declared],
@@ -73,24 +78,35 @@ impl Probes<'_> {
         Ok(())
     }
 
-    /// Borrows at a new maturity if one can open, because only that gets the present parameters.
+    /// Only a new maturity gets the present parameters. If all are open, this borrows at the largest, and then waits
+    /// for the next.
     async fn loans(&mut self) -> Result<(), Failure> {
-        let dates: DatesResponse = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
-        let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
-        let Some(date) = dates.can_open.last().or(dates.dates.last().map(|it| &it.date)) else {
-            return Ok(());
-        };
-        let provide =
-            json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
-        let (usdm, notes) = (self.token("usdm")?, 1_000 * TOKEN);
-        // An open maturity has its liquidity, and a provider there would need notes too.
-        if !dates.can_open.is_empty() {
-            self.pay((&usdm, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
+        let mut dates: DatesResponse = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
+        let largest = dates.dates.iter().filter(|it| it.closed.is_none()).max_by_key(|it| it.room);
+        if let Some(open) = largest.filter(|_| dates.can_open.is_empty()) {
+            self.borrow(open.date, "loan at an open maturity").await?;
         }
+        for _ in 0..MAX_MONTHS {
+            if let Some(&date) = dates.can_open.last() {
+                let provide =
+                    json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
+                self.pay((&self.token("usdm")?, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
+                return self.borrow(date, "loan").await;
+            }
+            let next = (self.replica.now() / MONTH + 1) * MONTH;
+            self.market.pass(self.replica, &[next, next + 200]).await?;
+            dates = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
+        }
+        Ok(())
+    }
+
+    async fn borrow(&mut self, date: u64, loan: &str) -> Result<(), Failure> {
+        let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
+        let (usdm, notes) = (self.token("usdm")?, 1_000 * TOKEN);
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
             let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);
-            let action = format!("loan against {} of", self.replica.context.symbol(&asset));
+            let action = format!("{loan} against {} of", self.replica.context.symbol(&asset));
             self.probe(&action, (&usdm, notes), |_| Kind::Figure, |probes, scale| {
                 let notes = Uint128::new(notes.saturating_mul(scale));
                 let borrow = json!({"borrow": {"date": date, "asset": asset, "notes": notes, "min_out": "0", "deadline": NO_DEADLINE}});

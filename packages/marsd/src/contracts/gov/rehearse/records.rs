@@ -1,5 +1,6 @@
 //! Reads the keys of a contract's storage, which name its maps and the records in them.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use mars_client::decode::Example;
@@ -7,6 +8,7 @@ use mars_client::proto::cosmwasm::wasm::v1::Model;
 use mars_node::address;
 use mars_node::dev::{Action, Step};
 use mars_types::Asset;
+use serde::de::IgnoredAny;
 
 /// Of each map, this many pools, maturities or the like are tried, each with this many accounts.
 const MAX_SUBJECTS: usize = 8;
@@ -32,7 +34,21 @@ pub fn samples(state: &[Model]) -> BTreeMap<String, &[u8]> {
     state.iter().map(|entry| (name(&entry.key), entry.key.as_slice())).collect()
 }
 
-/// An example for some records of each map, from its end. A record without an account keeps that of `plain`.
+/// Sorts records by size. A holder's record begins with its amount, in postcard or in JSON, where a longer number is a
+/// larger one.
+fn digits(value: &[u8]) -> usize {
+    match serde_json::from_slice::<IgnoredAny>(value) {
+        Ok(_) => value
+            .iter()
+            .skip_while(|byte| !byte.is_ascii_digit())
+            .take_while(|byte| byte.is_ascii_digit())
+            .count(),
+        // A byte of postcard has about two digits, and its top bit says that more follow.
+        Err(_) => 2 * (1 + value.iter().take_while(|byte| **byte >= 0x80).count()),
+    }
+}
+
+/// An example for the largest records of each map, since dust could earn nothing either way. A record without an account keeps that of `plain`.
 pub fn holders(
     state: &[Model],
     plain: &Example,
@@ -40,7 +56,9 @@ pub fn holders(
     is_user: impl Fn(&str) -> bool,
 ) -> BTreeSet<Example> {
     let mut maps = BTreeMap::<String, BTreeMap<_, BTreeSet<String>>>::new();
-    for Model { key, .. } in state.iter().rev() {
+    let mut records = Vec::from_iter(state.iter().rev());
+    records.sort_by_cached_key(|record| Reverse(digits(&record.value)));
+    for Model { key, .. } in records {
         let Example { account, asset, number, text } = example(key, plain, prefix);
         let (subjects, subject) = (maps.entry(name(key)).or_default(), (asset, number, text));
         if is_user(&account) && (subjects.len() < MAX_SUBJECTS || subjects.contains_key(&subject)) {

@@ -3,12 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{CosmosMsg, Uint128};
+use mars_client::older::name_of;
 use mars_client::pools;
 use mars_node::Snapshot;
 use mars_types::{AssetUnchecked, Contract, RefusalCode};
 
 use super::download::Download;
+use super::mentions::Mentions;
 use super::payments::Payment;
 use super::reading::is_collapse;
 use super::records;
@@ -18,12 +20,17 @@ use super::requests::{self, Funds, Request};
 use crate::context::Context;
 use crate::describe::values::{amount, word};
 use crate::failure::Failure;
+use crate::output::json_of;
 
 /// A payment that changes by less than one part in this many has only been rounded differently.
 const PRECISION: u128 = 1_000_000;
 
 /// The requests that work without the proposal.
-pub struct Users(Vec<Working>);
+pub struct Users {
+    working: Vec<Working>,
+    /// The kinds of users' messages of which no request works, by the contract's address.
+    refused: BTreeMap<String, BTreeSet<String>>,
+}
 
 struct Working {
     /// The address.
@@ -54,7 +61,7 @@ impl Users {
         crossing: &Snapshot,
         proposal: Option<u64>,
     ) -> Result<Self, Failure> {
-        let (end, mut working) = (replica.snapshot(), vec![]);
+        let (end, mut working, mut refused) = (replica.snapshot(), vec![], BTreeMap::new());
         let assets = assets(replica).await?;
         let plain = requests::plain(replica, replica.newcomer())?;
         for (address, instance) in &download.contracts {
@@ -69,20 +76,41 @@ impl Users {
                         .is_some_and(|id| request.body.pointer("/execute/proposal") == Some(&id.into()))
             };
             let all = all.filter(|request| !is_own_proposal(request)).collect();
-            working.extend(Working::among(all, replica, &end, address, &assets)?);
+            let (works, fails) = Working::among(all, replica, &end, address, &assets)?;
+            working.extend(works);
+            refused.insert(address.clone(), fails);
         }
         for Working { contract, request, paid, paid_earlier } in &mut working {
             if request.funds == Funds::None && !paid.0.is_empty() {
                 *paid_earlier = attempt(replica, crossing, contract, request)?.ok();
             }
         }
-        replica.revert(&end).map(|()| Self(working))
+        replica.revert(&end).map(|()| Self { working, refused })
+    }
+
+    /// Names the messages that could not be compared, for each contract that the proposal mentions.
+    pub fn admit_gaps(
+        &self,
+        context: &Context,
+        messages: &[CosmosMsg],
+        report: &mut Report,
+    ) -> Result<(), Failure> {
+        let mut mentions = Mentions::default();
+        mentions.add(context.prefix(), &json_of(&messages)?);
+        for (contract, names) in &self.refused {
+            if mentions.addresses.contains(contract) && !names.is_empty() {
+                let names = Vec::from_iter(names.iter().map(String::as_str)).join(", ");
+                let found = format!("no working request was found for {names}, so they were not compared");
+                report.assumptions.push(Finding::new(context.name(contract), found));
+            }
+        }
+        Ok(())
     }
 
     /// The copy must be at the end of the days with the proposal. Reports each kind of message once, at its worst.
     pub fn compare(&self, replica: &mut Replica, report: &mut Report) -> Result<(), Failure> {
         let (end, mut warnings, mut changes) = (replica.snapshot(), BTreeMap::new(), BTreeMap::new());
-        for working @ Working { contract, request, paid, .. } in &self.0 {
+        for working @ Working { contract, request, paid, .. } in &self.working {
             let outcome = attempt(replica, &end, contract, request)?;
             let context = &replica.context;
             let kind = format!("{}, {}", context.name(contract), request.subject);
@@ -122,15 +150,18 @@ impl Users {
 }
 
 impl Working {
-    /// The newcomer's requests must come first. A kind for which the newcomer lacks a role is no user's message.
+    /// The newcomer's requests must come first. A kind for which the newcomer lacks a role is no user's message. Also
+    /// returns the names of the users' messages that never work.
     fn among(
         mut requests: Vec<Request>,
         replica: &mut Replica,
         state: &Snapshot,
         contract: &str,
         assets: &[AssetUnchecked],
-    ) -> Result<Vec<Self>, Failure> {
+    ) -> Result<(Vec<Self>, BTreeSet<String>), Failure> {
         let (mut working, mut seen, mut privileged) = (vec![], BTreeSet::new(), BTreeSet::new());
+        let name = |request: &Request| name_of(&request.body).unwrap_or_default().to_string();
+        let mut refused: BTreeSet<String> = requests.iter().map(name).collect();
         requests.reverse();
         while let Some(request) = requests.pop() {
             let kind = (request.subject.clone(), request.funds.clone());
@@ -138,7 +169,9 @@ impl Working {
                 continue;
             }
             let failure = match attempt(replica, state, contract, &request)? {
+                Ok(paid) if paid.is_dust() => continue,
                 Ok(paid) => {
+                    refused.remove(&name(&request));
                     working.push(Self { contract: contract.into(), request, paid, paid_earlier: None });
                     continue;
                 }
@@ -147,6 +180,7 @@ impl Working {
             let with = |funds| Request { funds, ..request.clone() };
             match (code(&failure), &request.funds) {
                 (Some(RefusalCode::Unauthorized), _) if request.sender == replica.newcomer() => {
+                    refused.remove(&name(&request));
                     privileged.insert(kind);
                 }
                 (Some(RefusalCode::WrongFunds), Funds::None) => {
@@ -157,7 +191,7 @@ impl Working {
                 _ => {}
             }
         }
-        Ok(working)
+        Ok((working, refused))
     }
 
     /// A reward includes what accrued before the proposal, which would hide that nothing accrues any more.
@@ -180,6 +214,11 @@ impl Working {
 }
 
 impl Paid {
+    /// Whether a sound cut could round the payments to nothing, so that the request is refused.
+    fn is_dust(&self) -> bool {
+        self.0.values().max().is_some_and(|largest| !is_collapse(largest.u128(), 0))
+    }
+
     /// The most of an asset that anybody gets from the protocol. A sum would count twice what is passed on.
     fn out(&self, asset: &AssetUnchecked) -> u128 {
         let flows = self

@@ -65,6 +65,47 @@ fn a_changed_payment_is_listed_and_no_change_is_said() {
     chain.stop();
 }
 
+#[test]
+fn dust_neither_hides_harm_nor_raises_an_alarm() {
+    let (mars, chain) = with_a_farmer();
+    // These addresses sort after the farmer's.
+    for (account, dust) in [("staker", "0.000001LP"), ("voter", "0.000001LP"), ("keeper", "0.00003LP")] {
+        mars.run(&format!("tx swap provide 2 1USDC --from {account}"));
+        mars.run(&format!("tx incentives deposit 2 {dust} --from {account}"));
+    }
+    let grantors = call("vesting", "set_grantors = { add = [], remove = ['${incentives}'] }");
+    mars.assert_warns(&grantors, &format!("harvest from {TRADER}"), "only a grantor");
+    mars.assert_verdict(&weights(90, 10), "no_harm_found");
+    chain.stop();
+}
+
+#[test]
+fn lending_terms_are_tried_at_a_new_maturity_even_if_all_are_open() {
+    let (mars, chain) = with_a_farmer();
+    for maturity in mars.run("query notes maturities")["can_open"].as_array().unwrap() {
+        mars.run(&format!("tx notes provide {maturity} 100USDM --from minter"));
+    }
+    let min_debt = action("patch_params = { contract = 'fixed-income', params.min_debt = '10000USDM' }");
+    mars.assert_warns(&min_debt, "loan against BTC", "refused");
+    mars.assert_verdict("", "no_harm_found");
+    chain.stop();
+}
+
+#[test]
+fn the_report_names_a_dropped_farm_and_the_messages_that_it_could_not_try() {
+    let (mars, chain) = with_a_farmer();
+    let pools = mars.run("query incentives pools")["pools"].clone();
+    let (weight, min) = (&pools[1]["weight"], &pools[1]["min_staked"]);
+    let report = mars.rehearse(&call(
+        "incentives",
+        &format!("set_pools.pools = [{{ pool = 2, weight = {weight}, min_staked = {min} }}]"),
+    ));
+    let line = report["would_do"][0].as_str().unwrap();
+    assert!(line.contains("pool: 1 → none") && !line.contains("pool: 2 →"), "{line}");
+    assert!(report["assumptions"][0]["found"].as_str().unwrap().contains("claim_trades"), "{report:#}");
+    chain.stop();
+}
+
 /// Anybody can execute a queued proposal, but not twice.
 #[test]
 fn a_queued_proposal_does_not_conflict_with_itself() {

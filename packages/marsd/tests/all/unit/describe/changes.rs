@@ -9,6 +9,7 @@ fn only_a_list_of_members_shows_gains_and_losses() {
     assert_eq!(shown("[swap, usdm]", "[swap]"), "loses [usdm] and keeps 1");
     for (old, new) in [
         ("[swap, usdm]", "[usdm, swap]"),
+        ("[swap, usdm, xms]", "[xms, swap]"),
         ("[swap]", "[usdm]"),
         ("[swap]", "[swap, swap, usdm]"),
         ("[80 %, 70 %]", "[80 %, 60 %]"),
