@@ -1,7 +1,7 @@
 /** Every page, with words that it shows to the account `minter` on a new chain. */
 export const PAGES = {
   "/": "Your history",
-  "/overview": "Cash out at any time, for 0.05\u00a0%",
+  "/overview": "Cash out at any time, for 0.05",
   "/mint?way=mint&pay=2000000USDC": "Mint limits",
   "/mint?way=redeem": "Redemption limits",
   "/mint?way=exit": "Exits need no current price",
