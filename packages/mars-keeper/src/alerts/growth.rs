@@ -42,6 +42,6 @@ impl Growth {
 
     pub fn announced(&mut self) {
         self.announced.extend(self.latest.iter().filter(|(_, size)| !size.is_zero()));
-        self.lowest.clone_from(&self.latest);
+        self.lowest.extend(&self.latest);
     }
 }

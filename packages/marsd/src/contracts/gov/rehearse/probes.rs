@@ -24,6 +24,7 @@ use crate::operate::doctor::decimals::Declared;
 
 /// One USDM, XMS or LP token.
 const TOKEN: u128 = 1_000_000;
+const LOAN: u128 = 1_000 * TOKEN;
 const TOKEN_DECIMALS: u32 = 6;
 /// A whole coin can exceed the cap of a new asset, so a sample is worth at most this many dollars.
 const MAX_SAMPLE: Decimal256 = Decimal256::percent(200_000);
@@ -82,7 +83,11 @@ impl Probes<'_> {
     /// for the next.
     async fn loans(&mut self) -> Result<(), Failure> {
         let mut dates: DatesResponse = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
-        let largest = dates.dates.iter().filter(|it| it.closed.is_none()).max_by_key(|it| it.room);
+        let largest = dates
+            .dates
+            .iter()
+            .filter(|it| it.closed.is_none() && it.room.u128() >= LOAN)
+            .max_by_key(|it| it.room);
         if let Some(open) = largest.filter(|_| dates.can_open.is_empty()) {
             self.borrow(open.date, "loan at an open maturity").await?;
         }
@@ -102,7 +107,7 @@ impl Probes<'_> {
 
     async fn borrow(&mut self, date: u64, loan: &str) -> Result<(), Failure> {
         let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
-        let (usdm, notes) = (self.token("usdm")?, 1_000 * TOKEN);
+        let (usdm, notes) = (self.token("usdm")?, LOAN);
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
             let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);
