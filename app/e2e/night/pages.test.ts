@@ -45,6 +45,8 @@ test("the asset list, the review and the list of pages are accessible", async ()
 test("links lead to the top of a page, and the way back to where one was", async () => {
   const page = await stage().open("/treasury", { width: 360 });
   await sees(page, PAGES["/treasury"]);
+  // The chart loads last, and moves what is below it.
+  await sees(page, "Show as a table");
   const position = () => page.evaluate(() => scrollY);
   const link = page.getByRole("link", { name: "Activity" });
   await link.scrollIntoViewIfNeeded();
