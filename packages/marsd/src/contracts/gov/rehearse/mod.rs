@@ -115,7 +115,7 @@ impl Rehearse {
             market.pass(replica, &aftermath).await?;
             Observation::of(replica, &market).await?.compare(&without, &mut report);
             users.compare(replica, &mut report)?;
-            users.admit_gaps(context, &messages, &mut report)?;
+            users.admit_gaps(context, &messages, &without.served, &mut report)?;
         }
         Ok(report)
     }

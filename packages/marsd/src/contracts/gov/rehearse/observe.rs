@@ -8,7 +8,7 @@ use mars_types::oracle::{self, PriceResponse, SourceEntry};
 use mars_types::treasury::{self, EpochResponse, SolvencyResponse};
 
 use super::market::{Market, sources};
-use super::probes::Probes;
+use super::probes::{Probes, Served};
 use super::reading::{Kind, Reading, is_worse};
 use super::replica::Replica;
 use super::report::{Finding, Report};
@@ -21,6 +21,7 @@ use crate::output::units::token;
 #[derive(Default)]
 pub struct Observation {
     readings: Vec<(String, Reading)>,
+    pub served: Served,
     feeders: BTreeSet<Addr>,
     /// The coins that the network file does not list, with the decimals that a contract has for them.
     unlisted: BTreeSet<(String, u8)>,
@@ -41,7 +42,8 @@ impl Observation {
                 seen.unlisted.insert((denom.clone(), declared.decimals));
             }
         }
-        Probes { replica, market, prices, declared: &declared, readings: &mut seen.readings }.run().await?;
+        let Self { readings, served, .. } = &mut seen;
+        Probes { replica, market, prices, declared: &declared, readings, served }.run().await?;
         seen.doctor = doctor::concerns(&replica.context, &replica.client, replica.now()).await?;
         Ok(seen)
     }

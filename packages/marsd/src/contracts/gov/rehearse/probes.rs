@@ -1,9 +1,10 @@
 //! What a newcomer tries on the copy, with real messages. Each attempt is undone afterwards.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Decimal256, Uint128};
 use cw20::Cw20ExecuteMsg;
+use mars_client::older::name_of;
 use mars_client::pools;
 use mars_node::Event;
 use mars_types::fixed_income::{CollateralResponse, DatesResponse};
@@ -12,6 +13,7 @@ use mars_types::swap::PoolResponse;
 use mars_types::token::XMS_SUPPLY;
 use mars_types::treasury::AssetsResponse;
 use mars_types::{AssetUnchecked, staking};
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::market::Market;
@@ -21,6 +23,7 @@ use super::replica::{Replica, execute};
 use crate::context::names::{DAO, FIXED_INCOME, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
 use crate::operate::doctor::decimals::Declared;
+use crate::output::json_of;
 
 /// One USDM, XMS or LP token.
 const TOKEN: u128 = 1_000_000;
@@ -30,10 +33,15 @@ const TOKEN_DECIMALS: u32 = 6;
 const MAX_SAMPLE: Decimal256 = Decimal256::percent(200_000);
 /// An action is tried with up to this power of ten times its sample.
 const MAX_SCALE: u32 = 8;
+/// Enough for the largest loan that is tried, so that only the protocol limits it.
+const LIQUIDITY: u128 = 100 * LOAN * 10u128.pow(MAX_SCALE);
 /// Maturities are multiples of 30 days, and a new one comes up within three of those.
 const MONTH: u64 = 30 * 86_400;
 const MAX_MONTHS: usize = 4;
 const NO_DEADLINE: u64 = u64::MAX;
+
+/// Contracts' addresses, each with the name of a message that has worked.
+pub type Served = BTreeSet<(String, String)>;
 
 pub struct Probes<'a> {
     pub replica: &'a mut Replica,
@@ -42,6 +50,7 @@ pub struct Probes<'a> {
     pub prices: BTreeMap<AssetUnchecked, Decimal>,
     pub declared: &'a [Declared],
     pub readings: &'a mut Vec<(String, Reading)>,
+    pub served: &'a mut Served,
 }
 
 impl Probes<'_> {
@@ -82,7 +91,7 @@ impl Probes<'_> {
     /// Only a new maturity gets the present parameters. If all are open, this borrows at the largest, and then waits
     /// for the next.
     async fn loans(&mut self) -> Result<(), Failure> {
-        let mut dates: DatesResponse = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
+        let mut dates = self.maturities().await?;
         let largest = dates
             .dates
             .iter()
@@ -95,14 +104,20 @@ impl Probes<'_> {
             if let Some(&date) = dates.can_open.last() {
                 let provide =
                     json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
-                self.pay((&self.token("usdm")?, 100_000 * TOKEN), FIXED_INCOME, &provide)?;
+                self.pay((&self.token("usdm")?, LIQUIDITY), FIXED_INCOME, &provide)?;
                 return self.borrow(date, "loan").await;
             }
             let next = (self.replica.now() / MONTH + 1) * MONTH;
             self.market.pass(self.replica, &[next, next + 200]).await?;
-            dates = self.replica.ask(FIXED_INCOME, &json!({"dates": {}})).await?;
+            dates = self.maturities().await?;
         }
         Ok(())
+    }
+
+    /// Those to come, which fit on one page.
+    async fn maturities(&self) -> Result<DatesResponse, Failure> {
+        let query = json!({"dates": {"start_after": self.replica.now(), "limit": u32::MAX}});
+        self.replica.ask(FIXED_INCOME, &query).await
     }
 
     async fn borrow(&mut self, date: u64, loan: &str) -> Result<(), Failure> {
@@ -151,31 +166,26 @@ impl Probes<'_> {
         use governance::{ExecuteMsg, QueryMsg};
         let (voter, stake) = (self.replica.newcomer(), XMS_SUPPLY.u128() / 2);
         self.pay((&self.token("xms")?, stake), STAKING, &json!({"stake": {}}))?;
-        let replica = &mut *self.replica;
-        replica.mine(1, replica.now())?;
-        let harmless = Cw20ExecuteMsg::IncreaseAllowance {
-            spender: voter.clone(),
-            amount: Uint128::one(),
-            expires: None,
-        };
-        let messages = vec![execute(replica.address("xms")?, &harmless, vec![])?];
-        replica.call(
-            &voter,
+        self.replica.mine(1, self.replica.now())?;
+        let harmless =
+            Cw20ExecuteMsg::IncreaseAllowance { spender: voter, amount: Uint128::one(), expires: None };
+        let messages = vec![execute(self.replica.address("xms")?, &harmless, vec![])?];
+        self.call(
             DAO,
             &ExecuteMsg::Propose { title: "-".into(), description: "-".into(), messages, dry_run: None },
         )?;
-        let newest: ProposalsResponse = replica.ask(DAO, &json!({"proposals": {"limit": 1}})).await?;
+        let newest: ProposalsResponse = self.replica.ask(DAO, &json!({"proposals": {"limit": 1}})).await?;
         let proposal = newest.proposals.first().map_or(0, |summary| summary.proposal);
         let ProposalResponse { starts, ends, .. } =
-            replica.ask(DAO, &QueryMsg::Proposal { proposal }).await?;
-        replica.mine(1, starts)?;
-        replica.call(&voter, DAO, &ExecuteMsg::Vote { proposal, choice: Choice::For })?;
-        replica.mine(1, ends)?;
-        replica.call(&voter, DAO, &ExecuteMsg::Queue { proposal })?;
-        let ProposalResponse { eta, .. } = replica.ask(DAO, &QueryMsg::Proposal { proposal }).await?;
-        replica.mine(TIMELOCK_BLOCKS, eta.unwrap_or_default())?;
-        replica.call(&voter, DAO, &ExecuteMsg::Execute { proposal })?;
-        replica.call(&voter, STAKING, &staking::ExecuteMsg::Unstake { amount: stake.into() }).map(drop)
+            self.replica.ask(DAO, &QueryMsg::Proposal { proposal }).await?;
+        self.replica.mine(1, starts)?;
+        self.call(DAO, &ExecuteMsg::Vote { proposal, choice: Choice::For })?;
+        self.replica.mine(1, ends)?;
+        self.call(DAO, &ExecuteMsg::Queue { proposal })?;
+        let ProposalResponse { eta, .. } = self.replica.ask(DAO, &QueryMsg::Proposal { proposal }).await?;
+        self.replica.mine(TIMELOCK_BLOCKS, eta.unwrap_or_default())?;
+        self.call(DAO, &ExecuteMsg::Execute { proposal })?;
+        self.call(STAKING, &staking::ExecuteMsg::Unstake { amount: stake.into() })
     }
 
     /// Probes an action that consists of paying a contract.
@@ -248,8 +258,18 @@ impl Probes<'_> {
         msg: &Value,
     ) -> Result<Vec<Event>, Failure> {
         let (user, contract) = (self.replica.newcomer(), self.replica.address(contract)?);
-        let message = self.replica.funded(&user, payment, contract, msg)?;
-        self.replica.send(&user, &message, None)
+        let message = self.replica.funded(&user, payment, contract.clone(), msg)?;
+        self.replica.send(&user, &message, None).inspect(|_| self.note(contract, msg))
+    }
+
+    fn call(&mut self, contract: &str, msg: &impl Serialize) -> Result<(), Failure> {
+        self.replica.call(&self.replica.newcomer(), contract, msg)?;
+        self.note(self.replica.address(contract)?, &json_of(msg)?);
+        Ok(())
+    }
+
+    fn note(&mut self, contract: String, msg: &Value) {
+        self.served.extend(name_of(msg).map(|name| (contract, name.into())));
     }
 
     fn record(&mut self, subject: String, reading: Result<Reading, Failure>) {

@@ -12,6 +12,7 @@ use mars_types::{AssetUnchecked, Contract, RefusalCode};
 use super::download::Download;
 use super::mentions::Mentions;
 use super::payments::Payment;
+use super::probes::Served;
 use super::reading::is_collapse;
 use super::records;
 use super::replica::Replica;
@@ -88,18 +89,20 @@ impl Users {
         replica.revert(&end).map(|()| Self { working, refused })
     }
 
-    /// Names the messages that could not be compared, for each contract that the proposal mentions.
+    /// Names the messages that neither this nor a probe could compare, for each contract that the proposal mentions.
     pub fn admit_gaps(
         &self,
         context: &Context,
         messages: &[CosmosMsg],
+        probed: &Served,
         report: &mut Report,
     ) -> Result<(), Failure> {
         let mut mentions = Mentions::default();
         mentions.add(context.prefix(), &json_of(&messages)?);
         for (contract, names) in &self.refused {
+            let is_untried = |name: &&str| !probed.contains(&(contract.clone(), (*name).into()));
+            let names = Vec::from_iter(names.iter().map(String::as_str).filter(is_untried)).join(", ");
             if mentions.addresses.contains(contract) && !names.is_empty() {
-                let names = Vec::from_iter(names.iter().map(String::as_str)).join(", ");
                 let found = format!("no working request was found for {names}, so they were not compared");
                 report.assumptions.push(Finding::new(context.name(contract), found));
             }

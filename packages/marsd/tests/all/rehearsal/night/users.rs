@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::bench::TRADER;
+use crate::protocol::Protocol;
 use crate::rehearsal::{action, call, with_a_farmer};
 
 fn weights(first: u32, second: u32) -> String {
@@ -79,12 +80,37 @@ fn dust_neither_hides_harm_nor_raises_an_alarm() {
     chain.stop();
 }
 
+fn open_all_maturities(mars: &Protocol, amount: &str) {
+    for maturity in mars.run("query notes maturities")["can_open"].as_array().unwrap() {
+        mars.run(&format!("tx notes provide {maturity} {amount} --from minter"));
+    }
+}
+
+#[test]
+fn a_debt_cap_that_falls_a_hundredfold_warns_on_a_young_chain_and_after_a_year() {
+    let (mars, chain) = with_a_farmer();
+    let maturity = mars.run("query notes maturities")["dates"][0]["date"].as_u64().unwrap();
+    mars.run("tx token send trader 250000USDM --from minter");
+    mars.run(&format!("tx notes repay {maturity} BTC --take --from trader"));
+    let cap =
+        call("fixed-income", "update_collateral = { asset.native = 'sats', cap = '2500USDM', open = true }");
+    mars.assert_warns(&cap, "largest loan against BTC", "1,000 USDM");
+
+    // At the start of a month, no new maturity comes up before the execution.
+    for month in 0..11 {
+        mars.run(&format!("dev time set {}", maturity + month * 30 * 86_400));
+        mars.run("dev mine 2");
+        mars.feed("XMS=0.25 BTC=60000");
+        open_all_maturities(&mars, "200000USDM");
+    }
+    mars.assert_warns(&cap, "largest loan at an open maturity against BTC", "1,000 USDM");
+    chain.stop();
+}
+
 #[test]
 fn lending_terms_are_tried_at_a_new_maturity_even_if_all_are_open() {
     let (mars, chain) = with_a_farmer();
-    for maturity in mars.run("query notes maturities")["can_open"].as_array().unwrap() {
-        mars.run(&format!("tx notes provide {maturity} 100USDM --from minter"));
-    }
+    open_all_maturities(&mars, "100USDM");
     let min_debt = action("patch_params = { contract = 'fixed-income', params.min_debt = '10000USDM' }");
     mars.assert_warns(&min_debt, "loan against BTC", "refused");
     mars.assert_verdict("", "no_harm_found");
@@ -94,15 +120,15 @@ fn lending_terms_are_tried_at_a_new_maturity_even_if_all_are_open() {
 #[test]
 fn the_report_names_a_dropped_farm_and_the_messages_that_it_could_not_try() {
     let (mars, chain) = with_a_farmer();
-    let pools = mars.run("query incentives pools")["pools"].clone();
-    let (weight, min) = (&pools[1]["weight"], &pools[1]["min_staked"]);
-    let report = mars.rehearse(&call(
-        "incentives",
-        &format!("set_pools.pools = [{{ pool = 2, weight = {weight}, min_staked = {min} }}]"),
-    ));
+    let min = &mars.run("query incentives pools")["pools"][1]["min_staked"];
+    let farm = format!("set_pools.pools = [{{ pool = 2, weight = 60, min_staked = {min} }}]");
+    let exit_fee = action("patch_params = { contract = 'treasury', params.exit_fee = '0.04%' }");
+    let report = mars.rehearse(&(call("incentives", &farm) + &exit_fee));
     let line = report["would_do"][0].as_str().unwrap();
     assert!(line.contains("pool: 1 → none") && !line.contains("pool: 2 →"), "{line}");
-    assert!(report["assumptions"][0]["found"].as_str().unwrap().contains("claim_trades"), "{report:#}");
+    // A probe has compared the exit.
+    let untried = report["assumptions"].to_string();
+    assert!(untried.contains("claim_trades") && !untried.contains("claim_basket"), "{untried}");
     chain.stop();
 }
 
