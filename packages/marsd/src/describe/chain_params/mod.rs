@@ -15,6 +15,7 @@ use super::settings::{Replaced, at};
 use super::text::quoted;
 use super::values::leaves;
 use crate::context::Context;
+use crate::operate::doctor::chain_security::modules::Modules;
 use crate::tx_file::to_json;
 
 type Fields = Map<String, Value>;
@@ -67,6 +68,10 @@ pub async fn compare(
             let new = message.get("new_instantiate_permission")?;
             Some(of_code(context, code, instantiate_permission(chain, code).await.as_ref(), new))
         }
+        "MsgSetSendEnabled" => {
+            let fee_coins = Modules::today(chain).fee_coins().await.ok();
+            Some(Comparison { line: None, warnings: of_sending(message, fee_coins.as_deref()) })
+        }
         _ => Some(Comparison { line: None, warnings: of_other(message) }),
     }
 }
@@ -103,21 +108,27 @@ pub fn of_code(context: &Context, code: u64, old: Option<&Value>, new: &Value) -
     Comparison { line: Some(format!("set {setting}: {values}")), warnings }
 }
 
+/// `fee_coins` is absent if the chain does not tell. A mistyped denom must not pass for the removal of one.
+pub fn of_sending(message: &Value, fee_coins: Option<&[String]>) -> Vec<String> {
+    let disabled = list(message, "send_enabled")
+        .filter(|entry| at(entry, "enabled") != true)
+        .filter_map(|entry| at(entry, "denom").as_str())
+        .map(|denom| format!("the chain proposal disables sending {}", quoted(denom)));
+    let removed = list(message, "use_default_for").filter_map(Value::as_str).map(|denom| {
+        match fee_coins.is_none_or(|coins| coins.iter().any(|coin| coin == denom)) {
+            true => format!("the chain proposal removes {} from the list of fee coins", quoted(denom)),
+            false => format!("the chain proposal resets {}, which is not a fee coin today", quoted(denom)),
+        }
+    });
+    disabled.chain(removed).collect()
+}
+
 /// Warns of a message that sets no parameters, unless it is known to be safe.
 pub fn of_other(message: &Value) -> Vec<String> {
-    let list = |name| at(message, name).as_array().into_iter().flatten();
     match at(message, "@type").as_str().unwrap_or_default() {
-        "/cosmos.bank.v1beta1.MsgSetSendEnabled" => list("send_enabled")
-            .filter(|entry| at(entry, "enabled") != true)
-            .filter_map(|entry| at(entry, "denom").as_str())
-            .map(|denom| format!("the chain proposal disables sending {}", quoted(denom)))
-            .chain(list("use_default_for").filter_map(Value::as_str).map(|denom| {
-                format!("the chain proposal removes {} from the list of fee coins", quoted(denom))
-            }))
-            .collect(),
         "/cosmos.circuit.v1.MsgTripCircuitBreaker" => {
-            let is_used =
-                list("msg_type_urls").any(|url| DISABLED_MESSAGES.iter().all(|unused| url != unused));
+            let is_used = list(message, "msg_type_urls")
+                .any(|url| DISABLED_MESSAGES.iter().all(|unused| url != unused));
             let warning = "the chain proposal disables messages for all accounts, contracts and later proposals, until \
                 a vote enables them again";
             Vec::from_iter(is_used.then(|| warning.into()))
@@ -125,6 +136,10 @@ pub fn of_other(message: &Value) -> Vec<String> {
         name if SAFE_MESSAGES.contains(&name) => Vec::new(),
         name => vec![format!("the chain proposal sends {}, which is not known to be safe", quoted(name))],
     }
+}
+
+fn list<'a>(message: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
+    at(message, name).as_array().into_iter().flatten()
 }
 
 fn warning(setting: &str, values: &str) -> String {

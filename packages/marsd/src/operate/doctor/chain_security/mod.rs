@@ -7,7 +7,7 @@ pub mod denial_of_service;
 pub mod edits;
 pub mod gas_prices;
 pub mod governance;
-mod modules;
+pub mod modules;
 pub mod proposed;
 
 use cosmwasm_std::Uint128;

@@ -1,4 +1,4 @@
-use marsd::tested::chain_params::{of_code, of_other, of_params};
+use marsd::tested::chain_params::{of_code, of_other, of_params, of_sending};
 use serde_json::{Value, json};
 
 use super::context;
@@ -127,15 +127,20 @@ fn a_code_may_only_be_opened_to_everybody() {
 }
 
 #[test]
+fn a_mistyped_fee_coin_is_not_said_to_be_removed() {
+    let found = of_sending(&json!({"use_default_for": ["uusdc", "uusdcc"]}), Some(&["uusdc".into()]));
+    assert!(found[0].contains(r#"removes "uusdc" from the list of fee coins"#), "{found:?}");
+    assert!(found[1].contains(r#""uusdcc", which is not a fee coin"#), "{found:?}");
+}
+
+#[test]
 fn the_shipped_proposal_switches_off_nothing_that_is_used() {
     let file = include_str!("../../../../../../deploy/mars-chain/fee-coins.json");
     let mut messages = serde_json::from_str::<Value>(file).unwrap()["messages"].take();
-    assert!(messages.as_array().unwrap()[..2].iter().all(|message| of_other(message).is_empty()));
+    assert!(of_sending(&messages[0], None).is_empty() && of_other(&messages[1]).is_empty());
 
     messages[0]["send_enabled"][1]["enabled"] = false.into();
-    assert_eq!(of_other(&messages[0]), [r#"the chain proposal disables sending "uxms""#]);
-    messages[0]["use_default_for"] = json!(["uusdc"]);
-    assert!(of_other(&messages[0])[1].contains(r#"removes "uusdc" from the list of fee coins"#));
+    assert_eq!(of_sending(&messages[0], None), [r#"the chain proposal disables sending "uxms""#]);
     messages[1]["msg_type_urls"][5] = "/cosmos.bank.v1beta1.MsgSend".into();
     assert!(of_other(&messages[1])[0].contains("disables messages for all accounts"));
 }
