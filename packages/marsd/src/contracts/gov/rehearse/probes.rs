@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Decimal256, Uint128};
 use cw20::Cw20ExecuteMsg;
-use mars_client::older::name_of;
 use mars_client::pools;
 use mars_node::Event;
 use mars_types::fixed_income::{CollateralResponse, DatesResponse};
@@ -20,6 +19,7 @@ use super::market::Market;
 use super::payments::Payment;
 use super::reading::{Kind, Reading, Worth};
 use super::replica::{Replica, execute};
+use super::requests::subject;
 use crate::context::names::{DAO, FIXED_INCOME, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
 use crate::operate::doctor::decimals::Declared;
@@ -33,14 +33,18 @@ const TOKEN_DECIMALS: u32 = 6;
 const MAX_SAMPLE: Decimal256 = Decimal256::percent(200_000);
 /// An action is tried with up to this power of ten times its sample.
 const MAX_SCALE: u32 = 8;
-/// Enough for the largest loan that is tried, so that only the protocol limits it.
-const LIQUIDITY: u128 = 100 * LOAN * 10u128.pow(MAX_SCALE);
 /// Maturities are multiples of 30 days, and a new one comes up within three of those.
 const MONTH: u64 = 30 * 86_400;
 const MAX_MONTHS: usize = 4;
 const NO_DEADLINE: u64 = u64::MAX;
 
-/// Contracts' addresses, each with the name of a message that has worked.
+#[derive(Clone, Copy, PartialEq)]
+enum Maturity {
+    Open,
+    New,
+}
+
+/// Contracts' addresses, each with the subject of a request that has worked.
 pub type Served = BTreeSet<(String, String)>;
 
 pub struct Probes<'a> {
@@ -64,7 +68,7 @@ impl Probes<'_> {
         let start = self.replica.snapshot();
         if self.replica.address(FIXED_INCOME).is_ok() {
             let lent = self.loans().await.map(|()| Reading::figure("works"));
-            self.record("providing USDM for loans".into(), lent);
+            self.record("listing maturities and collateral".into(), lent);
             self.replica.revert(&start)?;
         }
         let passed = self.pass_a_proposal().await.map(|()| Reading::figure("works"));
@@ -98,14 +102,11 @@ impl Probes<'_> {
             .filter(|it| it.closed.is_none() && it.room.u128() >= LOAN)
             .max_by_key(|it| it.room);
         if let Some(open) = largest.filter(|_| dates.can_open.is_empty()) {
-            self.borrow(open.date, "loan at an open maturity").await?;
+            self.borrow(open.date, Maturity::Open).await?;
         }
         for _ in 0..MAX_MONTHS {
             if let Some(&date) = dates.can_open.last() {
-                let provide =
-                    json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
-                self.pay((&self.token("usdm")?, LIQUIDITY), FIXED_INCOME, &provide)?;
-                return self.borrow(date, "loan").await;
+                return self.borrow(date, Maturity::New).await;
             }
             let next = (self.replica.now() / MONTH + 1) * MONTH;
             self.market.pass(self.replica, &[next, next + 200]).await?;
@@ -120,15 +121,22 @@ impl Probes<'_> {
         self.replica.ask(FIXED_INCOME, &query).await
     }
 
-    async fn borrow(&mut self, date: u64, loan: &str) -> Result<(), Failure> {
+    async fn borrow(&mut self, date: u64, maturity: Maturity) -> Result<(), Failure> {
         let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
         let (usdm, notes) = (self.token("usdm")?, LOAN);
+        let loan = if maturity == Maturity::New { "loan" } else { "loan at an open maturity" };
+        let provide =
+            json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
             let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);
             let action = format!("{loan} against {} of", self.replica.context.symbol(&asset));
             self.probe(&action, (&usdm, notes), |_| Kind::Figure, |probes, scale| {
                 let notes = Uint128::new(notes.saturating_mul(scale));
+                // The deposit grows with the loan, so that only the protocol limits it.
+                if maturity == Maturity::New {
+                    probes.pay((&usdm, notes.u128().saturating_mul(100)), FIXED_INCOME, &provide)?;
+                }
                 let borrow = json!({"borrow": {"date": date, "asset": asset, "notes": notes, "min_out": "0", "deadline": NO_DEADLINE}});
                 probes.pay((&asset, collateral.saturating_mul(scale)), FIXED_INCOME, &borrow)
             })?;
@@ -259,17 +267,16 @@ impl Probes<'_> {
     ) -> Result<Vec<Event>, Failure> {
         let (user, contract) = (self.replica.newcomer(), self.replica.address(contract)?);
         let message = self.replica.funded(&user, payment, contract.clone(), msg)?;
-        self.replica.send(&user, &message, None).inspect(|_| self.note(contract, msg))
+        let events = self.replica.send(&user, &message, None)?;
+        let kind = if matches!(payment.0, AssetUnchecked::Cw20(_)) { "hook" } else { "message" };
+        self.served.insert((contract, subject(kind, msg)));
+        Ok(events)
     }
 
     fn call(&mut self, contract: &str, msg: &impl Serialize) -> Result<(), Failure> {
         self.replica.call(&self.replica.newcomer(), contract, msg)?;
-        self.note(self.replica.address(contract)?, &json_of(msg)?);
+        self.served.insert((self.replica.address(contract)?, subject("message", &json_of(msg)?)));
         Ok(())
-    }
-
-    fn note(&mut self, contract: String, msg: &Value) {
-        self.served.extend(name_of(msg).map(|name| (contract, name.into())));
     }
 
     fn record(&mut self, subject: String, reading: Result<Reading, Failure>) {

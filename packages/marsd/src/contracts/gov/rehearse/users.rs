@@ -154,7 +154,7 @@ impl Users {
 
 impl Working {
     /// The newcomer's requests must come first. A kind for which the newcomer lacks a role is no user's message. Also
-    /// returns the names of the users' messages that never work.
+    /// returns the subjects of the users' messages that never work.
     fn among(
         mut requests: Vec<Request>,
         replica: &mut Replica,
@@ -163,8 +163,9 @@ impl Working {
         assets: &[AssetUnchecked],
     ) -> Result<(Vec<Self>, BTreeSet<String>), Failure> {
         let (mut working, mut seen, mut privileged) = (vec![], BTreeSet::new(), BTreeSet::new());
-        let name = |request: &Request| name_of(&request.body).unwrap_or_default().to_string();
-        let mut refused: BTreeSet<String> = requests.iter().map(name).collect();
+        // Only a token sends `receive`, and it carries the hooks.
+        requests.retain(|request| name_of(&request.body) != Some("receive"));
+        let mut refused: BTreeSet<String> = requests.iter().map(|request| request.subject.clone()).collect();
         requests.reverse();
         while let Some(request) = requests.pop() {
             let kind = (request.subject.clone(), request.funds.clone());
@@ -174,7 +175,7 @@ impl Working {
             let failure = match attempt(replica, state, contract, &request)? {
                 Ok(paid) if paid.is_dust() => continue,
                 Ok(paid) => {
-                    refused.remove(&name(&request));
+                    refused.remove(&request.subject);
                     working.push(Self { contract: contract.into(), request, paid, paid_earlier: None });
                     continue;
                 }
@@ -183,7 +184,7 @@ impl Working {
             let with = |funds| Request { funds, ..request.clone() };
             match (code(&failure), &request.funds) {
                 (Some(RefusalCode::Unauthorized), _) if request.sender == replica.newcomer() => {
-                    refused.remove(&name(&request));
+                    refused.remove(&request.subject);
                     privileged.insert(kind);
                 }
                 (Some(RefusalCode::WrongFunds), Funds::None) => {

@@ -60,6 +60,10 @@ fn a_changed_payment_is_listed_and_no_change_is_said() {
         [&format!("incentives, the message harvest from {TRADER}"), "swap, the message create_pool"]
     );
 
+    let slope = action("patch_params = { contract = 'fixed-income', params.slope = '50%' }");
+    let report = mars.assert_verdict(&slope, "no_harm_found");
+    assert_eq!(report["changes"][0]["subject"], "loan against BTC of 1,000 USDM");
+
     mars.draft(&weights(50, 50));
     let shown = mars.text("query gov rehearse p.toml");
     assert!(shown.contains("\nNothing that the rehearsal measures changes."), "{shown}");
@@ -128,7 +132,7 @@ fn the_report_names_a_dropped_farm_and_the_messages_that_it_could_not_try() {
     assert!(line.contains("pool: 1 → none") && !line.contains("pool: 2 →"), "{line}");
     // A probe has compared the exit.
     let untried = report["assumptions"].to_string();
-    assert!(untried.contains("claim_trades") && !untried.contains("claim_basket"), "{untried}");
+    assert!(untried.contains("claim_trades") && !untried.contains("the hook claim_basket"), "{untried}");
     chain.stop();
 }
 
