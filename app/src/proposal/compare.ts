@@ -65,8 +65,16 @@ function compareSetting(state: State, call: Call, setting: Setting, given: Row[]
     if (value == null && staysWhenOmitted(place)) return rows;
     const old = read(source.split("."));
     if (!rule.deferred) write(source.split("."), value);
-    return withOld(rows, place, old);
+    return withOld(rows, place, old, rule.identity === undefined ? [] : positions(rule.identity, old, value));
   }, given);
+}
+
+/** The position from 1 of each old entry among the new ones. Those that are dropped come after them. */
+function positions(identity: string, old: unknown, next: unknown): number[] {
+  const key = (entry: unknown) => JSON.stringify(at(entry, identity));
+  const [before, after] = [listAt(old).map(key), listAt(next).map(key)];
+  const order = [...after, ...before.filter((each) => !after.includes(each))];
+  return before.map((each) => order.indexOf(each) + 1);
 }
 
 const addresses = (members: unknown) => listAt(members).map((each) => String(at(each, "address") ?? each));
@@ -127,10 +135,15 @@ function leavesOf(old: unknown, place: Place): Leaf[] | symbol {
   }
 }
 
-/** Gives the rows of one field their old values, and adds a row for each value that vanishes. */
-function withOld(rows: Row[], place: Place, old: unknown): Row[] {
+/** Gives the rows of one field their old values, and adds a row for each value that vanishes. `moves` reorders a list. */
+function withOld(rows: Row[], place: Place, old: unknown, moves: number[]): Row[] {
   const root = place.path.map((part) => SETTERS[part] ?? part);
-  const leaves = leavesOf(old, { ...place, path: root });
+  const moved = ({ path, text }: Leaf): Leaf => ({
+    path: path.map((part, depth) => (depth === root.length && moves[Number(part) - 1]) || part),
+    text,
+  });
+  const found = leavesOf(old, { ...place, path: root });
+  const leaves = typeof found === "symbol" ? found : found.map(moved);
   const own = rows.filter(({ path = [], ignored }) => !ignored && startsWith(path, root));
   const before = (path: Path) => {
     if (typeof leaves === "symbol") return wordFor(leaves);

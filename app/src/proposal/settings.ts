@@ -17,6 +17,8 @@ export type Rule = {
   keys?: Record<string, string>;
   /** The path of each field's current value. */
   fields?: Record<string, string>;
+  /** If a field is a list: the part that identifies an entry. Without one, entries are compared by position. */
+  identity?: string;
   /** The list of addresses that the message's `remove` and `add` edit. */
   members?: string;
   /** The new value takes effect later. */

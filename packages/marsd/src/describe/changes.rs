@@ -1,6 +1,5 @@
 //! Puts the old and the new values of settings side by side.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
@@ -10,8 +9,6 @@ use super::values::NONE;
 
 /// Stands for an old value that cannot be read.
 pub const UNKNOWN: &str = "unknown";
-/// Longer lists are compared by position, because matching their entries takes quadratic time.
-const MAX_ALIGNED: usize = 100;
 
 /// A field of a message, formatted.
 #[derive(Debug)]
@@ -87,9 +84,8 @@ pub fn in_call(
     leaves: impl Fn(&Value) -> Vec<(String, String)>,
 ) -> Vec<Change> {
     let is_in = |path: &str, settings: &[String]| settings.iter().any(|setting| is_within(path, setting));
-    let before = aligned(&replaced.before, call);
-    let existed = |path: &str| !at(&before, path).is_null();
-    let old = leaves(&before).into_iter();
+    let existed = |path: &str| !at(&replaced.before, path).is_null();
+    let old = leaves(&replaced.before).into_iter();
     let mut old: BTreeMap<_, _> =
         old.filter(|(path, _)| is_in(path, &replaced.known) && existed(path)).collect();
     let compare = |(path, new): (String, String)| {
@@ -104,41 +100,6 @@ pub fn in_call(
     let dropped = old.into_iter().filter(|(path, _)| at(call, path).is_null());
     changes.extend(dropped.map(|(path, old)| Change { path, old: Some(old), new: NONE.into() }));
     changes
-}
-
-/// In a list of objects that gets shorter or longer, moves each old entry to the place of the new one that it most
-/// resembles. So the entries that come or go are told from those that change.
-fn aligned(old: &Value, new: &Value) -> Value {
-    match (old, new) {
-        (Value::Object(fields), _) => fields
-            .iter()
-            .map(|(name, it)| (name, aligned(it, new.get(name).unwrap_or(&Value::Null))))
-            .collect(),
-        (Value::Array(old), Value::Array(new))
-            if old.len() != new.len()
-                && old.len().max(new.len()) <= MAX_ALIGNED
-                && old.iter().all(Value::is_object) =>
-        {
-            let pairs = old.iter().enumerate().flat_map(|(from, old)| {
-                new.iter().enumerate().map(move |(to, new)| (Reverse(equal_fields(old, new)), to, from))
-            });
-            let (mut rest, mut list) = (old.clone(), vec![Value::Null; new.len()]);
-            for (_, to, from) in BTreeSet::from_iter(pairs) {
-                if let (Some(entry), Some(place @ Value::Null)) = (rest.get_mut(from), list.get_mut(to)) {
-                    *place = entry.take();
-                }
-            }
-            list.extend(rest.into_iter().filter(|it| !it.is_null()));
-            // Entries at the end are simply new.
-            list.truncate(list.iter().rposition(|it| !it.is_null()).map_or(0, |last| last + 1));
-            list.into()
-        }
-        _ => old.clone(),
-    }
-}
-
-fn equal_fields(one: &Value, other: &Value) -> usize {
-    one.as_object().into_iter().flatten().filter(|(name, value)| other.get(name) == Some(value)).count()
 }
 
 fn is_within(path: &str, parent: &str) -> bool {

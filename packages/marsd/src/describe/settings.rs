@@ -21,6 +21,8 @@ pub struct Setting {
     pub fields: BTreeMap<String, String>,
     /// If a field is a list: the parts of its entries that are settings.
     only: Vec<String>,
+    /// The part that identifies an entry of that list. Without one, entries are compared by position.
+    identity: Option<String>,
     /// A list of addresses in the response, which the message edits with `remove` and `add`.
     pub members: Option<String>,
     /// The change takes effect later, so the next message still finds the old values.
@@ -76,7 +78,7 @@ impl Replaced {
                         found.unknown.push(path);
                         continue;
                     };
-                    let mut old = setting.without_statistics(at(current, source));
+                    let mut old = setting.aligned(setting.without_statistics(at(current, source)), &new);
                     if setting.members.is_some() {
                         old = addresses(&old).collect();
                         new = edited(&old, &part);
@@ -115,6 +117,18 @@ impl Setting {
             Some(list) if !self.only.is_empty() => list.iter().map(settings).collect(),
             _ => value.clone(),
         }
+    }
+
+    /// Puts each old entry at the place of the new one with its identity, and those that are dropped at the end.
+    fn aligned(&self, old: Value, new: &Value) -> Value {
+        let (Some(identity), Some(entries), Some(new)) = (&self.identity, old.as_array(), new.as_array())
+        else {
+            return old;
+        };
+        let key = |entry: &Value| at(entry, identity).to_string();
+        let mut rest: BTreeMap<_, _> = entries.iter().map(|entry| (key(entry), entry.clone())).collect();
+        let kept = Vec::from_iter(new.iter().map(|entry| rest.remove(&key(entry)).unwrap_or_default()));
+        kept.into_iter().chain(rest.into_values()).collect()
     }
 }
 
