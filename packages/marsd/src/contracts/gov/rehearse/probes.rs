@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Decimal256, Uint128};
 use cw20::Cw20ExecuteMsg;
-use mars_client::pools;
+use mars_client::{list, pools};
 use mars_node::Event;
-use mars_types::fixed_income::{CollateralResponse, DatesResponse};
+use mars_types::fixed_income::CollateralResponse;
 use mars_types::governance::{self, Choice, ProposalResponse, ProposalsResponse, TIMELOCK_BLOCKS};
 use mars_types::swap::PoolResponse;
 use mars_types::token::XMS_SUPPLY;
@@ -95,11 +95,12 @@ impl Probes<'_> {
     /// Only a new maturity gets the present parameters. If all are open, this borrows at the largest, and then waits
     /// for the next.
     async fn loans(&mut self) -> Result<(), Failure> {
-        let mut dates = self.maturities().await?;
+        let contract = self.replica.address(FIXED_INCOME)?;
+        let mut dates = list::dates(&self.replica.client, &contract).await?;
         let largest = dates
             .dates
             .iter()
-            .filter(|it| it.closed.is_none() && it.room.u128() >= LOAN)
+            .filter(|it| it.date > self.replica.now() && it.closed.is_none() && it.room.u128() >= LOAN)
             .max_by_key(|it| it.room);
         if let Some(open) = largest.filter(|_| dates.can_open.is_empty()) {
             self.borrow(open.date, Maturity::Open).await?;
@@ -110,15 +111,9 @@ impl Probes<'_> {
             }
             let next = (self.replica.now() / MONTH + 1) * MONTH;
             self.market.pass(self.replica, &[next, next + 200]).await?;
-            dates = self.maturities().await?;
+            dates = list::dates(&self.replica.client, &contract).await?;
         }
         Ok(())
-    }
-
-    /// Those to come, which fit on one page.
-    async fn maturities(&self) -> Result<DatesResponse, Failure> {
-        let query = json!({"dates": {"start_after": self.replica.now(), "limit": u32::MAX}});
-        self.replica.ask(FIXED_INCOME, &query).await
     }
 
     async fn borrow(&mut self, date: u64, maturity: Maturity) -> Result<(), Failure> {
