@@ -19,7 +19,7 @@ export function Risks() {
           ),
         )}
       </ul>
-      <Link href="/manual/protocol/guarantees#what-can-be-lost">{t("All risks")}</Link>
+      <Link href="/manual/protocol/losses">{t("All risks")}</Link>
     </section>
   );
 }

@@ -1,5 +1,5 @@
-//! This simulator searches for violations of the guarantees G1 to G11 and of the table of losses, which are in
-//! `docs/protocol/guarantees.md`. It deploys `deploy/mainnet.toml` with its real periods and
+//! This simulator searches for violations of the guarantees G1 to G11 in `docs/protocol/guarantees.md`, and of
+//! the table in `docs/protocol/losses.md`. It deploys `deploy/mainnet.toml` with its real periods and
 //! five feeders, runs the genesis event, and uses the keeper's own guard. At any time, the DAO may start
 //! stage 2 with the real proposal template. In each scenario, some feeders, the guardian or the DAO's
 //! majority may be dishonest; users always are. The chain also halts, feeders go offline, prices jump,

@@ -13,7 +13,9 @@ use super::world::{BACKING, World, times, value};
 use crate::ONE;
 use crate::simulation::DAY;
 
-const PAGE: &str = "../../docs/protocol/guarantees.md";
+const AT_LAUNCH: &str = "../../docs/protocol/losses.md";
+/// Has only the rows that differ in stage 2.
+const LATER: &str = "../../docs/protocol/losses-later.md";
 /// The one row for every way to take XMS from the reserve.
 pub const DRAIN: &str = "Anybody takes XMS at a false price";
 
@@ -35,10 +37,11 @@ impl World {
 
     /// The table's cell for this event in the current stage.
     pub fn cell(&self, event: &str) -> String {
-        let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(PAGE)).unwrap();
-        let row = page.lines().find(|line| line.starts_with(&format!("| {event}")));
-        let mut cells = row.unwrap_or_else(|| panic!("the table of losses lacks {event:?}")).split('|');
-        cells.nth(if self.scene.stage == Stage::One { 3 } else { 4 }).unwrap().into()
+        let pages: &[&str] = if self.scene.stage == Stage::One { &[AT_LAUNCH] } else { &[LATER, AT_LAUNCH] };
+        let read = |page| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
+        let tables: String = pages.iter().map(read).collect();
+        let row = tables.lines().find(|line| line.starts_with(&format!("| {event}")));
+        row.unwrap_or_else(|| panic!("the table of losses lacks {event:?}")).split('|').nth(3).unwrap().into()
     }
 
     /// The figures of that cell, in µUSD.
