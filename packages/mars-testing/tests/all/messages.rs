@@ -73,7 +73,9 @@ const SILENT: [(Contract, &[&str]); 6] = [
     (Contract::Delegator, &["propose", "claim"]),
 ];
 
-/// What docs/operate/emergency.md tells the guardian: a contract, its switch, and its messages that must stop.
+const EMERGENCY: &str = include_str!("../../../../docs/operate/emergency.md");
+
+/// What that page tells the guardian: a contract, its switch, and its messages that must stop.
 const MUST_STOP: [(Contract, &str, &[&str]); 13] = [
     (Contract::Treasury, "mint", &["mint", "receive: mint"]),
     (Contract::Treasury, "asset", &["mint", "receive: mint"]),
@@ -490,6 +492,25 @@ fn assert_as_expected(entries: &[Entry]) {
     }
 }
 
+/// The guardian's table must have a command for every switch.
+fn assert_every_pause_is_listed(entries: &[Entry]) {
+    let section = EMERGENCY.split("\n## ").find(|section| section.starts_with("Pause one thing")).unwrap();
+    let commands: String = section.lines().filter_map(|row| row.split('|').nth(2)).collect();
+    // No sample can arrive over the bridge.
+    let inbound = Switch { contract: Contract::Bridge, name: "home:CHANNEL" };
+    for Switch { contract, name } in entries.iter().flat_map(|entry| entry.pauses.keys()).chain([&inbound]) {
+        let command = match (contract, *name) {
+            (Contract::Staking, "stake") | (Contract::Payments, "pay") | (Contract::Membership, "mint") => {
+                format!("{} pause", contract.title())
+            }
+            (Contract::FixedIncome, _) => format!("notes pause {name}"),
+            (_, "asset" | "asset XMS") => format!("{} pause ASSET", contract.title()),
+            _ => format!("{} pause {}", contract.title(), name.replace("DOMAIN", "CHAIN")),
+        };
+        assert!(commands.contains(&format!("`{command}`")), "\"Pause one thing\" lacks `{command}`");
+    }
+}
+
 fn write_events(page: &mut String, manual: &Manual) {
     page.push_str(
         "\n## Events\n\nOn the chain, names have the prefix `wasm-`, and `_contract_address` is the first attribute. \
@@ -510,6 +531,7 @@ fn write_events(page: &mut String, manual: &Manual) {
 fn page() -> String {
     let manual = Manual::generate();
     assert_as_expected(&manual.entries);
+    assert_every_pause_is_listed(&manual.entries);
     let (mut page, chapters) = (HEAD.to_string(), chapters());
     write_roles(&mut page, &manual.entries);
     write_pauses(&mut page, &manual.entries);
