@@ -85,6 +85,19 @@ create_mars_chain() {
     set_line "$1/config/app.toml" '^snapshot-interval = .*' 'snapshot-interval = 100'
 }
 
+# Sends the keeper's 1 USDC back to orbit, and fails unless it arrives. bring_usdc defines `relay`.
+return_usdc() {
+    local abroad before
+    describe_orbit >"$home/launch/orbit.json"
+    on_orbit() { MARSD_NETWORK=$home/launch/orbit.json "$marsd" "$@"; }
+    abroad=$(on_orbit keys show keeper --address)
+    before=$(on_orbit query bank balances keeper)
+    "$marsd" tx ibc transfer "$abroad" 1USDC --channel channel-0 --from keeper --yes >>"$home/logs/deploy.log" 2>&1 ||
+        die "USDC cannot be sent back: $(tail --lines 3 "$home/logs/deploy.log")"
+    relay
+    [ "$(on_orbit query bank balances keeper)" != "$before" ] || die "the USDC has not arrived on orbit"
+}
+
 # bring_usdc PORT: opens the channel to orbit, and sends USDC over it. The relayer will serve its state on the port.
 bring_usdc() {
     local receiver
@@ -104,9 +117,13 @@ bring_usdc() {
         run_hermes tx ft-transfer --src-chain orbit-local-1 --dst-chain "$chain_id" --src-port transfer \
             --src-channel channel-0 --denom uusdc --amount "${2}000000" --receiver "$1" --timeout-seconds 3600
     }
-    say "sending USDC to the test accounts"
     # It may also have sent some, and the sender has too little to do that again and again.
     relay
+    say "sending 1 USDC there and back"
+    send_usdc "$(test_addresses keeper)" 1
+    relay
+    return_usdc
+    say "sending USDC to the test accounts"
     send_usdc "$(test_addresses deployer)" 4000000
     for receiver in $(test_addresses 'minter|trader'); do send_usdc "$receiver" 500000; done
     relay

@@ -124,7 +124,7 @@ fn date_text<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     })
 }
 
-/// Whether a voucher's path or a test coin's denom names USDC.
+/// Whether a voucher's path or a test coin's denom is `uusdc`, which a chain file may list without a gas price.
 fn is_usdc(coin: &str) -> bool {
     coin.splitn(3, '/').last() == Some("uusdc")
 }
@@ -341,7 +341,7 @@ impl ChainFile {
         };
         match self.fee_vouchers.iter().find(|path| !is_path(path)) {
             Some(path) => {
-                Err(format!("{path:?} in fee_vouchers is not a path like transfer/channel-0/uusdc"))
+                Err(format!("{path:?} in fee_vouchers is not a path like transfer/channel-0/DENOM"))
             }
             None => Ok(()),
         }

@@ -58,7 +58,7 @@ impl AddCoin {
         let Self { symbol, denom, .. } = self;
         if !is_denom(denom) || denom.starts_with("ibc/") {
             return Err(Failure::usage(format!(
-                "--denom {denom:?} must be a denom like uusdc, or a voucher's path like transfer/channel-7/uusdc"
+                "--denom {denom:?} must be a denom like erc20:0x…, or a voucher's path like transfer/channel-7/uatom"
             )));
         }
         if !symbol.starts_with(|c: char| c.is_ascii_alphabetic())

@@ -55,7 +55,7 @@ pub struct AddCoin {
     /// Channel id on this chain
     #[arg(long)]
     pub channel: String,
-    /// Denom on the other chain; if it is a voucher there, its path, like transfer/channel-7/uusdc
+    /// Denom on the other chain; if it is a voucher there, its path, like transfer/channel-7/uatom
     #[arg(long)]
     pub denom: String,
     /// Decimals of the coin, according to its issuer
