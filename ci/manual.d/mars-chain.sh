@@ -42,9 +42,28 @@ check_launch() {
     # One validator without public servers fails the other checks.
     { marsd doctor --output json || true; } | jq --exit-status '
         [.checks[] | select(.check | test("^(gas prices|chain fees|bond|pauses|price of .*)$"))] | debug | length == 7 and all(.ok)'
-    for who in feeder1 guard keeper; do by $who keeper check --config "$launch/keepers/${who%1}.toml"; done
+    for who in feeder1 guard keeper peg; do by $who keeper check --config "$launch/keepers/${who%1}.toml"; done
     { marsd keeper example | sed -E 's/"(keeper|feeder1)"/"feeder"/'; cat endpoints.toml; } >example.toml
     by feeder1 keeper check --config example.toml
+}
+
+# pool_price CONDITION: whether the price of USDM in its pool meets it.
+pool_price() { marsd query swap pool 2 --output json | jq --exit-status ".prices[0].low | tonumber | debug | . $1"; }
+
+# The keeper mends a large sale within a minute, with the USDC that "Go live" gives it.
+check_peg() {
+    local deadline
+    by peg tx bank send "$(address deployer)" 9900000USDC --from peg --yes
+    by deployer tx treasury mint 300000USDC --from deployer --yes
+    by deployer tx swap sell 300000USDM USDC --from deployer --yes
+    deadline=$((SECONDS + 60))
+    pool_price '< 0.98'
+    serve "by peg keeper run peg --config ${launch@Q}/keepers/peg.toml" true
+    until pool_price '>= 0.998'; do
+        [ $SECONDS -lt $deadline ] || { echo "the pool is still below 0.998 after a minute"; return 1; }
+        sleep 1
+    done
+    stop_background
 }
 
 # smart CONTRACT QUERY FILTER

@@ -13,8 +13,8 @@ import { cleanUp, home, MARSD, marsd, run, serve, setting, until, write } from "
 
 const FORMS = {
   // Longer than the 120 s for which a report counts.
-  full: { start: wasmd, retryAfter: 1, mints: 10, feedSeconds: 150 },
-  short: { start: embedded, retryAfter: 0, mints: 2, feedSeconds: 0 },
+  full: { start: wasmd, retryAfter: 1, mints: 10, feedSeconds: 150, sale: 300_000 },
+  short: { start: embedded, retryAfter: 0, mints: 2, feedSeconds: 0, sale: 100_000 },
 };
 const form = FORMS[setting("MARS_FORM") as keyof typeof FORMS];
 const faults = { ...PUBLIC_NODE, seed: Number(setting("MARS_SEED")), retryAfter: form.retryAfter };
@@ -41,8 +41,8 @@ async function setUp(): Promise<Stage> {
   describeNetwork();
   const addresses = new Map<string, string>();
   const address = (name: string): string => addresses.get(name) ?? assert.fail(`no account ${name}`);
-  for (const name of ["deployer", "user", ...FEEDERS]) addresses.set(name, await newKey(name));
-  const engine = await form.start(address("deployer"), ["user", ...FEEDERS].map(address));
+  for (const name of ["deployer", "user", "peg", ...FEEDERS]) addresses.set(name, await newKey(name));
+  const engine = await form.start(address("deployer"), ["user", "peg", ...FEEDERS].map(address));
   addresses.set("guardian", engine.guardian);
   const [observer, proxy] = [await Observer.connect(engine.rpc), await unreliableNode(engine.rpc, faults)];
   describeNetwork(proxy.url);
@@ -211,6 +211,27 @@ async function mintAndExit({ observer, proxy, address, settle }: Stage): Promise
   );
 }
 
+/** Runs the launch's own `peg.toml`, whose key holds 100,000 USDC. */
+async function holdPeg({ engine, observer, address, settle }: Stage): Promise<void> {
+  const node = await unreliableNode(engine.rpc, { ...faults, seed: faults.seed + FEEDERS.length + 1 });
+  const settings = readFileSync(setting("MARS_PEG_FILE"), "utf8")
+    .replace("{{max_gas_price}}", "8uxms")
+    .replace(/^metrics = .*/m, "");
+  const before = await observer.coins(address("peg"), USDC);
+  await marsd("tx", "treasury", "mint", `${form.sale}USDC`, "--from", "deployer", "--yes");
+  await settle();
+  await marsd("tx", "swap", "sell", `${form.sale}USDM`, "USDC", "--from", "deployer", "--yes");
+  const [sold, low] = [Date.now(), await observer.poolPrice()];
+  assert(low < 0.997, `the sale left the pool at ${low}`);
+  serve(MARSD, "keeper", "run", "peg", "--node", node.url, "--config", write("peg.toml", settings));
+  await until("the peg", async () => (await observer.poolPrice()) >= 0.998);
+  const seconds = Math.round((Date.now() - sold) / 1000);
+  assert((await observer.coins(address("peg"), USDC)) > before, "the keeper has gained");
+  passed(
+    `a sale left the pool at ${low.toFixed(4)}, and the keeper brought it back to 0.998 in ${seconds} s`,
+  );
+}
+
 async function pause({ engine, observer, settle }: Stage): Promise<void> {
   await engine.guard("pause-all", "--keep-prices");
   await settle();
@@ -239,6 +260,7 @@ async function rehearse(): Promise<void> {
   const { blocks, gaps } = await stopWatching();
   assert.deepEqual(gaps, [], "blocks without a price");
   passed(`the oracle followed the market, and had all prices in each of ${blocks} blocks`);
+  await holdPeg(stage);
   await pause(stage);
   const { requests, throttled, lost, lagged } = stage.proxy.counts;
   assert(throttled > 0 && lost > 0 && lagged > 0);

@@ -80,6 +80,12 @@ export class Observer {
     return prices.map(({ price }) => Number(price?.median));
   }
 
+  /** The price of USDM in its pool. */
+  async poolPrice(): Promise<number> {
+    const { prices } = await this.ask<{ prices: { low: string }[] }>("swap", { pool: { pool: 2 } });
+    return Number(prices[0]?.low);
+  }
+
   /** Looks at every block from now on. The returned function stops that, and tells which blocks lacked a price. */
   async watchPrices(): Promise<() => Promise<{ blocks: number; gaps: number[] }>> {
     const [first, gaps] = [await this.height(), [] as number[]];

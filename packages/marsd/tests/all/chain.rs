@@ -3,6 +3,7 @@
 mod listing;
 mod testnet;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
@@ -141,8 +142,8 @@ fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
     );
     assert_eq!(launch.read("genesis.json")["app_state"]["bank"]["balances"][4]["address"], guardian);
     assert_eq!(launch.keeper("guard").guard_on_behalf_of.unwrap().as_ref(), guardian);
-    let bids = ["feeder", "keeper"].map(|role| launch.keeper(role).config.chain.max_gas_price);
-    assert_eq!(bids, ["0.08uxms", "8uxms"].map(|price| price.parse().unwrap()));
+    let bids = ["feeder", "keeper", "peg"].map(|role| launch.keeper(role).config.chain.max_gas_price);
+    assert_eq!(bids, ["0.08uxms", "8uxms", "8uxms"].map(|price| price.parse().unwrap()));
 
     assert!(launch.configure_node(&[]).contains("run marschaind init first"));
     fs::create_dir_all(launch.path("my node/config")).unwrap();
@@ -164,6 +165,39 @@ fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
     assert!(!launch.configure_node(&[]).contains("pruning ="));
     fs::write(launch.path("my node/config/genesis.json"), "{}").unwrap();
     assert!(launch.configure_node(&[]).contains("already run with another genesis"));
+}
+
+#[test]
+fn only_a_keeper_with_a_key_of_its_own_holds_the_peg() {
+    let launch = Launch::with(json!({}));
+    let roles = ["keeper", "feeder", "guard", "peg"];
+    let files = roles.map(|role| launch.path(&format!("keepers/{role}.toml")));
+    assert_eq!(launch.collect(&GENTXS, Home::result)["keepers"], json!(files));
+    let keepers = roles.map(|role| launch.keeper(role));
+    assert_eq!(keepers.each_ref().map(|keeper| keeper.config.chain.key.as_str()), roles);
+    assert_eq!(keepers.each_ref().map(|keeper| keeper.peg.is_some()), [false, false, false, true]);
+    let ports = BTreeSet::from(keepers.map(|keeper| keeper.config.watch.metrics));
+    assert_eq!(ports.len(), roles.len(), "they can share a machine");
+}
+
+#[test]
+fn the_coordinator_names_the_issuer_of_usdc() {
+    let example = include_str!("../../../../deploy/mars-chain/chain.toml");
+    let blank: Value = toml::from_str(example).unwrap();
+    let (vouchers, prices) = (&blank["fee_vouchers"], &blank["gas_prices"]);
+    let unfilled =
+        "\"FILL IN: transfer/channel-0/ and the denom of USDC on its issuing chain\" in fee_vouchers";
+    Launch::with(json!({"fee_vouchers": vouchers, "gas_prices": prices})).refuses(&GENTXS, unfilled);
+    let path = "transfer/channel-0/erc20:0xa00C59fF5a080D2b954d0c75e46E22a0c371235a";
+    Launch::with(json!({"fee_vouchers": [path], "gas_prices": prices}))
+        .refuses(&GENTXS, "\"FILL IN: the same path\" in gas_prices");
+
+    let launch = Launch::with(priced(path, "0.02"));
+    launch.collect(&GENTXS, Home::result);
+    let usdc = "ibc/14769705A983F0CFD52C8574DC283FAA69626BD371C18CCD0F60F1714B1790B8";
+    let listed = [usdc, "uusdm", "uxms"].map(|denom| json!({"denom": denom, "enabled": true}));
+    assert_eq!(launch.read("genesis.json")["app_state"]["bank"]["send_enabled"], json!(listed));
+    assert!(fs::read_to_string(launch.path("configure-node")).unwrap().contains(&format!("0.02{usdc}")));
 }
 
 #[test]

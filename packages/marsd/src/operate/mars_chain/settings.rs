@@ -14,6 +14,7 @@ const NODE: &str = include_str!("../../../assets/launch/configure-node");
 const KEEPER: &str = include_str!("../../../assets/launch/keeper.toml");
 const FEEDER: &str = include_str!("../../../assets/launch/feeder.toml");
 const GUARD: &str = include_str!("../../../assets/launch/guard.toml");
+const PEG: &str = include_str!("../../../assets/launch/peg.toml");
 const PROXY: &str = include_str!("../../../assets/launch/nginx.conf");
 const ALERTS: &str = include_str!("../../../assets/launch/node-alerts.yml");
 
@@ -50,7 +51,7 @@ fn gas_prices(file: &ChainFile) -> String {
 }
 
 /// The keeper file of each role, by its name. They suit `deploy/mainnet.toml`.
-pub fn keeper_files(file: &ChainFile) -> [(&'static str, String); 3] {
+pub fn keeper_files(file: &ChainFile) -> [(&'static str, String); 4] {
     let bidding = |template: &str, multiple: u64| {
         template.replace(
             "{{max_gas_price}}",
@@ -65,6 +66,7 @@ pub fn keeper_files(file: &ChainFile) -> [(&'static str, String); 3] {
         ("keeper.toml", bidding(KEEPER, MAX_BID)),
         ("feeder.toml", bidding(FEEDER, if has_urgent_feeders(file) { 1 } else { MAX_BID })),
         ("guard.toml", bidding(GUARD, MAX_BID).replace("{{on_behalf_of}}", &on_behalf_of)),
+        ("peg.toml", bidding(PEG, MAX_BID)),
     ]
 }
 
