@@ -10,7 +10,8 @@
 // A move to Cosmos SDK 0.55 must turn the block gas meter back on, because the limits of a transaction and the trial run
 // need it, and must put the genesis's six bans into the node, because wasmd drops the circuit module. Account numbers
 // become hashes that depend on a transaction's index, so check the trial run, the embedded chain and Keplr. marsd doctor
-// must also learn CometBFT's new version.
+// must also learn CometBFT's new version. The SDK drops x/protocolpool, which holds our community pool: the move must carry
+// over its funds, and keep its released messages and the stored proposals that contain them working.
 package engine
 
 import _ "github.com/CosmWasm/wasmd/cmd/wasmd"
