@@ -24,11 +24,12 @@ macro_rules! scenarios {
 
 /// In the order of the tables in docs/protocol/stability.md.
 #[rustfmt::skip]
-const SCENARIOS: [(&str, &str); 28] = scenarios![
+const SCENARIOS: [(&str, &str); 30] = scenarios![
     "month", "sold-30", "2022-05-luna", "2020-03",
     "2021-05", "2021-05-xvs", "2021-11-bear", "2022-05", "2023-03-usdc" in stage 1, "2023-03-usdc",
     "slow", "sold-10", "sold-50", "at-once", "margin", "nervous", "leave", "empty",
     "halved", "both-30", "both-50", "iron", "attack", "silent", "late", "volatile-calm", "volatile", "winter",
+    "launch-at-once", "launch-10s",
 ];
 /// The scenarios that the main claims rest on, and how often they and the others are run.
 const HEADLINES: [&str; 4] = ["month", "sold-30", "2022-05-luna", "2020-03"];

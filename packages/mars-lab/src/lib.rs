@@ -30,4 +30,5 @@ pub mod rivals;
 pub mod scenario;
 pub mod simulation;
 pub mod stage;
+mod statistics;
 mod world;

@@ -4,6 +4,7 @@ use crate::catalog::NamedScenario;
 use crate::jobs::{Record, USDM, USDM_WITH_KEEPER};
 use crate::results::{self, Figures, Results};
 use crate::scenario::Scenario;
+use crate::statistics::Sample;
 
 /// Price differences and hours below which two runs count as equal.
 const SAME_PRICE: f64 = 0.002;
@@ -18,11 +19,8 @@ impl<'a> Runs<'a> {
         Self(records.iter().collect())
     }
 
-    /// The upper one if the number of runs is even.
     fn median(&self, value: impl Fn(&Record) -> f64) -> f64 {
-        let mut values: Vec<f64> = self.0.iter().map(|record| value(record)).collect();
-        values.sort_by(f64::total_cmp);
-        values.get(values.len() / 2).copied().unwrap_or(f64::NAN)
+        Sample::of(self.0.iter().map(|record| value(record))).upper_median().unwrap_or(f64::NAN)
     }
 
     fn lowest(&self) -> f64 {
@@ -42,15 +40,22 @@ impl<'a> Runs<'a> {
 /// A heading, and how a figure is shown under it.
 type Column = (&'static str, fn(&Figures) -> String);
 
-const PRICES: [Column; 5] = [
-    ("lowest", |figures| format!("{:.4}", figures.lowest)),
+const LOWEST: Column = ("lowest", |figures| format!("{:.4}", figures.lowest));
+const AVERAGE: Column = ("lowest 30-minute average", |figures| price_or_none(figures.lowest_average));
+const IN_BAND: Column = ("time within 0.998–1.002", |figures| format!("{:.0} %", 100.0 * figures.in_band));
+const CLOSED: Column = ("hours with minting closed", |figures| format!("{:.0}", figures.hours_without_mint));
+
+const PRICES: [Column; 6] = [
+    LOWEST,
     ("highest", |figures| format!("{:.4}", figures.highest)),
-    ("time within 0.998–1.002", |figures| format!("{:.0} %", 100.0 * figures.in_band)),
+    IN_BAND,
     ("pool sellers got", |figures| price_or_none(figures.sellers_got)),
     ("`trade` got", |figures| price_or_none(figures.trade_got)),
+    AVERAGE,
 ];
+const MEDIANS: [Column; 4] = [LOWEST, AVERAGE, IN_BAND, CLOSED];
 const BACKING: [Column; 3] = [
-    ("hours with minting closed", |figures| format!("{:.0}", figures.hours_without_mint)),
+    CLOSED,
     ("assets per coin", |figures| format!("{:.3}", figures.assets)),
     ("reserve, M XMS", |figures| format!("{:.0}", figures.reserve)),
 ];
@@ -59,16 +64,22 @@ fn price_or_none(price: Option<f64>) -> String {
     price.map_or(NONE.into(), |price| format!("{price:.4}"))
 }
 
-/// The price of USDM, its backing, and its rivals.
+/// The price of USDM, the medians of scenarios with several runs, its backing, and its rivals.
 pub fn tables(all: &[Results]) -> String {
     tables_of(all, all, all)
 }
 
 /// Like [`tables`], with separate scenarios for each table.
 pub(crate) fn tables_of(prices: &[Results], backing: &[Results], rivals: &[Results]) -> String {
-    let (prices, backing, rivals) = (of_usdm(prices, &PRICES), of_usdm(backing, &BACKING), of_rivals(rivals));
+    let medians = if prices.iter().any(|results| results.median.is_some()) {
+        format!("### Worst / median of the runs\n\n{}\n", of_usdm(prices, &MEDIANS, worst_and_median))
+    } else {
+        String::new()
+    };
+    let (prices, backing) = (of_usdm(prices, &PRICES, worst), of_usdm(backing, &BACKING, worst));
+    let rivals = of_rivals(rivals);
     format!(
-        "### Price of USDM\n\n{prices}\n### Minting and backing\n\n{backing}\n\
+        "### Price of USDM\n\n{prices}\n{medians}### Minting and backing\n\n{backing}\n\
          ### Lowest price / hours below $0.99, beside other stablecoins\n\n{rivals}"
     )
 }
@@ -78,17 +89,31 @@ fn label(Results { title, stage, unlimited, .. }: &Results) -> Vec<String> {
     vec![title.clone(), format!("{}{}", u8::from(*stage), if *unlimited { ", unlimited" } else { "" })]
 }
 
-/// Each column twice: with the usual arbitrageurs, and with the keeper.
-fn of_usdm(all: &[Results], columns: &[Column]) -> String {
+/// A column's two cells: with the usual arbitrageurs, and with the keeper. None omits the scenario.
+type Cells = Option<[String; 2]>;
+
+fn worst(results: &Results, (_, show): &Column) -> Cells {
+    Some([show(&results.usual), show(&results.keeper)])
+}
+
+fn worst_and_median(results: &Results, (_, show): &Column) -> Cells {
+    let median = results.median?;
+    let pairs = [(results.usual, median.usual), (results.keeper, median.keeper)];
+    Some(pairs.map(|(worst, median)| format!("{} / {}", show(&worst), show(&median))))
+}
+
+fn of_usdm(all: &[Results], columns: &[Column], cells: fn(&Results, &Column) -> Cells) -> String {
     let mut head = vec!["scenario", "stage", "runs"];
     head.extend(columns.iter().flat_map(|(name, _)| [*name, "+ keeper"]));
     let row = |results: &Results| {
-        let mut cells = label(results);
-        cells.push(results.runs.to_string());
-        cells.extend(columns.iter().flat_map(|(_, show)| [show(&results.usual), show(&results.keeper)]));
-        cells
+        let mut row = label(results);
+        row.push(results.runs.to_string());
+        for column in columns {
+            row.extend(cells(results, column)?);
+        }
+        Some(row)
     };
-    markdown(&head, all.iter().map(row))
+    markdown(&head, all.iter().filter_map(row))
 }
 
 fn of_rivals(all: &[Results]) -> String {

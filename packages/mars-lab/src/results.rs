@@ -8,6 +8,7 @@ use crate::reserve_limits::Setting;
 use crate::rivals::Kind;
 use crate::simulation::Outcome;
 use crate::stage::Stage;
+use crate::statistics::Sample;
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct Results {
@@ -18,17 +19,28 @@ pub struct Results {
     pub unlimited: bool,
     /// Number of runs of each coin.
     pub runs: usize,
-    /// USDM with the usual arbitrageurs alone, and with a keeper's `peg` job beside them.
+    /// The worst of those runs: with the usual arbitrageurs alone, and with a keeper's `peg` job beside them.
     pub usual: Figures,
     pub keeper: Figures,
+    /// None for a single run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub median: Option<Medians>,
     /// Empty if their models do not support the scenario.
     pub rivals: Vec<RivalFigures>,
 }
 
-/// The worst value that any run had for each figure of [`Outcome`], rounded unfavorably.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+pub struct Medians {
+    pub usual: Figures,
+    pub keeper: Figures,
+}
+
+/// The figures of [`Outcome`] over several runs, each taken on its own and rounded unfavorably.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub struct Figures {
     pub lowest: f64,
+    /// None in results that were stored without it.
+    pub lowest_average: Option<f64>,
     pub highest: f64,
     pub in_band: f64,
     pub sellers_got: Option<f64>,
@@ -62,36 +74,52 @@ impl Results {
             let Figures { lowest, hours_below_99, .. } = Figures::worst(&runs(coin));
             RivalFigures { coin: coin.into(), lowest, hours_below_99 }
         });
+        let (usual, keeper) = (runs(USDM), runs(USDM_WITH_KEEPER));
         Self {
             name: name.clone(),
             title: scenario.title.clone(),
             stage: scenario.stage,
             unlimited: scenario.reserve_limits() == Setting::UNLIMITED,
-            runs: runs(USDM).len(),
-            usual: Figures::worst(&runs(USDM)),
-            keeper: Figures::worst(&runs(USDM_WITH_KEEPER)),
+            runs: usual.len(),
+            usual: Figures::worst(&usual),
+            keeper: Figures::worst(&keeper),
+            median: (usual.len() > 1)
+                .then(|| Medians { usual: Figures::median(&usual), keeper: Figures::median(&keeper) }),
             rivals: rivals.collect(),
         }
     }
 }
 
+type Statistic = fn(&Sample) -> Option<f64>;
+
 impl Figures {
     fn worst(runs: &[&Outcome]) -> Self {
-        let min = |value: fn(&Outcome) -> f64| runs.iter().map(|run| value(run)).fold(f64::MAX, f64::min);
-        let max = |value: fn(&Outcome) -> f64| runs.iter().map(|run| value(run)).fold(0.0, f64::max);
+        Self::of(runs, Sample::min, Sample::max)
+    }
+
+    fn median(runs: &[&Outcome]) -> Self {
+        Self::of(runs, Sample::median, Sample::median)
+    }
+
+    /// `low` summarizes the figures that are bad when low, and `high` the others.
+    fn of(runs: &[&Outcome], low: Statistic, high: Statistic) -> Self {
+        let all = |statistic: Statistic, value: fn(&Outcome) -> f64| {
+            statistic(&Sample::of(runs.iter().map(|run| value(run)))).unwrap_or(f64::NAN)
+        };
         let got = |value: fn(&Outcome) -> Option<f64>| {
-            runs.iter().filter_map(|run| value(run)).min_by(f64::total_cmp).map(|got| down(got, 1e4))
+            low(&Sample::of(runs.iter().filter_map(|run| value(run)))).map(|got| down(got, 1e4))
         };
         Self {
-            lowest: down(min(|run| run.lowest), 1e4),
-            highest: up(max(|run| run.highest), 1e4),
-            in_band: down(min(|run| run.in_band), 1e2),
+            lowest: down(all(low, |run| run.lowest), 1e4),
+            lowest_average: Some(down(all(low, |run| run.lowest_average), 1e4)),
+            highest: up(all(high, |run| run.highest), 1e4),
+            in_band: down(all(low, |run| run.in_band), 1e2),
             sellers_got: got(|run| run.sellers_got),
             trade_got: got(|run| run.trade_got),
-            hours_below_99: up(max(|run| run.hours_below_99), 1.0),
-            hours_without_mint: up(max(|run| run.hours_without_mint), 1.0),
-            assets: down(min(|run| run.assets), 1e3),
-            reserve: down(min(|run| run.reserve / 1e6), 1.0),
+            hours_below_99: up(all(high, |run| run.hours_below_99), 1.0),
+            hours_without_mint: up(all(high, |run| run.hours_without_mint), 1.0),
+            assets: down(all(low, |run| run.assets), 1e3),
+            reserve: down(all(low, |run| run.reserve / 1e6), 1.0),
         }
     }
 }
@@ -127,5 +155,34 @@ mod tests {
         assert_eq!((worst.lowest, worst.highest, worst.in_band), (0.9949, 1.0021, 0.99));
         assert_eq!((worst.sellers_got, worst.hours_below_99), (Some(0.9977), 1.0));
         assert_eq!(worst.hours_without_mint.to_string(), "0");
+    }
+
+    #[test]
+    fn each_median_is_taken_on_its_own_and_never_rounded_in_our_favor() {
+        let runs = [(0.9, 3.0, None), (0.9952, 500.0, None), (0.9955, 0.0, Some(0.9995)), (0.999, 8.0, None)]
+            .map(|(lowest_average, hours_without_mint, trade_got)| Outcome {
+                lowest_average,
+                hours_without_mint,
+                trade_got,
+                ..Outcome::default()
+            });
+        let median = Figures::median(&runs.each_ref());
+        // 0.99535 and 5.5 before rounding. Only one run used `trade`.
+        assert_eq!((median.lowest_average, median.hours_without_mint), (Some(0.9953), 6.0));
+        assert_eq!((median.trade_got, median.sellers_got), (Some(0.9995), None));
+    }
+
+    #[test]
+    fn results_without_averages_and_medians_can_be_read() {
+        let figures = serde_json::json!({
+            "lowest": 0.9955, "highest": 1.0101, "in_band": 0.33, "sellers_got": 0.9968, "trade_got": null,
+            "hours_below_99": 0.0, "hours_without_mint": 547.0, "assets": 1.0, "reserve": 100.0,
+        });
+        let stored = serde_json::json!({
+            "name": "month", "title": "A month", "stage": 1, "unlimited": false, "runs": 20,
+            "usual": figures, "keeper": figures, "rivals": [],
+        });
+        let Results { usual, median, .. } = serde_json::from_value(stored).unwrap();
+        assert_eq!((usual.lowest, usual.lowest_average, median.is_none()), (0.9955, None, true));
     }
 }

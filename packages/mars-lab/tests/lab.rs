@@ -66,6 +66,7 @@ fn the_lowest_price_is_read_before_arbitrage_reacts() {
     let outcome = run(&[job], 1).unwrap().remove(0).outcome;
     // After every step, arbitrageurs have lifted the price to $0.996.
     assert!(outcome.lowest < 0.995 && outcome.end_price > 0.996, "{outcome:?}");
+    assert!((0.996..0.997).contains(&outcome.lowest_average), "{outcome:?}");
     assert!((outcome.lowest..1.0).contains(&outcome.sellers_got.unwrap()), "{outcome:?}");
 }
 
@@ -96,6 +97,19 @@ fn a_keeper_holds_the_price_closer_to_a_dollar_and_gains_by_it() {
     assert!(usual.lowest < 0.997 && kept.lowest > 0.998, "{usual:?} {kept:?}");
     let (_, gain) = kept.gains.iter().find(|(who, _)| *who == Agent::Keeper).unwrap();
     assert!(*gain > 0.0, "{kept:?}");
+}
+
+/// Each run ends an hour after the rush begins. `scripts/lab --check` covers the quiet hours that follow.
+#[test]
+fn at_the_launchs_sizes_the_keeper_holds_the_pool_in_a_run() {
+    for (name, floor) in [("launch-at-once", 0.989), ("launch-10s", 0.997)] {
+        let mut launch = NamedScenario::named(&[name.into()]).unwrap().remove(0);
+        launch.scenario.days = (launch.scenario.sell[0].at + 1.0) / 24.0;
+        launch.scenario.agents.keeper = 100_000.0;
+        let outcome = usdm(&launch, &[1]).remove(0).outcome;
+        assert!(outcome.left > 0.29 * launch.scenario.start.usdm, "{name}: {outcome:?}");
+        assert!(outcome.lowest >= floor && outcome.lowest_average >= 0.998, "{name}: {outcome:?}");
+    }
 }
 
 #[test]
@@ -162,6 +176,8 @@ fn invalid_scenarios_are_refused_with_a_reason() {
     refused("title = 'x'\ndays = 1\nstep = 0", "step must be 1 to 600 seconds, not 0");
     refused("title = 'x'\ndays = 1\nstage = 3", "stage must be 1 or 2, not 3");
     refused("title = 'x'\ndays = 1\nstage = 1\nstart.btc = 0.1", "stage 1 has no volatile assets");
+    refused("title = 'x'\ndays = 1\nagents.orders = 0", "agents.orders must be at least 1");
+    refused("title = 'x'\ndays = 1\nagents.order = 2", "agents.order must be above 0 and at most 1, not 2");
     refused("title = 'x'\ndays = 1\nselll = []", "unknown field `selll`");
     let scenario = scenario("days = 1\nparams.exit_fee = 0", 0.0);
     let job = Job { scenario: &scenario, subject: Subject::Usdm(None), seeds: &[1] };
