@@ -36,3 +36,12 @@ test("every address of a released app still leads to a page", () => {
   expect(findPage("protocol/sale")).toEqual({ path: "/protocol/launch.md", section: "the-xms-sale" });
   expect(findPage("protocol/nothing")).toBeUndefined();
 });
+
+test("a section that has moved opens at its new place, and the rest of its page stays", () => {
+  expect(findPage("operate/emergency", "stop-the-theft")).toEqual({
+    path: "/operate/emergency-later.md",
+    section: "stop-the-theft",
+  });
+  expect(findPage("operate/emergency", "renew-a-pause")?.path).toBe("/operate/emergency.md");
+  expect(findPage("protocol/sale", "claims")?.path).toBe("/protocol/launch.md");
+});

@@ -22,27 +22,31 @@ const PAGES = import.meta.glob<string>(
 );
 const loaderOf = (path: string) => PAGES[`../../../docs${path}`];
 
-/** Released addresses of pages that have moved, with their new ones. The manual's website uses the same list. */
-const MOVED = new Map(
-  Array.from(book.matchAll(/^"\/(.+)\.html" = "(.+)"$/gm), ([, old, moved]) => [old, moved]),
-);
+/** Released addresses of pages and sections that have moved, with their new ones. The website uses the same list. */
+const MOVED = new Map(Array.from(book.matchAll(/^"\/(.+)" = "(.+)"$/gm), ([, old, moved]) => [old, moved]));
 
 /** Pictures of the app are of no use within it, and comments and anchors are for the manual's own tools. */
 const LEFT_OUT = /^!\[[^\]]*\].*$|<!--[\s\S]*?-->|^<a id=.*$/gm;
 
 /** The file and section that an address such as `protocol/sale` leads to, if the app includes that page. */
-export function findPage(name: string): { path: string; section: string } | undefined {
-  const moved = MOVED.get(name);
+export function findPage(name: string, section = ""): { path: string; section: string } | undefined {
+  const moved = MOVED.get(`${name}.html#${section}`) ?? MOVED.get(`${name}.html`);
   const url = moved === undefined ? undefined : new URL(moved, `file:///${name}`);
   const path = url?.pathname.replace(/\.html$/, ".md") ?? `/${name}.md`;
   return loaderOf(path) && { path, section: url?.hash.slice(1) ?? "" };
 }
 
+const useSection = (): string =>
+  useLocationProperty(
+    () => location.hash.slice(1),
+    () => "",
+  );
+
 /** The manual of the app and of the protocol, which the app carries with it. */
 export default function Manual() {
   useTitle(t("Manual"));
   const name = useParams<{ "*"?: string }>()["*"]?.replace(/\/$/, "") || "guides/web-app";
-  const page = findPage(name);
+  const page = findPage(name, useSection());
   const answer = useLoad(["manual", page?.path], page && loaderOf(page.path));
   if (!page)
     return (
@@ -65,10 +69,7 @@ export default function Manual() {
  * to a page that the app does not include is shown as plain text.
  */
 export function ManualPage({ path, section, text }: { path: string; section: string; text: string }) {
-  const named = useLocationProperty(
-    () => location.hash.slice(1),
-    () => "",
-  );
+  const named = useSection();
   useEffect(() => {
     if (text !== "") (document.getElementById(named) ?? document.getElementById(section))?.scrollIntoView();
   }, [named, section, text]);
