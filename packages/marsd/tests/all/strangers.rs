@@ -13,7 +13,8 @@ use mars_client::proto::cosmwasm::wasm::v1::{
 };
 use mars_client::{AccountId, Any, message};
 use mars_types::AssetUnchecked;
-use serde_json::json;
+use mars_types::governance::LIGHT_EXECUTION_KEY;
+use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
 use crate::bench::Home;
@@ -241,6 +242,8 @@ fn the_storage_that_clients_read_keeps_its_keys() {
     mars.run("tx swap pause swap:5 --from guardian");
     mars.run("tx swap pause provide:6 --from guardian");
     mars.run("tx payments open Cafe --till trader --from minter");
+    mars.run("dev time increase 60d");
+    mars.run("tx sale finish --from keeper");
     let (network, runtime) = (mars.network(), Runtime::new().unwrap());
     let node = Chain::new(network.rpc().unwrap()).unwrap();
     let address = |name: &str| network.contract(name).unwrap().address.clone();
@@ -256,5 +259,16 @@ fn the_storage_that_clients_read_keeps_its_keys() {
     assert_ne!(stored("swap", "\0\x08switchesswap:5"), "");
     assert_ne!(stored("swap", "\0\x08switchesprovide:6"), "");
     assert_eq!(stored("payments", "count"), "1");
+    let holder = address("swap");
+    let tokens = json!({"balance": {"address": holder}});
+    let tokens: Value = runtime.block_on(node.smart(&usdm, &tokens)).unwrap();
+    assert_ne!(tokens["balance"], "0");
+    assert_eq!(stored("usdm", &format!("\0\x07balance{holder}")), tokens["balance"].to_string());
+    let object = |name: &str, key: &str| serde_json::from_str::<Value>(&stored(name, key)).unwrap();
+    let closing = object("treasury", "closing");
+    assert!(closing["epoch"].is_u64() && closing["closed_at"].is_u64(), "{closing}");
+    assert_eq!(object("sale", "payouts"), json!({"proceeds": "0", "stakers": "0"}));
+    // This entry exists only while a proposal executes.
+    assert_eq!(LIGHT_EXECUTION_KEY, "light_execution");
     chain.stop();
 }
