@@ -92,7 +92,8 @@ return_usdc() {
     on_orbit() { MARSD_NETWORK=$home/launch/orbit.json "$marsd" "$@"; }
     abroad=$(on_orbit keys show keeper --address)
     before=$(on_orbit query bank balances keeper)
-    "$marsd" tx ibc transfer "$abroad" 1USDC --channel channel-0 --from keeper --yes >>"$home/logs/deploy.log" 2>&1 ||
+    "$marsd" tx ibc transfer "$abroad" 1USDC --channel channel-0 --from keeper --gas-prices 0.08uxms --yes \
+        >>"$home/logs/deploy.log" 2>&1 ||
         die "USDC cannot be sent back: $(tail --lines 3 "$home/logs/deploy.log")"
     relay
     [ "$(on_orbit query bank balances keeper)" != "$before" ] || die "the USDC has not arrived on orbit"
