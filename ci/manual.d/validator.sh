@@ -143,6 +143,9 @@ nothing_is_signed_twice() {
 }
 
 check_new_signer() {
+    # If the chain had stopped, the lost signer could have signed the block after the latest.
+    [ "$(jq --raw-output .height ~/kms/state/consensus.json)" -gt $(($(jq --raw-output .result.sync_info.latest_block_height <<<"$latest") + 1)) ] ||
+        { echo "the signer's state does not rule out the next block"; return 1; }
     serve 'tmkms start --config ~/kms/tmkms.toml &>>~/kms/log' "grep 'added consensus' ~/kms/log"
 
     # Alice does not wait, so only the signer's state protects her.
