@@ -144,7 +144,7 @@ nothing_is_signed_twice() {
 
 check_new_signer() {
     # If the chain had stopped, the lost signer could have signed the block after the latest.
-    [ "$(jq --raw-output .height ~/kms/state/consensus.json)" -gt $(($(jq --raw-output .result.sync_info.latest_block_height <<<"$latest") + 1)) ] ||
+    ! has_block "${trusted_a#http://}" $(($(jq --raw-output .height ~/kms/state/consensus.json) - 1)) ||
         { echo "the signer's state does not rule out the next block"; return 1; }
     serve 'tmkms start --config ~/kms/tmkms.toml &>>~/kms/log' "grep 'added consensus' ~/kms/log"
 
