@@ -22,7 +22,7 @@ start_node() { serve "marschaind start --home ~/$1" "has_block $(endpoint "$1" 2
 move_to_loopback() {
     use_ports ~/"$1" "${offsets[$1]}"
     sed --in-place "s/127.0.0.1:26660/$(endpoint "$1" 26660)/
-        /^addr_book_strict/s/true/false/; /^allow_duplicate_ip/s/false/true/" ~/"$1"/config/config.toml
+        /^allow_duplicate_ip/s/false/true/" ~/"$1"/config/config.toml
 }
 
 launch_testnet() {

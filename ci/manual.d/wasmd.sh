@@ -14,6 +14,9 @@ use_ports() {
     for port in 26656 26657 9090 1317; do
         sed --in-place -E "s/(0\.0\.0\.0|127\.0\.0\.1|localhost):$port\"/127.0.0.1:$((port + PORT_OFFSET + $2))\"/" "$1"/config/*.toml
     done
+    # A strict address book refuses loopback addresses. Nodes need the book to find each other again, because CometBFT
+    # stops redialing a persistent peer if it loses the new connection while that peer is still shutting down.
+    sed --in-place '/^addr_book_strict/s/true/false/' "$1"/config/config.toml
 }
 
 [ -n "${WASMD:-}" ] || engine/build mars
