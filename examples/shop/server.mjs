@@ -1,3 +1,3 @@
-// The released path of the shop server, which mars-sdk installs as the command mars-shop.
+// Runs the shop server without installing it. mars-sdk installs it as the command mars-shop.
 
 import "../../sdk/shop/server.mjs";

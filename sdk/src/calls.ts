@@ -4,7 +4,7 @@ import { type AssetAmount, maxIn, minOut } from "./amount.js";
 import type { SignedInvoice } from "./invoice.js";
 import { type Call, pay } from "./message.js";
 import type { AssetId, Network } from "./network.js";
-import type { Route } from "./routes.js";
+import type { Route } from "./trade/router.js";
 import type { Choice } from "./schema/governance.js";
 import type { ReceiveMsg as PaymentsHook } from "./schema/payments.js";
 import type { ReceiveMsg as StakingHook } from "./schema/staking.js";

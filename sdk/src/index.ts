@@ -1,5 +1,5 @@
 // Everything that needs no key. It loads no dependencies; signing is in `mars-sdk/signing`.
-// Once a name has been released, it stays: docs/reference/compatibility.md.
+// docs/reference/compatibility.md says which names must stay.
 
 export { type AssetAmount, formatUnits, maxIn, minOut, parseUnits, showAmount } from "./amount.js";
 export { balance, tokenBalance } from "./balance.js";
@@ -90,14 +90,12 @@ export {
   allCampaigns,
   allDates,
   allLoans,
-  allMerchants,
   allOwed,
   allPauses,
   allPools,
   allProposals,
   allSources,
   claimsOf,
-  paymentsTo,
   tokensOf,
 } from "./lists.js";
 export {
@@ -135,7 +133,6 @@ export { knownPools } from "./pools.js";
 export { bankBalances, contractQuery, contractVersion, isAtLeast, mapQuery, type Query } from "./query.js";
 export { lossAt } from "./recipient.js";
 export {
-  explainCode,
   findRefusal,
   type Refusal,
   type RefusalCode,
@@ -143,7 +140,6 @@ export {
   receiptOf,
   type Simulation,
 } from "./refusal.js";
-export { blockingPause, estimateRoute, type Route, routes } from "./routes.js";
 export { BATCH, lacksIndex, NodeError, Rpc, type RpcCall, type RpcOptions, Unreachable } from "./rpc.js";
 export {
   InvalidPeriod,
@@ -157,7 +153,6 @@ export {
   statementFile,
 } from "./statement/index.js";
 export {
-  assertCoin,
   type GatewayComparison,
   type GatewayQuote,
   type GatewayWays,
@@ -189,13 +184,13 @@ export {
   type TradeRequest,
   treasuryRefusal,
   type Unavailable,
-  valueExit,
   WARN_LOSS,
   type Warning,
   type Way,
   type Ways,
   warningsOf,
 } from "./trade/index.js";
+export type { Route } from "./trade/router.js";
 export {
   attributesOf,
   type Event,

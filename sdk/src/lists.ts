@@ -8,7 +8,6 @@ import type { DatesResponse, LoansResponse } from "./schema/fixed-income.js";
 import type { ProposalsResponse } from "./schema/governance.js";
 import type { TokensResponse } from "./schema/membership.js";
 import type { SourcesResponse } from "./schema/oracle.js";
-import type { MerchantsResponse, PaymentsResponse } from "./schema/payments.js";
 import type { PoolsResponse } from "./schema/swap.js";
 import type { ClaimsResponse } from "./schema/treasury.js";
 
@@ -103,16 +102,6 @@ export const allSources = (network: Network): Query<SourcesResponse> =>
 export const allCampaigns = (network: Network): Query<CampaignsResponse> =>
   paged<"campaigns", CampaignsResponse>("campaigns", 100, (limit, last) =>
     network.query("airdrop", { campaigns: { limit, ...from(last?.label) } }),
-  );
-
-export const allMerchants = (network: Network): Query<MerchantsResponse> =>
-  paged<"merchants", MerchantsResponse>("merchants", 100, (limit, last) =>
-    network.query("payments", { merchants: { limit, ...from(last?.merchant) } }),
-  );
-
-export const paymentsTo = (network: Network, merchant: number): Query<PaymentsResponse> =>
-  paged<"payments", PaymentsResponse>("payments", 100, (limit, last) =>
-    network.query("payments", { payments: { merchant, limit, ...from(last?.payment) } }),
   );
 
 /** The newest first. */

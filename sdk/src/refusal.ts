@@ -1,4 +1,3 @@
-import { ERRORS } from "./schema/errors.js";
 import { MEANINGS } from "./schema/meanings.js";
 import type { Refusal, RefusalCode } from "./schema/treasury.js";
 
@@ -6,11 +5,6 @@ export type { Refusal, RefusalCode };
 
 /** A contract's own simulation of a call: a receipt, or the error that the call would return. */
 export type Simulation<R> = { receipt?: R | null; refusal?: Refusal | null };
-
-const EXPLANATIONS: Record<string, string> = ERRORS;
-
-/** The contracts' explanation of a code. */
-export const explainCode = (code: string): string | undefined => EXPLANATIONS[code];
 
 /**
  * Extracts the contract error from a chain error, which adds text before and after it: the last

@@ -1,4 +1,4 @@
-// Runs once: builds dist/, which the shop imports and the releases are compared with.
+// Runs once: builds dist/, which the shop and the examples import.
 
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

@@ -2,15 +2,14 @@ import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
 import {
+  appraiseAlone,
   basketTerms,
   chooseWay,
   PoorPrice,
   type Refusal,
   smallerHelps,
   type TradeQuote,
-  valueExit,
   type Way,
-  warningsOf,
 } from "../src/index.js";
 import { appraise } from "../src/trade/appraise.js";
 import { withinLimit } from "../src/trade/fit.js";
@@ -104,15 +103,13 @@ test("a paused fixed price keeps its warning, but is not called outdated", () =>
   expect(new PoorPrice(quote, 0n).message).toMatch(/USDC is only assumed.*BTC is not current/);
 });
 
-test("valueExit values a simulated exit for warningsOf", () => {
+test("a simulated exit is appraised alone", () => {
   const prices = pricesOf({
     prices: { usdm: [6, "1"], uusdc: [6, "1"], sats: [8, "100"] },
     status: { sats: "stale" },
   });
   const gets = [amount(["uusdc", "60"]), amount(["sats", "30"])];
-  const paid = gets.map((each) => ({ asset: each.asset.id, amount: `${each.amount}` }));
-  const exit = valueExit(prices, network, { usdm: "100", paid, external_high: "90", user_owned: "100" });
-  expect(exit).toMatchObject({ way: "exit", pays: amount(["usdm", "100"]), gets, impact: 0n });
+  const exit = appraiseAlone({ prices }, { way: "exit", pays: amount(["usdm", "100"]), gets, impact: 0n });
   expect(exit).toMatchObject({ getsValue: 90n, distance: 1_000n, atRisk: 3_000n, stale: [asset("sats")] });
-  expect(warningsOf(exit)).toEqual(["loss", "stale", "xms_withheld"]);
+  expect(exit.warnings).toEqual(["loss", "stale", "xms_withheld"]);
 });

@@ -1,15 +1,11 @@
 // Quotes trades on the protocol's own chain.
 
-import { readAmount } from "../calls.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
-import type { BasketReceipt } from "../schema/treasury.js";
-import type { Prices } from "../value/prices.js";
 import { accept, acceptAlone, maxLossOf } from "./accept.js";
 import type { Appraisal } from "./appraise.js";
 import { compareWays, type TradeQuote, type Unavailable } from "./compare.js";
-import { type Valuation, valued } from "./value.js";
-import { type Deal, swap, type TradeRequest } from "./ways.js";
+import { swap, type TradeRequest } from "./ways.js";
 
 export { PoorPrice } from "./accept.js";
 export { type Appraisal, type Appraised, appraiseAlone } from "./appraise.js";
@@ -76,11 +72,4 @@ export async function quoteSwap(
 ): Promise<TradeQuote & Appraisal> {
   const maxLoss = maxLossOf(request);
   return acceptAlone(chain, network, await swap(chain, network, request), maxLoss);
-}
-
-/** Values a simulated exit. Pass the result to `warningsOf`. */
-export function valueExit(prices: Prices, network: Network, { usdm, paid }: BasketReceipt): Deal & Valuation {
-  const pays = { asset: network.asset("USDM"), amount: BigInt(usdm) };
-  const gets = paid.map((each) => readAmount(network, each));
-  return valued(prices, pays.asset, { way: "exit" as const, pays, gets, impact: 0n });
 }

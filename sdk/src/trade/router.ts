@@ -15,14 +15,14 @@ type Priced = { route: Route; amount: bigint };
 type Path = Priced & { at: AssetId; seen: string[] };
 
 /** The contract's limit on the pools of a route. */
-export const MAX_HOPS = 4;
+const MAX_HOPS = 4;
 /** Avoiding a pool that refuses may cost one part in this many: 5%. */
-export const DETOUR_DIVISOR = 20n;
+const DETOUR_DIVISOR = 20n;
 /** The paths kept for each asset and length. They are the best, so no number of dust pools can hide a deep one. */
 const WIDTH = 8;
 const ONE = 10n ** 18n;
 
-export const positionIn = (pool: PoolResponse, id: AssetId): number =>
+const positionIn = (pool: PoolResponse, id: AssetId): number =>
   pool.assets.findIndex(({ asset }) => assetKey(asset) === assetKey(id));
 
 /**

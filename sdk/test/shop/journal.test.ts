@@ -75,6 +75,6 @@ test("earlier orders are neither written nor read again", async () => {
 });
 
 test("the benchmark runs, and counts the same bytes for both sizes", () => {
-  const table = execFileSync(process.execPath, [pathOf("../../../examples/shop/benchmark.mjs"), "4", "40"]);
+  const table = execFileSync(process.execPath, [pathOf("../../shop/benchmark.mjs"), "4", "40"]);
   expect(`${table}`).toMatch(/ ([1-9]\d+) bytes.*\n.* \1 bytes/);
 });

@@ -32,7 +32,7 @@ test("a link can be relative", async () => {
   expect((await shop.order()).link).toMatch(/^pay\.html#pay=1&/);
 });
 
-test("the released path runs with only the files of the release archive", async () => {
+test("the example runs with only the files of the release archive", async () => {
   const shop = await newShop();
   for (const path of ["examples/shop", "sdk/dist", "sdk/shop", "sdk/package.json"])
     cpSync(pathOf(`../../../${path}`), join(shop.home, path), { recursive: true });
