@@ -136,7 +136,7 @@ COPY --chmod=755 scripts /opt/mars/scripts
 ENV PATH=/opt/mars/engine/bin:$PATH MARSD_HOME=/home/mars/net/client MARSD_KEYRING_BACKEND=test
 ENTRYPOINT ["/opt/mars/engine/network"]
 
-# It stays last: validators build it without --target, through the link Dockerfile.node.
+# It stays last, so that it is the default target.
 FROM runtime AS node
 ARG PREFIX
 RUN mkdir /home/mars/.${PREFIX}chaind
