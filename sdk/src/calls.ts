@@ -76,15 +76,13 @@ export function exitMinimums(network: Network, receipt: BasketReceipt, tolerance
   });
 }
 
-/** Terms of an exit, with a minimum for each asset. Pass `network` to get those of `exitMinimums`. */
-export function basketTerms(receipt: BasketReceipt, terms: Terms, network?: Network): BasketTerms {
-  const { tolerance, deadline } = terms;
-  const least = network && exitMinimums(network, receipt, tolerance);
-  const min_out = receipt.paid.map(({ asset, amount }, at) => ({
-    asset,
-    least: `${least?.[at]?.amount ?? minOut(BigInt(amount), tolerance)}`,
+/** Terms of an exit, with the minimums of `exitMinimums`. */
+export function basketTerms(receipt: BasketReceipt, terms: Terms, network: Network): BasketTerms {
+  const min_out = exitMinimums(network, receipt, terms.tolerance).map(({ asset, amount }) => ({
+    asset: asset.id,
+    least: `${amount}`,
   }));
-  return { min_out, skip: [], deadline };
+  return { min_out, skip: [], deadline: terms.deadline };
 }
 
 export function exitCall(network: Network, usdm: bigint, receipt: BasketReceipt, terms: Terms): Call {

@@ -100,12 +100,10 @@ export {
 } from "./lists.js";
 export {
   type Amount,
-  type AppraisedQuote,
   Mars,
   type Quote,
   type QuoteOptions,
   type TradeOptions,
-  type ValuedQuote,
 } from "./mars.js";
 export {
   type BankSend,
@@ -155,14 +153,12 @@ export {
 export {
   type GatewayComparison,
   type GatewayQuote,
-  type GatewayWays,
   gatewayFeatures,
   quoteGateway,
 } from "./trade/gateway.js";
 export {
   type Appraisal,
   type Appraised,
-  type AppraisedComparison,
   appraiseAlone,
   type Comparison,
   chooseWay,

@@ -16,12 +16,11 @@ import type { Choice } from "./schema/governance.js";
 import { acceptAlone, maxLossOf, PoorPrice, withAlternatives } from "./trade/accept.js";
 import {
   type Appraisal,
-  type AppraisedComparison,
+  type Comparison,
   chooseWay,
   compareWays,
   quoteSwap,
   type TradeQuote,
-  type Warning,
 } from "./trade/index.js";
 import { exit, mint, NoRoute, redemption, redemptionDeal, toleranceOf, type Way } from "./trade/ways.js";
 import { type Backing, queryBacking } from "./value/backing.js";
@@ -33,26 +32,12 @@ import { queryReserveLimits, type ReserveLimits } from "./value/reserve.js";
  */
 export type Amount = AssetAmount | string;
 
-/** The current input and output of a trade, and the messages that execute it. */
-export type Quote = {
-  pays: AssetAmount;
-  gets: AssetAmount[];
-  calls: Calls;
-  /** If it swaps: the basis points lost against the oracle's prices. */
-  distance?: bigint | undefined;
-  /** If it swaps: the basis points lost by moving the pools' prices. */
-  impact?: bigint | undefined;
-  /** If it pays an invoice: what the shop signed with it. */
-  details?: InvoiceDetails;
-  /** What to tell the user before sending it. */
-  warnings?: Warning[];
-};
-
-/** A quote with its dollar values, and what to tell the user before sending it. */
-export type ValuedQuote = TradeQuote & { warnings: Warning[] };
-
-/** What `mint`, `exit`, `redeem`, `swap` and `payInvoice` return. It is both a `Quote` and a `ValuedQuote`. */
-export type AppraisedQuote = TradeQuote & Appraisal & Pick<Quote, "details">;
+/** The current input and output of a trade, what to tell the user about it, and the messages that execute it. */
+export type Quote = TradeQuote &
+  Appraisal & {
+    /** If it pays an invoice: what the shop signed with it. */
+    details?: InvoiceDetails;
+  };
 
 export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
@@ -191,7 +176,7 @@ export class Mars {
     amount: Amount,
     symbol: string,
     options: TradeOptions = {},
-  ): Promise<AppraisedQuote & Omit<AppraisedComparison, "best">> {
+  ): Promise<Quote & Omit<Comparison, "best">> {
     const { way } = options;
     const request = { ...this.sale(amount, options), get: this.network.asset(symbol) };
     const { market, ...comparison } = await compareWays(this, this.network, request);
@@ -221,7 +206,7 @@ export class Mars {
    * console.log(`minted ${minted?.usdm} uusdm`);
    * ```
    */
-  async mint(amount: Amount, options: QuoteOptions = {}): Promise<AppraisedQuote> {
+  async mint(amount: Amount, options: QuoteOptions = {}): Promise<Quote> {
     const sale = this.sale(amount, options);
     return acceptAlone(this, this.network, await mint(this, this.network, sale), sale.maxLoss);
   }
@@ -236,7 +221,7 @@ export class Mars {
    * await me.send(await mars.redeem("5 USDM", { maxLoss: 100n }));
    * ```
    */
-  async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<AppraisedQuote> {
+  async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<Quote> {
     const { queue = false } = options;
     const sale = this.sale(usdm, options, "USDM");
     const { offer, receipt } = await redemption(this, this.network, sale, queue);
@@ -260,7 +245,7 @@ export class Mars {
    * await me.send(quote);
    * ```
    */
-  async exit(usdm: Amount, options: QuoteOptions = {}): Promise<AppraisedQuote> {
+  async exit(usdm: Amount, options: QuoteOptions = {}): Promise<Quote> {
     const sale = this.sale(usdm, options, "USDM");
     return acceptAlone(this, this.network, await exit(this, this.network, sale), sale.maxLoss);
   }
@@ -276,7 +261,7 @@ export class Mars {
    * await me.send(await mars.swap("40 USDM", "XMS", { maxLoss: 100n, tolerance: 30n }));
    * ```
    */
-  async swap(amount: Amount, symbol: string, options: QuoteOptions = {}): Promise<AppraisedQuote> {
+  async swap(amount: Amount, symbol: string, options: QuoteOptions = {}): Promise<Quote> {
     return quoteSwap(this, this.network, { ...this.sale(amount, options), get: this.network.asset(symbol) });
   }
 
@@ -297,7 +282,7 @@ export class Mars {
    * await me.send(quote);
    * ```
    */
-  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<AppraisedQuote> {
+  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
     const { network } = this;
     const limits = { ...options, maxLoss: maxLossOf(options) };
     const signed = parseLink(link);

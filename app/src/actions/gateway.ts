@@ -6,7 +6,7 @@ import {
   type CoinTransfer,
   type GatewayAction,
   type GatewayQuote,
-  type GatewayWays,
+  type GatewayComparison,
   gatewayCall,
   gatewayFeatures,
   gatewayOrder,
@@ -122,7 +122,7 @@ export const bringHere = (
   })}`,
 });
 
-function throughGateway(network: Network, { pay, get, addresses, way }: Crossing): Quoting<GatewayWays> {
+function throughGateway(network: Network, { pay, get, addresses, way }: Crossing): Quoting<GatewayComparison> {
   const [sold, bought] = [localOf(pay), localOf(get)];
   const buys = bought.symbol === "USDM" && "native" in sold.id;
   const sells = sold.symbol === "USDM" && bought.symbol !== "USDM" && denomOf(bought) !== undefined;

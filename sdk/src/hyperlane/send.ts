@@ -21,7 +21,7 @@ export type SendRequest = {
 };
 
 /** `pays` includes the `fee`, and `gets` is what arrives. */
-export type SendQuote = Omit<Quote, "calls"> & {
+export type SendQuote = Pick<Quote, "pays" | "gets"> & {
   calls: Call[];
   route: RemoteRoute;
   recipient: string;

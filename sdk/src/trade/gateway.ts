@@ -8,8 +8,7 @@ import { contractVersion, isAtLeast } from "../query.js";
 import { accept, maxLossOf, withoutPoorPurchase } from "./accept.js";
 import { type Appraisal, appraise } from "./appraise.js";
 import { chooseWay } from "./choose.js";
-import { compareWays, type TradeQuote } from "./compare.js";
-import type { Comparison } from "./index.js";
+import { compareWays, type TradeQuote, type Unavailable } from "./compare.js";
 import { amountOf, netValue } from "./value.js";
 import { purchaseTolerance, swapOffer, type TradeRequest, toleranceOf, type Way } from "./ways.js";
 
@@ -20,18 +19,11 @@ export type GatewayQuote = Omit<TradeQuote, "calls"> & {
 };
 
 export type GatewayComparison = {
-  best: GatewayQuote | undefined;
-  /** The best first. */
-  quotes: GatewayQuote[];
-  unavailable: Comparison["unavailable"];
-  /** The best trade on the gateway's chain, if it beats every order. It takes a separate transfer. */
-  direct: TradeQuote | undefined;
-};
-
-/** A `GatewayComparison` whose quotes have their loss and warnings. */
-export type GatewayWays = Pick<GatewayComparison, "unavailable"> & {
-  quotes: (GatewayQuote & Appraisal)[];
   best: (GatewayQuote & Appraisal) | undefined;
+  /** The best first. */
+  quotes: (GatewayQuote & Appraisal)[];
+  unavailable: Unavailable[];
+  /** The best trade on the gateway's chain, if it beats every order. It takes a separate transfer. */
   direct: (TradeQuote & Appraisal) | undefined;
 };
 
@@ -105,7 +97,7 @@ export async function quoteGateway(
   chain: Querier,
   network: Network,
   request: TradeRequest,
-): Promise<GatewayWays> {
+): Promise<GatewayComparison> {
   const { pay, get } = request;
   [pay, get].forEach(assertCoin);
   const maxLoss = maxLossOf(request);

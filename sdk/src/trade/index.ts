@@ -25,15 +25,8 @@ export { type Deal, NoRoute, redemptionDeal, type TradeRequest, type Way } from 
 
 export type Comparison = {
   /** Undefined if no way pays the wanted asset. */
-  best: TradeQuote | undefined;
-  /** The best first. */
-  quotes: TradeQuote[];
-  unavailable: Unavailable[];
-};
-
-/** A `Comparison` whose quotes have their loss and warnings. */
-export type AppraisedComparison = {
   best: (TradeQuote & Appraisal) | undefined;
+  /** The best first. */
   quotes: (TradeQuote & Appraisal)[];
   unavailable: Unavailable[];
 };
@@ -58,7 +51,7 @@ export async function quoteTrade(
   chain: Querier,
   network: Network,
   request: TradeRequest,
-): Promise<AppraisedComparison> {
+): Promise<Comparison> {
   const maxLoss = maxLossOf(request);
   const { market, ...ways } = await compareWays(chain, network, request);
   return { best: accept(ways, { maxLoss }), ...ways };
