@@ -40,7 +40,6 @@ COPY --from=build-scripts / ./
 COPY packages/mars-types/meanings packages/mars-types/meanings
 COPY packages/marsd/assets/accounts packages/marsd/assets/
 COPY schema schema
-COPY book.toml ./
 COPY docs docs
 COPY sdk sdk
 COPY --chmod=755 app app
