@@ -1,9 +1,8 @@
 //! The wire formats of a Cosmos chain, compatible with the Cosmos SDK 0.53 and wasmd 0.61.15: transactions
-//! and their signatures, amino, protobuf messages in JSON, addresses, coins, events and errors. Also Go's
+//! and their signatures, protobuf messages in JSON, addresses, coins, events and errors. Also Go's
 //! text and JSON formats, on which they depend.
 
 pub mod address;
-pub mod amino;
 pub mod coin;
 pub mod error;
 pub mod event;

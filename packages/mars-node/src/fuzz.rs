@@ -22,7 +22,7 @@ use mars_codec::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, ModeInfo, SignerInfo
 use mars_codec::proto::wasm::MsgStoreCode;
 use mars_codec::proto::{Any, TxBody, any};
 use mars_codec::tx::{AMINO_JSON, DIRECT, Msg, PubKey, SignerData, Tx};
-use mars_codec::{address, amino, coin};
+use mars_codec::{address, coin};
 use mars_exec::wasm::keeper::{self, NewContract, Salt};
 use prost::Message;
 use tokio::runtime::Runtime;
@@ -38,9 +38,8 @@ use crate::{Chain, Genesis, Memory, Mining, Node, Query, Reader, Retention, Sett
 pub type Target = fn(&[u8]);
 
 /// All targets by name. The folders of their inputs have the same names.
-pub const TARGETS: [(&str, Target); 16] = [
+pub const TARGETS: [(&str, Target); 15] = [
     ("address", read_address),
-    ("amino", read_amino),
     ("block-record", read_block_record),
     ("change-record", read_change_record),
     ("coin", read_coin),
@@ -148,20 +147,6 @@ fn split(input: &[u8]) -> Option<(&str, &[u8])> {
     let end = input.iter().position(|byte| *byte == b'\n')?;
     let (line, rest) = input.split_at_checked(end)?;
     Some((std::str::from_utf8(line).ok()?, rest.get(1..)?))
-}
-
-/// Converting valid input back and forth must not change it after the first time.
-fn read_amino(input: &[u8]) {
-    let round_trip = |json: &[u8]| {
-        let binary = amino::encode(std::str::from_utf8(json).ok()?).ok()?;
-        amino::decode(&binary).ok()
-    };
-    if let Some(json) =
-        amino::decode(input).ok().and_then(|json| round_trip(&json)).or_else(|| round_trip(input))
-    {
-        let json = round_trip(&json).unwrap_or(json);
-        assert_eq!(round_trip(&json).unwrap_or_else(|| json.clone()), json);
-    }
 }
 
 fn read_address(input: &[u8]) {

@@ -34,16 +34,12 @@ mod testkit;
 
 pub use api::{faucet, grpc, rest, rpc, site};
 pub use chain::{backend, block, index, postings, query};
-pub use mars_codec::{address, amino, coin, error, event, gojson, interface, proto, time, tx};
+pub use mars_codec::{address, coin, error, event, gojson, interface, proto, time, tx};
 pub use mars_exec::{app, auth, authz, bank, context, expiry, feegrant, gas, genesis, store, wasm};
 
 /// Queries by gRPC method, for the gRPC and REST servers.
 pub mod door {
     pub use crate::api::service::{HEIGHT, QueryService, Reply, Status};
-
-    // The names of release 0.1.0.
-    #[doc(hidden)]
-    pub use {QueryService as Door, Status as Refusal};
 }
 
 /// The developer controls, and chains for tests.
@@ -53,13 +49,6 @@ pub mod dev {
 
     pub use crate::node::dev::*;
     pub use crate::testkit::{Account, Builder, Dev, Endpoints};
-
-    // The names of release 0.1.0.
-    #[doc(hidden)]
-    pub use self::{
-        Endpoints as Doors, MAX_BLOCKS as MOST_BLOCKS, MAX_BYTES as MOST_BYTES,
-        MAX_SNAPSHOTS as MOST_SNAPSHOTS, MAX_STEPS as MOST_STEPS, MIN_INTERVAL as SHORTEST_INTERVAL,
-    };
 }
 
 /// The metrics of a node, and the server for them.
@@ -69,8 +58,6 @@ pub mod metrics {
 }
 
 pub use app::{App, TxResult};
-#[doc(hidden)]
-pub use backend::Made;
 pub use backend::{Backend, BackendError, Disk, DiskError, Memory, PendingBlock, Stored};
 pub use block::Block;
 pub use chain::{Chain, ChainError, Found, Included, Reader, Retention, Snapshot};

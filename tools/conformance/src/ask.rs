@@ -15,10 +15,6 @@ use axum::body::Body;
 use hyper::Request;
 use hyper::body::Body as _;
 use hyper_util::rt::{TokioExecutor, TokioIo};
-use mars_node::proto::cosmos::tx::v1beta1::{
-    TxDecodeAminoRequest, TxDecodeAminoResponse, TxEncodeAminoRequest, TxEncodeAminoResponse,
-};
-use prost::Message;
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -62,53 +58,6 @@ impl Addresses {
         tokio::time::timeout(TIMEOUT, answer)
             .await
             .unwrap_or_else(|_| json!({ "nothing for": format!("{TIMEOUT:?}") }))
-    }
-
-    /// Converts an amino transaction, given as JSON in `encode` or as hex in `decode`. Encoded transactions
-    /// are also decoded again. Returns the case with the results.
-    pub async fn convert_amino(&self, case: &Value) -> Value {
-        let mut results = json!({ "name": case["name"] });
-        let binary = match case["encode"].as_str() {
-            Some(amino_json) => {
-                results["encode"] = case["encode"].clone();
-                let request = TxEncodeAminoRequest { amino_json: amino_json.to_owned() };
-                match self.call_amino_method::<TxEncodeAminoResponse>("TxEncodeAmino", &request).await {
-                    Ok(response) => {
-                        results["encoded"] = json!(hex::encode(&response.amino_binary));
-                        response.amino_binary
-                    }
-                    Err(error) => {
-                        results["refused"] = error;
-                        return results;
-                    }
-                }
-            }
-            None => {
-                results["decode"] = case["decode"].clone();
-                hex::decode(case["decode"].as_str().unwrap()).unwrap()
-            }
-        };
-        let request = TxDecodeAminoRequest { amino_binary: binary };
-        match self.call_amino_method::<TxDecodeAminoResponse>("TxDecodeAmino", &request).await {
-            Ok(response) => results["decoded"] = json!(response.amino_json),
-            Err(error) => results["refused"] = error,
-        }
-        results
-    }
-
-    async fn call_amino_method<A: Message + Default>(
-        &self,
-        method: &str,
-        request: &impl Message,
-    ) -> Result<A, Value> {
-        let path = format!("/cosmos.tx.v1beta1.Service/{method}");
-        let message = json!([{ "hex": hex::encode(request.encode_to_vec()) }]);
-        let answer = self.send(&json!({ "door": "grpc", "call": path, "message": message })).await;
-        if answer["status"] != 0 {
-            return Err(json!({ "status": answer["status"], "message": answer["message"] }));
-        }
-        let framed = hex::decode(answer["body"].as_str().unwrap()).unwrap();
-        Ok(A::decode(&framed[5..]).unwrap())
     }
 }
 

@@ -913,7 +913,7 @@ fn rest_contract(c: &mut Cases, contract: &str) {
 
 /// Invalid bodies for the gateway.
 fn rest_bodies(c: &mut Cases) {
-    for path in ["txs", "simulate", "decode", "encode", "decode/amino", "encode/amino"] {
+    for path in ["txs", "simulate", "decode", "encode"] {
         for (name, body) in [
             ("nothing", ""),
             ("white space", "  "),
@@ -972,25 +972,6 @@ fn rest_bodies(c: &mut Cases) {
         ("signatures that are no list", r#"{"tx":{"signatures":"AA=="}}"#),
     ] {
         c.rest_post(&format!("{name} for encode"), "/cosmos/tx/v1beta1/encode", body);
-    }
-    for (name, amino_json) in [
-        ("no JSON", "nope"),
-        ("an empty object", "{}"),
-        ("an array", "[]"),
-        ("a text", "\"x\""),
-        ("an unknown type", r#"{"type":"nope","value":{}}"#),
-        (
-            "no message",
-            r#"{"type":"cosmos-sdk/StdTx","value":{"msg":[],"fee":{"amount":[],"gas":"1"},"signatures":[],"memo":""}}"#,
-        ),
-        (
-            "an unknown message",
-            r#"{"type":"cosmos-sdk/StdTx","value":{"msg":[{"type":"nope","value":{}}],"fee":{"amount":[],"gas":"1"},"signatures":[],"memo":""}}"#,
-        ),
-        ("a number for a memo", r#"{"type":"cosmos-sdk/StdTx","value":{"msg":[],"memo":5}}"#),
-    ] {
-        let body = json!({ "amino_json": amino_json }).to_string();
-        c.rest_post(&format!("{name} in amino for encode"), "/cosmos/tx/v1beta1/encode/amino", &body);
     }
 }
 
@@ -1141,8 +1122,6 @@ fn grpc_messages(c: &mut Cases, holder: &str, contract: &str) {
         ("a simulation of nothing", "/cosmos.tx.v1beta1.Service/Simulate"),
         ("a decoding of nothing", "/cosmos.tx.v1beta1.Service/TxDecode"),
         ("an encoding of nothing", "/cosmos.tx.v1beta1.Service/TxEncode"),
-        ("a decoding of nothing in amino", "/cosmos.tx.v1beta1.Service/TxDecodeAmino"),
-        ("an encoding of nothing in amino", "/cosmos.tx.v1beta1.Service/TxEncodeAmino"),
     ] {
         c.call(name, method, b"");
     }

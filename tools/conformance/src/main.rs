@@ -6,9 +6,6 @@
 //!
 //! `bad-input PORT SECRET FILE` records the responses to invalid requests to every server.
 //!
-//! `amino PORT SECRET FILE` updates the results of the amino transactions in FILE. New ones are added by hand
-//! without results.
-//!
 //! `follow PORT` replays all blocks of any chain, and prints the differences.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
@@ -54,23 +51,13 @@ fn main() {
             write(r, file, &[("steps", lines(&r.steps)), ("cases", lines(&cases))]);
             eprintln!("{} cases in {file}", cases.len());
         }
-        ["amino", port, _, file] => {
-            let addresses = addresses(port.parse().unwrap());
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-            let asked: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
-            let asked = asked["cases"].as_array().unwrap();
-            let cases: Vec<Value> =
-                asked.iter().map(|case| runtime.block_on(addresses.convert_amino(case))).collect();
-            std::fs::write(file, format!("{{\"cases\":{}}}\n", lines(&cases))).unwrap();
-            eprintln!("{} cases in {file}", cases.len());
-        }
         ["follow", port] => {
             let (compared, differences) = follow::follow(&Recorder::new(port.parse().unwrap(), root));
             differences.none();
             assert!(compared > 0, "the chain has no transactions");
             eprintln!("{compared} transactions and the state match wasmd");
         }
-        _ => panic!("usage: conformance stream|bad-input|amino PORT SECRET FILE | follow PORT"),
+        _ => panic!("usage: conformance stream|bad-input PORT SECRET FILE | follow PORT"),
     }
 }
 

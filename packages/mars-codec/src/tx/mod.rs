@@ -11,6 +11,5 @@ mod verified;
 
 pub use decode::{MAX_GAS_WANTED, Tx};
 pub use msg::Msg;
-pub use schema::go_type;
-pub use schema::{camel, decode_error, go_full_name, go_interface, go_name};
+pub use schema::{decode_error, go_full_name, go_name, go_type};
 pub use sign::{AMINO_JSON, DIRECT, PubKey, SignatureData, SignerData};

@@ -299,7 +299,7 @@ pub fn go_full_name(full_name: &str) -> String {
 }
 
 /// The Go name of a protobuf interface.
-pub fn go_interface(interface: &str) -> String {
+fn go_interface(interface: &str) -> String {
     let parts: Vec<&str> = interface.split('.').collect();
     let name = parts.last().copied().unwrap_or_default();
     match parts.as_slice() {

@@ -8,7 +8,9 @@ use cosmos_sdk_proto::cosmos::base::query::v1beta1::PageRequest;
 use cosmos_sdk_proto::cosmos::base::tendermint::v1beta1::service_client::ServiceClient as NodeClient;
 use cosmos_sdk_proto::cosmos::base::tendermint::v1beta1::{GetLatestBlockRequest, GetNodeInfoRequest};
 use cosmos_sdk_proto::cosmos::tx::v1beta1::service_client::ServiceClient as TxClient;
-use cosmos_sdk_proto::cosmos::tx::v1beta1::{BroadcastTxRequest, GetTxRequest, SimulateRequest};
+use cosmos_sdk_proto::cosmos::tx::v1beta1::{
+    BroadcastTxRequest, GetTxRequest, SimulateRequest, TxDecodeAminoRequest, TxEncodeAminoRequest,
+};
 use cosmos_sdk_proto::cosmwasm::wasm::v1::query_client::QueryClient as WasmClient;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{QueryCodesRequest, QueryContractInfoRequest};
 use mars_node::grpc::{self, Options};
@@ -299,4 +301,18 @@ async fn a_closed_server_refuses_connections() {
     server.stop.cancel();
     server.served.take().unwrap().await.unwrap().unwrap();
     assert!(Channel::from_shared(server.url.clone()).unwrap().connect().await.is_err());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_amino_conversions_are_unimplemented() {
+    let server = open(Options::default()).await;
+    let mut client = TxClient::new(server.channel.clone());
+    let encoded = client.tx_encode_amino(TxEncodeAminoRequest { amino_json: "{}".into() }).await;
+    let decoded =
+        client.tx_decode_amino(TxDecodeAminoRequest { amino_binary: vec![0x28, 0x28, 0x16, 0xa9] }).await;
+    for (status, method) in [(encoded.unwrap_err(), "TxEncodeAmino"), (decoded.unwrap_err(), "TxDecodeAmino")]
+    {
+        let message = format!("method /cosmos.tx.v1beta1.Service/{method} is not served by this node");
+        assert_eq!((status.code(), status.message()), (Code::Unimplemented, message.as_str()));
+    }
 }

@@ -128,9 +128,9 @@ async fn all_methods_match_their_descriptions() {
         }
     }
     let answered = answered.values().map(BTreeSet::len).sum::<usize>();
-    // Most methods reject empty requests. One method is described but not implemented.
+    // Most methods reject empty requests. Three methods are described but not implemented.
     let expected =
-        [("Internal", 1), ("InvalidArgument", 77), ("NotFound", 8), ("Unimplemented", 1), ("Unknown", 29)];
+        [("Internal", 1), ("InvalidArgument", 75), ("NotFound", 8), ("Unimplemented", 3), ("Unknown", 29)];
     let expected = expected.map(|(code, times)| (code.to_owned(), times)).into();
     assert_eq!((services.len(), answered, refused), (30, 69, expected));
     servers.close().await;

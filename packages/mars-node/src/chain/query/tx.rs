@@ -1,5 +1,5 @@
 //! `cosmos.tx.v1beta1.Service`, except for broadcasting, which is implemented by the service shared by the
-//! APIs.
+//! APIs. `TxEncodeAmino` and `TxDecodeAmino`, for the transaction format of Cosmos SDK 0.39, are not served.
 //!
 //! `Tx` and `TxRaw` have the same encoding, because nested messages are encoded like bytes. So the bytes of
 //! transactions are passed through unchanged, including unknown fields.
@@ -13,10 +13,10 @@ use mars_codec::proto::cosmos::base::abci::v1beta1::{
 use mars_codec::proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use mars_codec::proto::cosmos::tx::v1beta1::{
     GetBlockWithTxsRequest, GetTxRequest, GetTxsEventRequest, OrderBy, SimulateResponse, TxDecodeRequest,
-    TxEncodeAminoRequest, TxEncodeResponse,
+    TxEncodeResponse,
 };
 use mars_codec::tx::Tx;
-use mars_codec::{amino, gotext, time};
+use mars_codec::{gotext, time};
 use mars_exec::app::TxResult;
 use mars_query::Call;
 use prost::Message;
@@ -73,20 +73,6 @@ struct WholeTx {
     tx: Option<Vec<u8>>,
 }
 
-/// `TxDecodeAminoRequest` and `TxEncodeAminoResponse`.
-#[derive(Clone, PartialEq, Message)]
-struct AminoBinary {
-    #[prost(bytes = "vec", optional, tag = "1")]
-    amino_binary: Option<Vec<u8>>,
-}
-
-/// `TxDecodeAminoResponse`. The text may be invalid UTF-8.
-#[derive(Clone, PartialEq, Message)]
-struct AminoJson {
-    #[prost(bytes = "vec", tag = "1")]
-    amino_json: Vec<u8>,
-}
-
 pub fn answer(call: &Call<'_>, reader: &Reader, method: &str) -> Option<Result<Vec<u8>>> {
     Some(match method {
         "Simulate" => call.handle(|_, request: SimulateRequest| simulate(reader, request)),
@@ -105,17 +91,6 @@ pub fn answer(call: &Call<'_>, reader: &Reader, method: &str) -> Option<Result<V
         "TxEncode" => call.handle(|_, request: WholeTx| match request.tx {
             Some(tx_bytes) => Ok(TxEncodeResponse { tx_bytes }),
             None => Err(GrpcCode::InvalidArgument.error("invalid empty tx")),
-        }),
-        "TxDecodeAmino" => call.handle(|_, request: AminoBinary| {
-            let empty = || GrpcCode::InvalidArgument.error("invalid empty tx bytes");
-            let bytes = request.amino_binary.ok_or_else(empty)?;
-            Ok(AminoJson { amino_json: amino::decode(&bytes)? })
-        }),
-        "TxEncodeAmino" => call.handle(|_, request: TxEncodeAminoRequest| {
-            if request.amino_json.is_empty() {
-                return Err(GrpcCode::InvalidArgument.error("invalid empty tx json"));
-            }
-            Ok(AminoBinary { amino_binary: Some(amino::encode(&request.amino_json)?) })
         }),
         _ => return None,
     })
