@@ -160,12 +160,9 @@ pub fn decimal_atomics(text: &str) -> Result<String, String> {
 }
 
 /// Go's error text for an invalid integer.
-pub fn invalid_integer(text: &[u8]) -> String {
+fn invalid_integer(text: &[u8]) -> String {
     format!("math/big: cannot unmarshal {} into a *big.Int", gotext::quote(text))
 }
-
-#[doc(hidden)]
-pub use self::invalid_integer as no_integer;
 
 /// Parses an [`integer`] of any size, limited to the largest number of 512 bits.
 fn unbounded(text: &str) -> Result<(bool, Uint512), String> {

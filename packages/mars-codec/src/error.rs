@@ -74,13 +74,11 @@ pub mod sdk {
     pub const MEMPOOL_FULL: Kind = Kind::sdk(20, "mempool is full");
     pub const TX_TOO_LARGE: Kind = Kind::sdk(21, "tx too large");
     pub const KEY_NOT_FOUND: Kind = Kind::sdk(22, "key not found");
-    pub const INVALID_SIGNER: Kind = Kind::sdk(24, "tx intended signer does not match the given signer");
     pub const INVALID_HEIGHT: Kind = Kind::sdk(26, "invalid height");
     pub const INVALID_TYPE: Kind = Kind::sdk(29, "invalid type");
     pub const TX_TIMEOUT_HEIGHT: Kind = Kind::sdk(30, "tx timeout height");
     pub const UNKNOWN_EXTENSION_OPTIONS: Kind = Kind::sdk(31, "unknown extension options");
     pub const WRONG_SEQUENCE: Kind = Kind::sdk(32, "incorrect account sequence");
-    pub const UNPACK_ANY: Kind = Kind::sdk(34, "failed unpacking protobuf message from Any");
     pub const LOGIC: Kind = Kind::sdk(35, "internal logic error");
     pub const NOT_SUPPORTED: Kind = Kind::sdk(37, "feature not supported");
     pub const NOT_FOUND: Kind = Kind::sdk(38, "not found");

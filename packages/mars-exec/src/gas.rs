@@ -72,11 +72,6 @@ impl GasMeter {
         if self.0.hidden { u64::MAX } else { self.limit() }
     }
 
-    #[doc(hidden)]
-    pub fn told_limit(&self) -> u64 {
-        self.reported_limit()
-    }
-
     /// Whether there is a limit.
     pub fn is_limited(&self) -> bool {
         self.0.limit.is_some()

@@ -129,13 +129,6 @@ impl Builder {
         Self { endpoints: true, ..self }
     }
 
-    /// The name of [`Builder::endpoints`] in 0.1.0.
-    #[must_use]
-    #[doc(hidden)]
-    pub fn doors(self) -> Self {
-        self.endpoints()
-    }
-
     /// Starts the chain. Must be called within a tokio runtime.
     ///
     /// # Errors
@@ -285,12 +278,6 @@ impl Dev {
     /// The addresses of the servers, if [`Builder::endpoints`] was used.
     pub fn endpoints(&self) -> Option<Endpoints> {
         self.endpoints
-    }
-
-    /// The name of [`Dev::endpoints`] in 0.1.0.
-    #[doc(hidden)]
-    pub fn doors(&self) -> Option<Endpoints> {
-        self.endpoints()
     }
 
     fn gas(&self) -> u64 {

@@ -80,10 +80,6 @@ impl Options {
     }
 }
 
-/// The name of [`FaucetError`] in 0.1.0.
-#[doc(hidden)]
-pub use FaucetError as Refusal;
-
 /// Why a credit was rejected. The texts are those of `@cosmjs/faucet`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FaucetError {

@@ -137,12 +137,6 @@ impl Chain {
         Reader { shared: self.shared.clone(), at: None }
     }
 
-    /// The name of [`Chain::uncommitted`] in 0.1.0.
-    #[doc(hidden)]
-    pub fn ahead(&self) -> Reader {
-        self.uncommitted()
-    }
-
     /// A reader of the current version, including blocks that are not stored yet.
     pub fn uncommitted(&self) -> Reader {
         Reader { shared: self.shared.clone(), at: Some(self.shared.view_of(self.uncommitted.clone())) }
@@ -274,15 +268,6 @@ impl Chain {
             retention: self.retention,
             done,
         });
-    }
-
-    /// The name of [`Chain::commit_blocks`] in 0.1.0.
-    ///
-    /// # Errors
-    /// The same errors.
-    #[doc(hidden)]
-    pub fn keep_blocks(&mut self) -> Result<Vec<Arc<Block>>, ChainError> {
-        self.commit_blocks()
     }
 
     /// Checks that the chain is not halted.

@@ -35,10 +35,6 @@ use worker::Command;
 pub use crate::chain::clock::{ClockSource, MAX_TIME};
 pub(crate) use worker::Worker;
 
-/// The name of [`MAX_TIME`] in 0.1.0.
-#[doc(hidden)]
-pub const LATEST: u64 = MAX_TIME;
-
 /// When blocks are produced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mining {
@@ -218,11 +214,6 @@ impl Node {
             halted,
             thread: Arc::new(Mutex::new(Some(thread))),
         })
-    }
-
-    /// Whether the node is public ([`Settings::public`]).
-    pub fn is_public(&self) -> bool {
-        self.public
     }
 
     /// The debug output of contracts. Empty on a public node.

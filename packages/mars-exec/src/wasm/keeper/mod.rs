@@ -23,7 +23,3 @@ pub use state::{
 };
 pub(super) use validate::validate_access;
 pub use validate::{MAX_CODE_BYTES, validate_address, validate_basic, validate_json};
-
-/// The name of [`MAX_CODE_BYTES`] in 0.1.0.
-#[doc(hidden)]
-pub use MAX_CODE_BYTES as MOST_CODE_BYTES;

@@ -38,10 +38,6 @@ pub struct PendingBlock {
     pub changes: Vec<Change>,
 }
 
-/// The name of [`PendingBlock`] in 0.1.0.
-#[doc(hidden)]
-pub use PendingBlock as Made;
-
 /// The contents of a backend.
 #[derive(Debug, Clone, Default)]
 pub struct Stored {

@@ -11,10 +11,7 @@ use std::ops::RangeInclusive;
 
 use mars_codec::event::Event;
 use mars_codec::gotext;
-use mars_codec::tx::Tx;
-use mars_exec::app::TxResult;
 
-use crate::chain::block::Block;
 use crate::chain::postings::Term;
 pub use search::Search;
 
@@ -275,19 +272,6 @@ impl Query {
     /// The query for a search of blocks.
     pub fn for_blocks(&self) -> Search<'_> {
         Search::new(&self.conditions, search::Kind::Blocks)
-    }
-
-    /// Whether a search finds the transaction with these bytes and this result in `block`.
-    pub fn matches_tx(&self, block: &Block, bytes: &[u8], result: &TxResult) -> bool {
-        match self.hash() {
-            Some(hash) => hash == Some(Tx::hash(bytes)),
-            None => self.for_txs().matches(block.height(), &result.events),
-        }
-    }
-
-    /// Whether a search finds `block`.
-    pub fn matches_block(&self, block: &Block) -> bool {
-        self.for_blocks().matches(block.height(), &block.events)
     }
 }
 
