@@ -22,6 +22,7 @@ mod http;
 mod keeping;
 mod keplr;
 mod layers;
+mod manual;
 mod metrics;
 mod node;
 mod redb;
