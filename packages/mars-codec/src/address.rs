@@ -2,13 +2,13 @@
 //! are derived.
 
 use std::borrow::Cow;
-use std::sync::LazyLock;
 
+use bech32::primitives::checksum::{Engine, PackedFe32};
+use bech32::{Bech32, ByteIterExt, Fe32, Fe32IterExt};
 use sha2::{Digest, Sha256};
 
 use crate::error::{Error, Result, sdk};
 
-const CHARSET: &[u8; 32] = b"qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 const MAX_TEXT: usize = 1_023;
 const CHECKSUM: usize = 6;
 
@@ -17,87 +17,27 @@ const ACCOUNT: usize = 20;
 /// The length in bytes of a contract's address.
 const CONTRACT: usize = 32;
 
-/// For each value of the five bits shifted out at the top of the checksum: what to XOR into the remaining
-/// bits.
-#[allow(clippy::indexing_slicing)] // the compiler would refuse an index that is too large
-const FEEDBACK: [u32; 32] = {
-    const GENERATOR: [u32; 5] = [0x3b6a_57b2, 0x2650_8e6d, 0x1ea1_19fa, 0x3d42_33dd, 0x2a14_62b3];
-    let mut table = [0; 32];
-    let mut index = 0;
-    while index < 160 {
-        if (index / 5) >> (index % 5) & 1 == 1 {
-            table[index / 5] ^= GENERATOR[index % 5];
-        }
-        index += 1;
+/// The characters of the checksum of `values` under `prefix`.
+fn checksum(prefix: &str, values: &[Fe32]) -> String {
+    let mut engine = Engine::<Bech32>::new();
+    // The SDK takes longer prefixes than `bech32::Hrp` does, and appends `valoper` to the chain's.
+    for value in prefix.bytes().map(|byte| byte >> 5).chain([0]).chain(prefix.bytes().map(|byte| byte & 31)) {
+        engine.input_fe(Fe32::try_from(value).unwrap_or(Fe32::Q));
     }
-    table
-};
-
-/// The value of each character of [`CHARSET`].
-static VALUES: LazyLock<[Option<u8>; 128]> = LazyLock::new(|| {
-    let mut table = [None; 128];
-    for (value, character) in (0..).zip(CHARSET) {
-        if let Some(entry) = table.get_mut(usize::from(*character)) {
-            *entry = Some(value);
-        }
+    for value in values {
+        engine.input_fe(*value);
     }
-    table
-});
-
-fn checksum_step(sum: u32, value: u8) -> u32 {
-    let feedback = usize::try_from(sum >> 25).ok().and_then(|top| FEEDBACK.get(top));
-    ((sum & 0x01ff_ffff) << 5) ^ u32::from(value) ^ feedback.copied().unwrap_or_default()
+    engine.input_target_residue();
+    (0..CHECKSUM)
+        .rev()
+        .filter_map(|at| Fe32::try_from(engine.residue().unpack(at)).ok())
+        .map(Fe32::to_char)
+        .collect()
 }
 
-fn checksum_of(prefix: &str, values: &[u8]) -> u32 {
-    let mut sum = 1;
-    for byte in prefix.bytes() {
-        sum = checksum_step(sum, byte >> 5);
-    }
-    sum = checksum_step(sum, 0);
-    for byte in prefix.bytes() {
-        sum = checksum_step(sum, byte & 31);
-    }
-    values.iter().fold(sum, |sum, value| checksum_step(sum, *value))
-}
-
-/// The checksum of `values` under `prefix`.
-fn checksum(prefix: &str, values: &[u8]) -> [u8; CHECKSUM] {
-    let sum = [0; CHECKSUM].into_iter().fold(checksum_of(prefix, values), checksum_step) ^ 1;
-    let mut index = 0_u32;
-    [0; CHECKSUM].map(|_: u8| {
-        let value = (sum >> (5 * (5 - index))) & 31;
-        index += 1;
-        u8::try_from(value).unwrap_or_default()
-    })
-}
-
-fn character(value: u8) -> u8 {
-    CHARSET.get(usize::from(value)).copied().unwrap_or_default()
-}
-
-/// Converts groups of `FROM` bits to groups of `TO` bits, and appends them to `groups`. `None` if the bits left
-/// over are not zero padding.
-fn regroup<const FROM: u32, const TO: u32>(data: &[u8], pad: bool, mut groups: Vec<u8>) -> Option<Vec<u8>> {
-    let (mut buffer, mut bits) = (0_u32, 0_u32);
-    let mask = (1_u32 << TO) - 1;
-    for value in data {
-        buffer = (buffer << FROM) | u32::from(*value);
-        bits += FROM;
-        while bits >= TO {
-            bits -= TO;
-            groups.push(u8::try_from((buffer >> bits) & mask).ok()?);
-        }
-        buffer &= (1 << bits) - 1;
-    }
-    if pad {
-        if bits > 0 {
-            groups.push(u8::try_from((buffer << (TO - bits)) & mask).ok()?);
-        }
-    } else if bits >= FROM || buffer != 0 {
-        return None;
-    }
-    Some(groups)
+fn encode_values(prefix: &str, values: &[Fe32]) -> String {
+    let data: String = values.iter().map(|value| value.to_char()).collect();
+    [prefix, "1", &data, &checksum(prefix, values)].concat()
 }
 
 /// Encodes `bytes` in bech32 with `prefix`. No bytes give an empty string.
@@ -105,17 +45,11 @@ pub fn encode(prefix: &str, bytes: &[u8]) -> String {
     if bytes.is_empty() {
         return String::new();
     }
-    // The text first holds the values of its characters.
-    let mut text = Vec::with_capacity(prefix.len() + 1 + (bytes.len() * 8).div_ceil(5) + CHECKSUM);
-    text.extend_from_slice(prefix.as_bytes());
-    text.push(b'1');
-    let start = text.len();
-    let mut text = regroup::<8, 5>(bytes, true, text).unwrap_or_default();
-    text.extend(checksum(prefix, text.get(start..).unwrap_or_default()));
-    text.iter_mut().skip(start).for_each(|value| *value = character(*value));
-    String::from_utf8(text).unwrap_or_default()
+    encode_values(prefix, &bytes.iter().copied().bytes_to_fes().collect::<Vec<_>>())
 }
 
+/// The errors are the SDK's, in its order, unlike those of `bech32::decode`. `addr_validate` hands their text to
+/// the contract, which pays gas for it and may store it.
 fn decode_any(text: &str) -> Result<(Cow<'_, str>, Vec<u8>), String> {
     if text.len() > MAX_TEXT || text.len() < 8 {
         return Err(format!("invalid bech32 string length {}", text.len()));
@@ -139,20 +73,23 @@ fn decode_any(text: &str) -> Result<(Cow<'_, str>, Vec<u8>), String> {
         return Err(format!("invalid separator index {at}"));
     };
     let prefix = if upper { Cow::Owned(prefix.to_ascii_lowercase()) } else { Cow::Borrowed(prefix) };
-    let mut values = data.as_bytes().to_ascii_lowercase();
-    for byte in &mut values {
-        let value = VALUES.get(usize::from(*byte)).copied().flatten();
-        *byte = value.ok_or_else(|| format!("invalid character not part of charset: {byte}"))?;
+    let data = data.to_ascii_lowercase();
+    let mut values = Vec::with_capacity(data.len());
+    for byte in data.bytes() {
+        let value = Fe32::from_char(byte.into());
+        values.push(value.map_err(|_| format!("invalid character not part of charset: {byte}"))?);
     }
-    let (payload, sum) = values.split_at(values.len().saturating_sub(CHECKSUM));
-    let expected = checksum(&prefix, payload);
+    values.truncate(data.len().saturating_sub(CHECKSUM));
+    let sum = data.get(values.len()..).unwrap_or_default();
+    let expected = checksum(&prefix, &values);
     if sum != expected {
-        let [expected, sum] = [&expected[..], sum]
-            .map(|values| values.iter().map(|value| char::from(character(*value))).collect::<String>());
         return Err(format!("invalid checksum (expected {expected} got {sum})"));
     }
-    let bytes = regroup::<5, 8>(payload, false, Vec::with_capacity(payload.len() * 5 / 8))
-        .ok_or("invalid incomplete group")?;
+    let bytes: Vec<u8> = values.iter().copied().fes_to_bytes().collect();
+    // The padding must be shorter than a character, and zero.
+    if !bytes.iter().copied().bytes_to_fes().eq(values) {
+        return Err("invalid incomplete group".to_owned());
+    }
     Ok((prefix, bytes))
 }
 
@@ -239,6 +176,29 @@ mod tests {
                 _ => assert_eq!(decoded.unwrap_err().to_string(), "invalid address"),
             }
         }
+    }
+
+    #[test]
+    fn only_bech32_in_one_case_with_zero_padding_is_accepted() {
+        let error = |text: &str| decode("mars", text).unwrap_err().to_string();
+        let valid = encode("mars", &[0xff; 32]);
+        assert_eq!(decode("mars", &valid.to_uppercase()).unwrap(), [0xff; 32]);
+        assert!(error(&valid.replace("mars", "MARS")).ends_with("string not all lowercase or all uppercase"));
+        let bech32m = bech32::encode::<bech32::Bech32m>(bech32::Hrp::parse("mars").unwrap(), &[0xff; 32]);
+        assert!(error(&bech32m.unwrap()).contains("invalid checksum"));
+        // 32 bytes and four bits that are set, and 20 bytes and a whole character of zeros.
+        for values in [vec![Fe32::L; 52], vec![Fe32::Q; 33]] {
+            let text = encode_values("mars", &values);
+            assert_eq!(error(&text), "decoding bech32 failed: invalid incomplete group");
+        }
+    }
+
+    #[test]
+    fn only_the_whole_text_is_limited() {
+        let prefix = "a".repeat(MAX_TEXT - 39);
+        assert_eq!(decode(&prefix, &encode(&prefix, &[7; 20])).unwrap(), [7; 20]);
+        let error = decode_with_any_prefix(&encode(&(prefix + "a"), &[7; 20])).unwrap_err();
+        assert_eq!(error.to_string(), "decoding bech32 failed: invalid bech32 string length 1024");
     }
 
     #[test]
