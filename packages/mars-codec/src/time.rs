@@ -1,6 +1,6 @@
 //! Formatting, parsing and validating times.
 //!
-//! The calendar is our own, because callers may format any `i128`, and `jiff` ends with the year 9999.
+//! Formatting has its own calendar, because stored chains can hold years after 9999, where `jiff` ends.
 
 use crate::proto::Timestamp;
 
@@ -36,76 +36,17 @@ pub fn sortable(nanos: impl Into<i128>) -> String {
     format!("{}.{:09}", parts(nanos).0, nanos.rem_euclid(NANOS))
 }
 
-/// Parses a UTC time in RFC 3339 to nanoseconds since 1970.
+/// Parses a time in the form that [`rfc3339`] writes, with any trailing zeros, to nanoseconds since 1970.
 ///
 /// # Errors
-/// Go's error for invalid text.
+/// The text is no time, or has another form.
 pub fn parse(text: &str) -> Result<i128, String> {
-    let error = |reason: String| format!("parsing time {}{reason}", quote(text));
-    let mut rest = text;
-    let mut numbers = [0_i128; 6];
-    let layout = [
-        ("", "2006", 0..=9_999, ""),
-        ("-", "01", 1..=12, "month"),
-        ("-", "02", 0..=99, ""),
-        ("T", "15", 0..=23, "hour"),
-        (":", "04", 0..=59, "minute"),
-        (":", "05", 0..=59, "second"),
-    ];
-    for (number, (before, layout_part, range, name)) in numbers.iter_mut().zip(layout) {
-        let mismatch = |rest: &str, layout_part: &str| {
-            error(format!(
-                " as \"2006-01-02T15:04:05Z07:00\": cannot parse {} as {layout_part:?}",
-                quote(rest)
-            ))
-        };
-        rest = rest.strip_prefix(before).ok_or_else(|| mismatch(rest, before))?;
-        let count = rest.bytes().take(layout_part.len()).take_while(u8::is_ascii_digit).count();
-        // Go accepts hours with one digit.
-        if count < layout_part.len() && (layout_part != "15" || count == 0) {
-            return Err(mismatch(rest, layout_part));
-        }
-        let (digits, after) = rest.split_at(count);
-        *number = digits.parse().unwrap_or_default();
-        if !range.contains(number) {
-            return Err(error(format!(": {name} out of range")));
-        }
-        rest = after;
+    let nanos = text.parse::<jiff::Timestamp>().map_err(|error| error.to_string())?.as_nanosecond();
+    // `jiff` also reads forms of ISO 8601 that a node refuses in its genesis.
+    match text.strip_prefix(&parts(nanos).0).and_then(|rest| rest.strip_suffix('Z')) {
+        Some(fraction) if fraction.is_empty() || fraction.starts_with('.') => Ok(nanos),
+        _ => Err(format!("expected a time like {}", rfc3339(nanos))),
     }
-    let mut nanos = 0;
-    if let Some(digits) = rest.strip_prefix('.') {
-        let count = digits.bytes().take_while(u8::is_ascii_digit).count();
-        let (fraction, after) = digits.split_at(count);
-        let fraction = format!("{:0<9}", fraction.get(..9).unwrap_or(fraction));
-        (nanos, rest) = (fraction.parse().unwrap_or_default(), after);
-    }
-    let [year, month, day, hour, minute, second] = numbers;
-    let days = days(year, month, day);
-    match rest.strip_prefix('Z') {
-        Some("") if day > 0 && date(days) == (year, month, day) => {
-            Ok((((days * 24 + hour) * 60 + minute) * 60 + second) * 1_000_000_000 + nanos)
-        }
-        Some("") => Err(error(": day out of range".to_owned())),
-        Some(extra) => Err(error(format!(": extra text: {}", quote(extra)))),
-        None => Err(error(format!(
-            " as \"2006-01-02T15:04:05Z07:00\": cannot parse {} as \"Z07:00\"",
-            quote(rest)
-        ))),
-    }
-}
-
-/// Quotes `text` as Go does in errors about times.
-fn quote(text: &str) -> String {
-    let mut out = "\"".to_owned();
-    for byte in text.bytes() {
-        match byte {
-            b'"' | b'\\' => out.extend(['\\', char::from(byte)]),
-            b' '..=0x7f => out.push(char::from(byte)),
-            _ => out.push_str(&format!("\\x{byte:02x}")),
-        }
-    }
-    out.push('"');
-    out
 }
 
 fn parts(nanos: i128) -> (String, String) {
@@ -131,14 +72,6 @@ fn date(days: i128) -> (i128, i128, i128) {
     let day = day - (153 * month + 2) / 5 + 1;
     let (month, carry) = if month < 10 { (month + 3, 0) } else { (month - 9, 1) };
     (era * 400 + year + carry, month, day)
-}
-
-/// The number of days from 1970-01-01 to a Gregorian date.
-fn days(year: i128, month: i128, day: i128) -> i128 {
-    // Years are counted from March, so that the leap day is the last.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let in_year = (153 * month + 2) / 5 + day - 1;
-    year * 365 + year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400) + in_year - 719_468
 }
 
 /// Converts a timestamp to nanoseconds since 1970.
@@ -210,32 +143,30 @@ mod tests {
     }
 
     #[test]
-    fn parsing_matches_go() {
-        for nanos in [
-            0,
-            1_709_164_800_000_000_001,
-            -4_999_999_995,
-            -62_135_596_800_000_000_000,
-            253_402_300_799 * 1_000_000_000,
-        ] {
+    fn years_after_9999_are_formatted() {
+        assert_eq!(rfc3339(END_SECOND * NANOS), "10000-01-01T00:00:00Z");
+    }
+
+    #[test]
+    fn only_the_form_of_a_genesis_is_parsed() {
+        for nanos in [0, 1_709_164_800_000_000_001, -4_999_999_995, FIRST_SECOND * NANOS] {
             assert_eq!(parse(&rfc3339(nanos)), Ok(nanos));
         }
-        assert_eq!(parse("1970-01-01T1:00:00.1234567899Z"), Ok(3_600_123_456_789));
-        let layout = r#" as "2006-01-02T15:04:05Z07:00": cannot parse"#;
-        for (text, reason) in [
-            ("", format!(r#"{layout} "" as "2006""#)),
-            ("197\u{e9}", format!(r#"{layout} "197\xc3\xa9" as "2006""#)),
-            ("1970:01", format!(r#"{layout} ":01" as "-""#)),
-            ("1970-1-01T00:00:00Z", format!(r#"{layout} "1-01T00:00:00Z" as "01""#)),
-            ("1970-13-01T00:00:00Z", ": month out of range".to_owned()),
-            ("1970-02-29T00:00:00Z", ": day out of range".to_owned()),
-            ("1970-01-00T00:00:00Z", ": day out of range".to_owned()),
-            ("1970-01-01T24:00:00Z", ": hour out of range".to_owned()),
-            ("1970-01-01T00:00:60Z", ": second out of range".to_owned()),
-            ("1970-01-01T00:00:00", format!(r#"{layout} "" as "Z07:00""#)),
-            ("1970-01-01T00:00:00ZZ", r#": extra text: "Z""#.to_owned()),
+        assert_eq!(parse("1970-01-01T00:00:01.500Z"), Ok(1_500_000_000));
+        for text in [
+            "1970-01-01 00:00:59Z",
+            "1970-01-01t00:00:59z",
+            "19700101T000059Z",
+            "1970-01-01T00:00:60Z",
+            "1970-01-01T00:00:59,0Z",
+            "1970-01-01T01:00:59+01:00",
+            "1970-01-01T00:00:59Z[UTC]",
         ] {
-            assert_eq!(parse(text), Err(format!("parsing time {}{reason}", quote(text))));
+            assert_eq!(parse(text).unwrap_err(), "expected a time like 1970-01-01T00:00:59Z", "{text}");
+        }
+        for (text, reason) in [("1970-02-29T00:00:00Z", "day"), ("1970-01-01T00:00:00", "offset")] {
+            let error = parse(text).unwrap_err();
+            assert!(error.contains(reason), "{text}: {error}");
         }
     }
 }
