@@ -1,25 +1,28 @@
-//! Parsing with the error texts of Go's standard library, which clients may depend on.
+//! Parsing with the rules and error texts of Go's standard library, which clients may depend on. Syntax errors in
+//! JSON have the texts of `serde_json`.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::str::FromStr;
 
 use base64::Engine;
 use base64::alphabet::{Alphabet, STANDARD};
 use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 /// The maximum nesting of JSON in Go.
 const MAX_JSON_DEPTH: usize = 10_000;
+/// The white space of JSON.
+const SPACE: [char; 4] = [' ', '\t', '\r', '\n'];
 
 /// Parses `text` as one JSON value.
 ///
 /// # Errors
-/// The error of `encoding/json`.
+/// The JSON is invalid, or is not a `T`.
 pub fn parse<T: for<'a> Deserialize<'a>>(text: &str) -> Result<T, String> {
-    check(text.as_bytes()).map_err(|fault| fault.value_error())?;
     serde_json::from_str(&replace_unpaired_surrogates(text)).map_err(|error| error.to_string())
 }
 
@@ -27,53 +30,65 @@ pub fn parse<T: for<'a> Deserialize<'a>>(text: &str) -> Result<T, String> {
 /// and its contents could take a hundred times the memory of their text.
 ///
 /// # Errors
-/// The error of `encoding/json`.
+/// The JSON is invalid.
 pub fn parse_shallow(text: &str) -> Result<Value, String> {
     let empty = match kind_of(text.trim_start()) {
         "array" => Value::Array(Vec::new()),
         "object" => Value::Object(serde_json::Map::new()),
         _ => return parse(text),
     };
-    check(text.as_bytes()).map(|()| empty).map_err(Fault::value_error)
+    check(text.as_bytes()).map(|()| empty)
 }
 
-/// Checks that `text` is one JSON value. Strings need not be UTF-8.
+/// Checks that `text` is one JSON value, as Go does: strings need not be UTF-8, and numbers may have any size.
+/// This decides whether a message to a contract is valid.
 ///
 /// # Errors
-/// The error of `encoding/json`.
-pub fn check(text: &[u8]) -> Result<(), Fault> {
-    let mut scanner = Scanner { bytes: text, at: 0 };
-    scanner.value()?;
-    scanner.skip_space();
-    scanner.peek().map_or(Ok(()), |byte| Err(unexpected(byte, "after top-level value")))
+/// The JSON is invalid or nested too deeply.
+pub fn check(text: &[u8]) -> Result<(), String> {
+    serde_json::from_slice::<IgnoredAny>(text).map_err(|error| error.to_string())?;
+    check_depth(text)
+}
+
+/// Checks the nesting of valid JSON. `serde_json` skips a value without recursion, and so without a limit.
+fn check_depth(json: &[u8]) -> Result<(), String> {
+    let (mut depth, mut quoted) = (0_usize, false);
+    let mut bytes = json.iter();
+    while let Some(byte) = bytes.next() {
+        match byte {
+            b'"' => quoted = !quoted,
+            b'\\' => _ = bytes.next(),
+            _ if quoted => {}
+            b'[' | b'{' if depth == MAX_JSON_DEPTH => return Err("exceeded max depth".to_owned()),
+            b'[' | b'{' => depth += 1,
+            b']' | b'}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+    }
+    Ok(())
 }
 
 /// The first JSON value in a stream, `None` if there is none.
 ///
 /// # Errors
-/// The error of `encoding/json`.
-pub fn first(text: &str) -> Result<Option<&str>, Fault> {
-    let mut scanner = Scanner { bytes: text.as_bytes(), at: 0 };
-    scanner.skip_space();
-    let start = scanner.at;
-    if start == text.len() {
+/// The value is invalid or nested too deeply.
+pub fn first(text: &str) -> Result<Option<&str>, String> {
+    if text.trim_start_matches(SPACE).is_empty() {
         return Ok(None);
     }
-    let end = scanner.value()?;
-    Ok(text.get(start..end))
+    let json = leading_value(text)?;
+    check_depth(json.as_bytes()).map(|()| Some(json))
+}
+
+/// The JSON value at the start of `text`, whatever follows it.
+fn leading_value(text: &str) -> Result<&str, String> {
+    let value = <&RawValue>::deserialize(&mut serde_json::Deserializer::from_str(text));
+    value.map(RawValue::get).map_err(|error| error.to_string())
 }
 
 /// The members of a JSON object in their order. `json` must be valid.
-///
-/// # Errors
-/// The value is not an object.
-pub fn members(json: &str) -> Result<Vec<(String, &str)>, String> {
-    iter_members(json).collect()
-}
-
-/// Like [`members`], but one at a time.
-pub fn iter_members(json: &str) -> impl Iterator<Item = Result<(String, &str), String>> {
-    let mut parts = parts(json, b'}');
+pub fn members(json: &str) -> impl Iterator<Item = Result<(String, &str), String>> {
+    let mut parts = elements(json);
     std::iter::from_fn(move || match parts.next()?.and_then(parse::<String>) {
         Ok(name) => Some(parts.next()?.map(|value| (name, value))),
         Err(error) => Some(Err(error)),
@@ -87,7 +102,7 @@ pub fn iter_members(json: &str) -> impl Iterator<Item = Result<(String, &str), S
 /// The value is not an object.
 pub fn known_members(json: &str, is_known: impl Fn(&str) -> bool) -> Result<BTreeMap<String, &str>, String> {
     let mut known = BTreeMap::new();
-    for member in iter_members(json) {
+    for member in members(json) {
         let (name, value) = member?;
         if is_known(&name) {
             known.insert(name, value);
@@ -96,274 +111,19 @@ pub fn known_members(json: &str, is_known: impl Fn(&str) -> bool) -> Result<BTre
     Ok(known)
 }
 
-/// The elements of a JSON array. `json` must be valid.
-///
-/// # Errors
-/// The value is not an array.
-pub fn elements(json: &str) -> Result<Vec<&str>, String> {
-    iter_elements(json).collect()
-}
-
-/// Like [`elements`], but one at a time.
-pub fn iter_elements(json: &str) -> impl Iterator<Item = Result<&str, String>> {
-    parts(json, b']')
-}
-
-/// The values in the outermost brackets of `json`, up to `close` or the first error.
-fn parts(json: &str, close: u8) -> impl Iterator<Item = Result<&str, String>> {
-    let mut scanner = Some(Scanner { bytes: json.as_bytes(), at: 1 });
+/// The elements of a JSON array, or the names and values of an object in turn, up to the first error. `json`
+/// must be the start of valid JSON. They are read one at a time, because a list could take many times the memory of
+/// the text.
+pub fn elements(json: &str) -> impl Iterator<Item = Result<&str, String>> {
+    let mut rest = json.get(1..);
     std::iter::from_fn(move || {
-        let part = scanner.as_mut()?.part(close).transpose()?;
-        if part.is_err() {
-            scanner = None;
-        }
-        Some(part.map(|range| json.get(range).unwrap_or_default()).map_err(Fault::value_error))
+        let text = rest.take()?.trim_start_matches(|it| matches!(it, ',' | ':') || SPACE.contains(&it));
+        let value = (!text.starts_with([']', '}'])).then(|| leading_value(text))?;
+        Some(value.inspect(|value| rest = text.get(value.len()..)))
     })
 }
 
-/// A syntax error in JSON.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Fault {
-    /// The text ends too early. Contains the error text for a single value.
-    End(String),
-    /// An unexpected character.
-    Unexpected(String),
-}
-
-impl Fault {
-    /// The error text when parsing a single value.
-    pub fn value_error(self) -> String {
-        match self {
-            Self::End(text) | Self::Unexpected(text) => text,
-        }
-    }
-
-    /// The error text when parsing a stream of values.
-    pub fn stream_error(self) -> String {
-        match self {
-            Self::End(_) => "unexpected EOF".to_owned(),
-            Self::Unexpected(text) => text,
-        }
-    }
-}
-
-fn unexpected_end() -> Fault {
-    Fault::End("unexpected end of JSON input".to_owned())
-}
-
-fn invalid_character(byte: u8, place: &str) -> String {
-    format!("invalid character {} {place}", quote_byte(byte))
-}
-
-fn unexpected(byte: u8, place: &str) -> Fault {
-    Fault::Unexpected(invalid_character(byte, place))
-}
-
-/// A byte as Go quotes it in errors: as the character with that code.
-fn quote_byte(byte: u8) -> String {
-    match byte {
-        b'\'' => r"'\''".to_owned(),
-        b'"' => "'\"'".to_owned(),
-        b'\\' => r"'\\'".to_owned(),
-        0x07 => r"'\a'".to_owned(),
-        0x08 => r"'\b'".to_owned(),
-        0x0b => r"'\v'".to_owned(),
-        0x0c => r"'\f'".to_owned(),
-        b'\n' => r"'\n'".to_owned(),
-        b'\r' => r"'\r'".to_owned(),
-        b'\t' => r"'\t'".to_owned(),
-        0..=0x1f | 0x7f => format!("'\\x{byte:02x}'"),
-        0x80..=0xa0 | 0xad => format!("'\\u{byte:04x}'"),
-        printable => format!("'{}'", char::from(printable)),
-    }
-}
-
-/// Checks the syntax of JSON, with the same errors as Go's scanner.
-struct Scanner<'a> {
-    bytes: &'a [u8],
-    at: usize,
-}
-
-impl Scanner<'_> {
-    fn peek(&self) -> Option<u8> {
-        self.bytes.get(self.at).copied()
-    }
-
-    fn skip_space(&mut self) {
-        while matches!(self.peek(), Some(b' ' | b'\t' | b'\r' | b'\n')) {
-            self.at += 1;
-        }
-    }
-
-    /// Skips white space and returns the next byte, which must exist.
-    fn next(&mut self) -> Result<u8, Fault> {
-        self.skip_space();
-        self.peek().ok_or_else(unexpected_end)
-    }
-
-    /// Consumes one byte, which must satisfy `is`.
-    fn step(&mut self, is: impl Fn(u8) -> bool, place: &str) -> Result<u8, Fault> {
-        // Go's scanner treats the end as a space.
-        let Some(byte) = self.peek() else {
-            return Err(if is(b' ') { unexpected_end() } else { Fault::End(invalid_character(b' ', place)) });
-        };
-        if !is(byte) {
-            return Err(unexpected(byte, place));
-        }
-        self.at += 1;
-        Ok(byte)
-    }
-
-    /// Consumes one value and returns its end.
-    fn value(&mut self) -> Result<usize, Fault> {
-        // The open brackets.
-        let mut open: Vec<u8> = Vec::new();
-        loop {
-            let byte = self.next()?;
-            match byte {
-                b'{' | b'[' => {
-                    self.at += 1;
-                    open.push(byte);
-                    if open.len() > MAX_JSON_DEPTH {
-                        return Err(unexpected(byte, "exceeded max depth"));
-                    }
-                    let close = if byte == b'{' { b'}' } else { b']' };
-                    if self.next()? != close {
-                        if byte == b'{' {
-                            self.key()?;
-                        }
-                        continue;
-                    }
-                    self.at += 1;
-                    open.pop();
-                }
-                b'"' => self.text()?,
-                b'-' | b'0'..=b'9' => self.number()?,
-                b't' => self.literal("true")?,
-                b'f' => self.literal("false")?,
-                b'n' => self.literal("null")?,
-                other => return Err(unexpected(other, "looking for beginning of value")),
-            }
-            // The value ends here, and possibly the arrays and objects around it.
-            loop {
-                let Some(kind) = open.last() else { return Ok(self.at) };
-                match (kind, self.next()?) {
-                    (b'{', b',') => {
-                        self.at += 1;
-                        self.key()?;
-                        break;
-                    }
-                    (b'[', b',') => {
-                        self.at += 1;
-                        break;
-                    }
-                    (b'{', b'}') | (b'[', b']') => {
-                        self.at += 1;
-                        open.pop();
-                    }
-                    (b'{', other) => return Err(unexpected(other, "after object key:value pair")),
-                    (_, other) => return Err(unexpected(other, "after array element")),
-                }
-            }
-        }
-    }
-
-    /// Consumes the next key or value before the bracket `close`, and returns its position.
-    fn part(&mut self, close: u8) -> Result<Option<Range<usize>>, Fault> {
-        loop {
-            match self.next()? {
-                b',' | b':' => self.at += 1,
-                byte if byte == close => return Ok(None),
-                _ => return Ok(Some(self.at..self.value()?)),
-            }
-        }
-    }
-
-    /// Consumes a key and the colon after it.
-    fn key(&mut self) -> Result<(), Fault> {
-        match self.next()? {
-            b'"' => self.text()?,
-            other => return Err(unexpected(other, "looking for beginning of object key string")),
-        }
-        match self.next()? {
-            b':' => self.at += 1,
-            other => return Err(unexpected(other, "after object key")),
-        }
-        Ok(())
-    }
-
-    fn text(&mut self) -> Result<(), Fault> {
-        self.at += 1;
-        loop {
-            self.skip_plain_text();
-            match self.step(|byte| byte >= 0x20, "in string literal")? {
-                b'"' => return Ok(()),
-                b'\\' => {
-                    let escape = self.step(|byte| b"bfnrt\\/\"u".contains(&byte), "in string escape code")?;
-                    if escape == b'u' {
-                        for _ in 0..4 {
-                            self.step(
-                                |byte| byte.is_ascii_hexdigit(),
-                                r"in \u hexadecimal character escape",
-                            )?;
-                        }
-                    }
-                }
-                _ => {}
-            }
-        }
-    }
-
-    /// Skips chunks of a string in which no byte needs attention. Without an early exit, the compiler compares a
-    /// whole chunk at once.
-    fn skip_plain_text(&mut self) {
-        const CHUNK: usize = 16;
-        let is_plain = |byte: &u8| (*byte >= 0x20) & (*byte != b'"') & (*byte != b'\\');
-        let (chunks, _) = self.bytes.get(self.at..).unwrap_or_default().as_chunks::<CHUNK>();
-        let plain =
-            chunks.iter().take_while(|chunk| chunk.iter().fold(true, |all, byte| all & is_plain(byte)));
-        self.at += plain.count() * CHUNK;
-    }
-
-    fn digits(&mut self) {
-        while self.peek().is_some_and(|byte| byte.is_ascii_digit()) {
-            self.at += 1;
-        }
-    }
-
-    fn number(&mut self) -> Result<(), Fault> {
-        if self.peek() == Some(b'-') {
-            self.at += 1;
-        }
-        if self.step(|byte| byte.is_ascii_digit(), "in numeric literal")? != b'0' {
-            self.digits();
-        }
-        if self.peek() == Some(b'.') {
-            self.at += 1;
-            self.step(|byte| byte.is_ascii_digit(), "after decimal point in numeric literal")?;
-            self.digits();
-        }
-        if matches!(self.peek(), Some(b'e' | b'E')) {
-            self.at += 1;
-            if matches!(self.peek(), Some(b'+' | b'-')) {
-                self.at += 1;
-            }
-            self.step(|byte| byte.is_ascii_digit(), "in exponent of numeric literal")?;
-            self.digits();
-        }
-        Ok(())
-    }
-
-    fn literal(&mut self, word: &str) -> Result<(), Fault> {
-        for expected in word.bytes() {
-            let place = format!("in literal {word} (expecting {})", quote_byte(expected));
-            self.step(|byte| byte == expected, &place)?;
-        }
-        Ok(())
-    }
-}
-
-/// Replaces escapes of unpaired surrogates in valid JSON by U+FFFD, as Go does.
+/// Replaces escapes of unpaired surrogates by U+FFFD, as Go does. `serde_json` would refuse them.
 fn replace_unpaired_surrogates(text: &str) -> Cow<'_, str> {
     let unit = |at: usize| {
         let digits = text.get(at..at + 6)?.strip_prefix("\\u")?;
@@ -451,7 +211,7 @@ pub fn boolean(json: &str) -> Result<bool, String> {
 /// # Errors
 /// The error of `encoding/json`.
 pub fn number<T: FromStr + Default>(json: &str, go: &str) -> Result<T, String> {
-    check(json.as_bytes()).map_err(|fault| fault.value_error())?;
+    check(json.as_bytes())?;
     let json = json.trim();
     match kind_of(json) {
         "null" => Ok(T::default()),
@@ -470,8 +230,8 @@ pub fn bytes(json: &str) -> Result<Vec<u8>, String> {
     match kind_of(json) {
         "string" => base64(&parse::<String>(json)?),
         "array" => {
-            check(json.as_bytes()).map_err(Fault::value_error)?;
-            iter_elements(json).map(|item| number(item?, "uint8")).collect()
+            check(json.as_bytes())?;
+            elements(json).map(|item| number(item?, "uint8")).collect()
         }
         "null" => Ok(Vec::new()),
         _ => Err(mismatch_of(json, "[]uint8")),
@@ -571,48 +331,46 @@ pub fn is_print(character: char) -> bool {
 mod tests {
     use super::*;
 
+    /// Transactions are valid or not by this, so a new version of `serde_json` must not change it.
     #[test]
-    fn special_characters_are_found_anywhere_in_a_long_string() {
-        for before in 0..50 {
-            let is_valid = |special: &str| {
-                check(format!("\"{}{special}{}\"", "a".repeat(before), "é".repeat(20)).as_bytes()).is_ok()
-            };
-            assert_eq!(["", "\\\"", "\"", "\x1f", "\\x"].map(is_valid), [true, true, false, false, false]);
-        }
-    }
-
-    #[test]
-    fn syntax_errors_match_go() {
-        let cases = [
-            ("{", "unexpected end of JSON input"),
-            (r#""\u12"#, r"invalid character ' ' in \u hexadecimal character escape"),
-            ("[tr", "invalid character ' ' in literal true (expecting 'u')"),
-            ("-", "invalid character ' ' in numeric literal"),
-            (r#"{"a":[1,{"b":"c"#, "unexpected end of JSON input"),
-            ("hello", "invalid character 'h' looking for beginning of value"),
-            ("{a:1}", "invalid character 'a' looking for beginning of object key string"),
-            (r#"{"a":1,}"#, "invalid character '}' looking for beginning of object key string"),
-            (r#"{"a" 1}"#, "invalid character '1' after object key"),
-            (r#"{"a":1 "b"}"#, "invalid character '\"' after object key:value pair"),
-            ("[1 2]", "invalid character '2' after array element"),
-            (r#"{"a":[1,}"#, "invalid character '}' looking for beginning of value"),
-            (r#""\x""#, "invalid character 'x' in string escape code"),
-            (r#""\u12x4""#, r"invalid character 'x' in \u hexadecimal character escape"),
-            ("\"a\nb\"", r"invalid character '\n' in string literal"),
-            ("{} trailing", "invalid character 't' after top-level value"),
-            ("01", "invalid character '1' after top-level value"),
-            ("-x", "invalid character 'x' in numeric literal"),
-            ("1.x", "invalid character 'x' after decimal point in numeric literal"),
-            ("1ex", "invalid character 'x' in exponent of numeric literal"),
-            ("nope", "invalid character 'o' in literal null (expecting 'u')"),
-            ("é", "invalid character 'Ã' looking for beginning of value"),
-            ("\u{0}", r"invalid character '\x00' looking for beginning of value"),
+    fn the_same_json_is_valid_as_in_go() {
+        let valid: [&[u8]; 8] = [
+            b"{}",
+            b" [ ] ",
+            br#"{"a":[{"b":[]},-0.5e+7,null],"a":{"d":"\u00e9\""}}"#,
+            b"1e99999999999999999999",
+            b"123456789012345678901234567890123456789012345",
+            br#"{"\ud800":"\udc00\ud800x"}"#,
+            b"{\"\xff\":\"\xc3\x7f\"}",
+            br#""\u0000\/""#,
         ];
-        for (text, expected) in cases {
-            assert_eq!(parse::<Value>(text).unwrap_err(), expected, "{text}");
+        for text in valid {
+            assert_eq!(check(text), Ok(()), "{}", text.escape_ascii());
         }
-        for valid in ["{}", " [ ] ", r#"{"a":[{"b":[]},-0.5e+7,null],"c":{"d":"\u00e9\""}}"#, "0", "\"\""] {
-            assert_eq!(check(valid.as_bytes()), Ok(()), "{valid}");
+        for (text, reason) in [
+            ("", "EOF while parsing a value"),
+            ("{", "EOF while parsing an object"),
+            ("[tr", "EOF while parsing a value"),
+            ("hello", "expected value"),
+            ("\u{feff}{}", "expected value"),
+            ("\u{c}{}", "expected value"),
+            ("{a:1}", "key must be a string"),
+            (r#"{"a":1,}"#, "key must be a string"),
+            (r#"{"a" 1}"#, "expected `:`"),
+            ("[1,]", "expected value"),
+            ("[1 2]", "expected `,` or `]`"),
+            ("[1}", "expected `,` or `]`"),
+            (r#""\x""#, "invalid escape"),
+            (r#""\u12x4""#, "invalid escape"),
+            ("\"a\nb\"", "control character"),
+            ("{} trailing", "trailing characters"),
+            ("01", "invalid number"),
+            ("-x", "invalid number"),
+            ("1.x", "invalid number"),
+            ("1ex", "invalid number"),
+        ] {
+            let error = check(text.as_bytes()).unwrap_err();
+            assert!(error.starts_with(reason), "{text}: {error}");
         }
     }
 
@@ -627,8 +385,17 @@ mod tests {
     fn nesting_is_limited() {
         let nested = |depth: usize| "[".repeat(depth) + &"]".repeat(depth);
         assert_eq!(check(nested(MAX_JSON_DEPTH).as_bytes()), Ok(()));
-        let fault = check(nested(MAX_JSON_DEPTH + 1).as_bytes()).unwrap_err();
-        assert_eq!(fault.value_error(), "invalid character '[' exceeded max depth");
+        for depth in [MAX_JSON_DEPTH + 1, 1_000_000] {
+            assert_eq!(check(nested(depth).as_bytes()).unwrap_err(), "exceeded max depth");
+            assert_eq!(first(&nested(depth)).unwrap_err(), "exceeded max depth");
+            assert!(parse::<Value>(&nested(depth)).unwrap_err().starts_with("recursion limit exceeded"));
+        }
+        // Brackets count only while they are open, and not in strings.
+        let flat =
+            format!(r#"["\"{}",{}0]"#, "[".repeat(2 * MAX_JSON_DEPTH), "{},".repeat(2 * MAX_JSON_DEPTH));
+        assert_eq!(check(flat.as_bytes()), Ok(()));
+        let deep = format!(r#"{{"]\\":{}}}"#, nested(MAX_JSON_DEPTH));
+        assert_eq!(check(deep.as_bytes()).unwrap_err(), "exceeded max depth");
     }
 
     #[test]
@@ -645,18 +412,19 @@ mod tests {
 
     #[test]
     fn members_and_elements_are_split() {
-        let object = members(r#" { "a" : [1, {"b": 2}] ,"\ud800":"}" , "a":null}"#.trim()).unwrap();
+        let object: Vec<_> = members(r#"{ "a" : [1, {"b": 2}] ,"\ud800":"}" , "a":null}"#).collect();
         let expected = [("a", r#"[1, {"b": 2}]"#), ("\u{fffd}", "\"}\""), ("a", "null")];
-        assert_eq!(object, expected.map(|(key, value)| (key.to_owned(), value)));
-        assert_eq!(elements(r#"[ 1,"],", [ ] ]"#).unwrap(), ["1", "\"],\"", "[ ]"]);
-        assert!(members("{}").unwrap().is_empty() && elements("[ ]").unwrap().is_empty());
+        assert_eq!(object, expected.map(|(key, value)| Ok((key.to_owned(), value))));
+        assert_eq!(elements(r#"[ 1,"],", [ ] ]"#).collect::<Vec<_>>(), ["1", "\"],\"", "[ ]"].map(Ok));
+        assert_eq!((members("{}").count(), elements("[ ]").count()), (0, 0));
+        assert_eq!(elements("[1,[2").map(|element| element.ok()).collect::<Vec<_>>(), [Some("1"), None]);
     }
 
     #[test]
     fn the_first_value_of_a_stream_is_found() {
         assert_eq!(first(" {\"a\":1} nonsense"), Ok(Some("{\"a\":1}")));
         assert_eq!(first(" \n"), Ok(None));
-        assert_eq!(first("{").unwrap_err().stream_error(), "unexpected EOF");
+        assert!(first("{").unwrap_err().starts_with("EOF while parsing an object"));
     }
 
     #[test]

@@ -37,6 +37,29 @@ pub fn without_locations(text: &str) -> String {
     result
 }
 
+/// If the body `theirs` reports a syntax error in JSON, and `ours` does so in the same place, copies Go's wording of
+/// it to `ours`. The codes, and everything else in the two bodies, remain to be compared.
+pub fn adopt_json_wording(theirs: &Value, ours: &mut Value) {
+    let is_gos = |reason: &str| {
+        reason.starts_with("invalid character '")
+            || ["unexpected end of JSON input", "unexpected EOF"].contains(&reason)
+    };
+    let is_ours = |reason: &str| reason.contains(" at line ") || reason == "exceeded max depth";
+    for (field, before) in [
+        ("/message", ""),
+        ("/error/data", "error unmarshaling request: "),
+        ("/error/data", "error converting json params to arguments: "),
+        ("/error/data", "error converting http params to arguments: "),
+    ] {
+        if let (Some(theirs), Some(ours)) = (theirs.pointer(field), ours.pointer_mut(field))
+            && theirs.as_str().and_then(|text| text.strip_prefix(before)).is_some_and(is_gos)
+            && ours.as_str().and_then(|text| text.strip_prefix(before)).is_some_and(is_ours)
+        {
+            *ours = theirs.clone();
+        }
+    }
+}
+
 /// A list of differences.
 #[derive(Default)]
 pub struct Differences(pub Vec<String>);

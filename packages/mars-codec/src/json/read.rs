@@ -1,4 +1,5 @@
-//! Protobuf messages from the JSON of clients, with the rules and error texts of wasmd's REST gateway.
+//! Protobuf messages from the JSON of clients, with the rules of wasmd's REST gateway, and its error texts for
+//! valid JSON.
 
 use std::collections::BTreeMap;
 
@@ -56,7 +57,7 @@ impl Codec {
     /// The JSON is invalid or does not match the message type.
     pub fn read(&self, kind: &MessageDescriptor, body: &[u8]) -> Result<DynamicMessage, String> {
         let body = String::from_utf8_lossy(body);
-        match gotext::first(&body).map_err(|fault| fault.stream_error())? {
+        match gotext::first(&body)? {
             Some(json) => self.read_message(kind, json, MAX_DEPTH),
             None => Ok(DynamicMessage::new(kind.clone())),
         }
@@ -113,7 +114,7 @@ impl Codec {
             if kind_of(json) != "array" {
                 return Err(mismatch_of(json, "[]json.RawMessage"));
             }
-            let read: Result<Vec<Value>, String> = gotext::iter_elements(json)
+            let read: Result<Vec<Value>, String> = gotext::elements(json)
                 .map(|item| self.read_value(plan, &field.kind(), item?, depth))
                 .collect();
             message.set_field(field, Value::List(read?));
@@ -354,7 +355,7 @@ mod tests {
         let tx = "cosmos.tx.v1beta1.BroadcastTxRequest";
         let number = |go: &str| format!("json: cannot unmarshal number into Go value of type {go}");
         for (name, json, reason) in [
-            (tx, "{", "unexpected EOF".to_owned()),
+            (tx, "{", "EOF while parsing an object at line 1 column 1".to_owned()),
             (tx, "5", number("map[string]json.RawMessage")),
             (tx, r#"{"tx_bytes":5}"#, number("[]uint8")),
             (tx, r#"{"tx_bytes":"!"}"#, "illegal base64 data at input byte 0".to_owned()),

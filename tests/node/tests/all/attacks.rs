@@ -254,9 +254,9 @@ async fn huge_and_deeply_nested_requests_are_rejected() {
     let (status, answer) = post(simulate.clone(), vec![b' '; 100_001]).await;
     let too_large = "error reading request body: http: request body too large";
     assert_eq!((status, &answer["error"]["data"]), (400, &json!(too_large)));
-    let deep = format!("{{\"tx\":{}", "{\"body\":".repeat(10_000));
+    let deep = format!("{{\"tx\":{}0{}", "{\"body\":".repeat(10_000), "}".repeat(10_001));
     let (status, answer) = post(simulate, deep.into_bytes()).await;
-    assert_eq!((status, &answer["message"]), (400, &json!("invalid character '{' exceeded max depth")));
+    assert_eq!((status, &answer["message"]), (400, &json!("exceeded max depth")));
     let rpc = format!("http://{}/", servers.rpc);
     let (status, answer) = post(rpc.clone(), vec![b'['; 400_000]).await;
     assert_eq!((status, &answer["error"]["code"]), (500, &json!(-32_700)), "{answer}");

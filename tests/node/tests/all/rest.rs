@@ -3,7 +3,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use mars_conformance::compare::without_locations;
+use mars_conformance::compare::{adopt_json_wording, without_locations};
 use mars_node::rest::{self, Options};
 use mars_node::{Chain, ClockSource, Genesis, Memory, Mining, Node, Retention, Settings};
 use serde_json::{Value, json};
@@ -163,6 +163,7 @@ async fn responses_match_the_gateway() {
         let mut theirs = case["answer"].clone();
         mask(path, &mut ours);
         mask(path, &mut theirs);
+        adopt_json_wording(&theirs, &mut ours);
         if json!(status) != case["status"] || ours != theirs {
             differences.push(format!(
                 "{request}\n  wasmd: {} {}\n  ours:  {status} {}",
@@ -231,6 +232,22 @@ async fn missing_features_return_501() {
         let body: Value = serde_json::from_str(&answer.text().await.unwrap()).unwrap();
         assert_eq!((&body["code"], &body["details"]), (&json!(12), &json!([])), "{path}");
         assert!(body["message"].as_str().unwrap().ends_with("is not served by this node"), "{path}: {body}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_amino_conversions_return_501() {
+    let server = open(Options::default()).await;
+    for (path, body, method) in [
+        ("encode", r#"{"amino_json":"{}"}"#, "TxEncodeAmino"),
+        ("decode", r#"{"amino_binary":"KCgWqQ=="}"#, "TxDecodeAmino"),
+    ] {
+        let url = format!("{}/cosmos/tx/v1beta1/{path}/amino", server.url);
+        let answer = http::client().post(url).body(body).send().await.unwrap();
+        assert_eq!(answer.status(), 501, "{path}");
+        let message = format!("method /cosmos.tx.v1beta1.Service/{method} is not served by this node");
+        let body: Value = serde_json::from_str(&answer.text().await.unwrap()).unwrap();
+        assert_eq!(body, json!({ "code": 12, "message": message, "details": [] }));
     }
 }
 

@@ -84,13 +84,13 @@ impl Request {
     /// The response for an invalid body.
     pub fn parse_all(body: &str, max: usize) -> Result<Vec<Self>, Response> {
         let parse_error = |error: String| Response::parse_error(&error);
-        gotext::check(body.as_bytes()).map_err(|fault| parse_error(fault.value_error()))?;
+        gotext::check(body.as_bytes()).map_err(parse_error)?;
         let body = body.trim();
         if !body.starts_with('[') {
             return Ok(Self::parse(body).map_err(parse_error)?.into_iter().collect());
         }
         let mut requests = Vec::new();
-        for item in gotext::iter_elements(body) {
+        for item in gotext::elements(body) {
             // If an item is invalid, Go tries to parse the batch as a single request.
             let request =
                 item.and_then(Self::parse).map_err(|_| parse_error(gotext::mismatch_of(body, GO_REQUEST)))?;

@@ -30,7 +30,7 @@ fn go_elements(json: &str) -> String {
         let bytes: Vec<String> = value.bytes().map(|byte| byte.to_string()).collect();
         format!("[{}]", bytes.join(" "))
     };
-    gotext::iter_elements(excerpt(json)).map_while(Result::ok).map(print).collect::<Vec<_>>().join(" ")
+    gotext::elements(excerpt(json)).map_while(Result::ok).map(print).collect::<Vec<_>>().join(" ")
 }
 
 impl Params {
@@ -52,7 +52,7 @@ impl Params {
             let error = gotext::mismatch_of(text, "[]json.RawMessage");
             return Err(format!("unknown type for JSON params: {error}. Expected map or array"));
         }
-        let count = gotext::iter_elements(text).count();
+        let count = gotext::elements(text).count();
         if count != names.len() {
             return Err(format!(
                 "expected {} parameters ([{}]), got {count} ([{}])",
@@ -61,7 +61,7 @@ impl Params {
                 go_elements(text)
             ));
         }
-        let values = names.iter().zip(gotext::elements(text)?);
+        let values = names.iter().zip(gotext::elements(text).collect::<Outcome<Vec<_>>>()?);
         Ok(Self::Json(values.map(|(name, value)| ((*name).to_owned(), value.to_owned())).collect()))
     }
 

@@ -132,12 +132,11 @@ enum Step<'a> {
 }
 
 fn step<'a>(server: &'a Arc<RpcServer>, subscriptions: &mut Subscriptions<'_>, text: &str) -> Step<'a> {
-    // Only the first value in the message counts. Like in CometBFT, an incomplete value has another error
-    // text than in a POST.
+    // Only the first value in the message counts.
     let first = match gotext::first(text) {
         Ok(Some(value)) => value,
         Ok(None) => return Step::Reply(Response::parse_error("EOF")),
-        Err(fault) => return Step::Reply(Response::parse_error(&fault.stream_error())),
+        Err(error) => return Step::Reply(Response::parse_error(&error)),
     };
     let request = match Request::parse(first) {
         Ok(Some(request)) => request,

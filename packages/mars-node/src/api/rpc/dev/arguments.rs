@@ -147,7 +147,7 @@ impl<'a> Arguments<'a> {
         match gotext::kind_of(params) {
             "null" => {}
             "object" => {
-                for member in gotext::iter_members(params) {
+                for member in gotext::members(params) {
                     let (name, value) = member.or_else(invalid)?;
                     if !names.contains(&name.as_str()) {
                         return invalid(format!("unknown argument {name:?}; {}", takes()));
@@ -156,11 +156,11 @@ impl<'a> Arguments<'a> {
                 }
             }
             "array" => {
-                let count = gotext::iter_elements(params).count();
+                let count = gotext::elements(params).count();
                 if count > names.len() {
                     return invalid(format!("got {count} arguments, but {}", takes()));
                 }
-                let values = gotext::elements(params).or_else(invalid)?;
+                let values = gotext::elements(params).collect::<Result<Vec<_>, _>>().or_else(invalid)?;
                 given.extend(names.iter().map(|name| (*name).to_owned()).zip(values));
             }
             _ => return invalid(format!("expected an object or an array; {}", takes())),
