@@ -1,7 +1,6 @@
 import { useEffect } from "preact/compat";
 import { useParams } from "wouter-preact";
 import { useLocationProperty } from "wouter-preact/use-browser-location";
-import book from "../../../book.toml?raw";
 import { Answer } from "../features/figures/answer";
 import { t } from "../i18n";
 import { language } from "../i18n/language";
@@ -22,19 +21,8 @@ const PAGES = import.meta.glob<string>(
 );
 const loaderOf = (path: string) => PAGES[`../../../docs${path}`];
 
-/** Released addresses of pages and sections that have moved, with their new ones. The website uses the same list. */
-const MOVED = new Map(Array.from(book.matchAll(/^"\/(.+)" = "(.+)"$/gm), ([, old, moved]) => [old, moved]));
-
 /** Pictures of the app are of no use within it, and comments and anchors are for the manual's own tools. */
 const LEFT_OUT = /^!\[[^\]]*\].*$|<!--[\s\S]*?-->|^<a id=.*$/gm;
-
-/** The file and section that an address such as `protocol/sale` leads to, if the app includes that page. */
-export function findPage(name: string, section = ""): { path: string; section: string } | undefined {
-  const moved = MOVED.get(`${name}.html#${section}`) ?? MOVED.get(`${name}.html`);
-  const url = moved === undefined ? undefined : new URL(moved, `file:///${name}`);
-  const path = url?.pathname.replace(/\.html$/, ".md") ?? `/${name}.md`;
-  return loaderOf(path) && { path, section: url?.hash.slice(1) ?? "" };
-}
 
 const useSection = (): string =>
   useLocationProperty(
@@ -46,9 +34,10 @@ const useSection = (): string =>
 export default function Manual() {
   useTitle(t("Manual"));
   const name = useParams<{ "*"?: string }>()["*"]?.replace(/\/$/, "") || "guides/web-app";
-  const page = findPage(name, useSection());
-  const answer = useLoad(["manual", page?.path], page && loaderOf(page.path));
-  if (!page)
+  const path = `/${name}.md`;
+  const load = loaderOf(path);
+  const answer = useLoad(["manual", path], load);
+  if (!load)
     return (
       <Missing title={t("Page not found")} href="/manual">
         {t("Read the manual")}
@@ -58,21 +47,21 @@ export default function Manual() {
     <div className="stack">
       {language !== "en" && <p className="note">{t("The manual is in English only.")}</p>}
       <Answer of={answer} height="36rem">
-        {(text) => <ManualPage key={page.path} {...page} text={text} />}
+        {(text) => <ManualPage key={path} path={path} text={text} />}
       </Answer>
     </div>
   );
 }
 
 /**
- * `path` is relative to docs/. The page opens at the section that its address names, or else at `section`. A link
- * to a page that the app does not include is shown as plain text.
+ * `path` is relative to docs/. The page opens at the section that its address names. A link to a page that
+ * the app does not include is shown as plain text.
  */
-export function ManualPage({ path, section, text }: { path: string; section: string; text: string }) {
-  const named = useSection();
+export function ManualPage({ path, text }: { path: string; text: string }) {
+  const section = useSection();
   useEffect(() => {
-    if (text !== "") (document.getElementById(named) ?? document.getElementById(section))?.scrollIntoView();
-  }, [named, section, text]);
+    if (text !== "") document.getElementById(section)?.scrollIntoView();
+  }, [section, text]);
   const resolve = (href: string) => {
     const { pathname, hash } = new URL(href, `file://${path}`);
     return loaderOf(pathname) && `/manual${pathname.replace(/\.md$/, "")}${hash}`;
