@@ -1,4 +1,4 @@
-// Every `@example` in a doc comment compiles in a program that has installed the package.
+// Every example in a doc comment or in the user manual compiles in a program that has installed the package.
 
 import { spawnSync } from "node:child_process";
 import {
@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
@@ -23,6 +23,24 @@ const GIVEN = `declare global {
   const me: import("mars-sdk/signing").Sender;
 }`;
 
+/** What the manual's examples can also use, because the text around them introduces it. */
+const INTRODUCED = `declare global {
+  const networkFile: import("mars-sdk").NetworkFile;
+  const signer: import("@cosmjs/proto-signing").OfflineSigner;
+  const account: string;
+  const provider: ConstructorParameters<typeof import("mars-sdk/hyperlane").EvmToken>[0];
+  const mnemonic: string;
+  const DirectSecp256k1HdWallet: typeof import("@cosmjs/proto-signing").DirectSecp256k1HdWallet;
+  const SigningCosmWasmClient: typeof import("@cosmjs/cosmwasm").SigningCosmWasmClient;
+  const GasPrice: typeof import("@cosmjs/stargate").GasPrice;
+  const secret: string;
+  const rawBody: string;
+  const request: { headers: Record<string, string> };
+  interface Window {
+    keplr: { experimentalSuggestChain(chain: object): Promise<void> };
+  }
+}`;
+
 const CONFIG = {
   extends: join(sdk, "tsconfig.json"),
   compilerOptions: { noEmit: true, rootDir: ".", noUnusedLocals: false },
@@ -30,31 +48,57 @@ const CONFIG = {
 };
 
 /** Each is named after its file and line, so that the compiler's errors lead back to it. */
-function examplesIn(path: string): { name: string; code: string }[] {
+type Example = { name: string; code: string };
+
+const nameOf = (path: string, text: string, index: number) =>
+  `${path.replace(/\W+/g, "-")}-${text.slice(0, index).split("\n").length}`;
+
+const filesIn = (folder: string, extension: string) =>
+  readdirSync(join(sdk, folder), { recursive: true, encoding: "utf8" }).filter((path) =>
+    path.endsWith(extension),
+  );
+
+function examplesInComments(path: string): Example[] {
   const text = readFileSync(join(sdk, "src", path), "utf8").replace(/^ *\*(?: |$)/gm, "");
   return Array.from(text.matchAll(/@example(?:\n```ts\n(.*?)```)?/gs), ({ 1: code, index }) => {
-    const name = `${path.replaceAll("/", "-")}-${text.slice(0, index).split("\n").length}`;
+    const name = nameOf(path, text, index);
     if (!code) throw new Error(`The example ${name} needs a \`\`\`ts block.`);
     return { name, code };
   });
 }
 
-test("the examples in doc comments compile", () => {
-  const paths = readdirSync(join(sdk, "src"), { recursive: true, encoding: "utf8" });
-  const examples = paths.filter((path) => path.endsWith(".ts")).flatMap(examplesIn);
+/** JavaScript is checked as TypeScript. */
+function examplesOnPage(path: string): Example[] {
+  const text = readFileSync(join(sdk, path), "utf8");
+  const blocks = text.matchAll(/^ *```(?:[jt]s|javascript|typescript)\n(.*?)^ *```/gms);
+  return Array.from(blocks, ({ 1: code = "", index }) => ({ name: nameOf(path, text, index), code }));
+}
+
+function compile(examples: Example[], given: string): void {
   expect(examples).not.toEqual([]);
 
   const project = mkdtempSync(join(tmpdir(), "mars-sdk-"));
   onTestFinished(() => rmSync(project, { recursive: true }));
   mkdirSync(join(project, "node_modules"));
   symlinkSync(sdk, join(project, "node_modules/mars-sdk"));
-  symlinkSync(join(sdk, "node_modules/@cosmjs"), join(project, "node_modules/@cosmjs"));
+  for (const name of ["node_modules/@cosmjs", "node_modules/standardwebhooks"])
+    symlinkSync(join(sdk, name), join(project, name));
   writeFileSync(join(project, "package.json"), JSON.stringify({ type: "module" }));
   writeFileSync(join(project, "tsconfig.json"), JSON.stringify(CONFIG));
-  writeFileSync(join(project, "given.ts"), GIVEN);
+  writeFileSync(join(project, "given.ts"), given);
   for (const { name, code } of examples) writeFileSync(join(project, `${name}.ts`), code);
 
   const tsc = spawnSync(join(sdk, "node_modules/.bin/tsc"), { cwd: project, encoding: "utf8" });
   expect(tsc.stdout + tsc.stderr).toBe("");
   expect(tsc.status).toBe(0);
+}
+
+test("the examples in doc comments compile", () => {
+  compile(filesIn("src", ".ts").flatMap(examplesInComments), GIVEN);
+});
+
+test("the examples in the user manual compile", () => {
+  const pages = filesIn("../docs", ".md").filter((path) => !path.startsWith(`contribute${sep}`));
+  const paths = ["README.md", ...pages.map((path) => join("../docs", path))];
+  compile(paths.flatMap(examplesOnPage), `${GIVEN}\n${INTRODUCED}`);
 });
