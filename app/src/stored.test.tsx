@@ -31,7 +31,9 @@ import addedIn18 from "./test/stored/0.18.0.json";
 import addedIn19 from "./test/stored/0.19.0.json";
 import addedIn20 from "./test/stored/0.20.0.json";
 import addedIn21 from "./test/stored/0.21.0.json";
+import addedIn22 from "./test/stored/0.22.0.json";
 import { WalletLink } from "./wallet/link";
+import { isSuccessor, relatedWallets } from "./wallet/passkey/succession";
 import { passkeyWallet } from "./wallet/passkey/wallet";
 import { chosenAccount } from "./wallet/test-account";
 import { Transactions } from "./wallet/transactions";
@@ -275,4 +277,12 @@ describe("0.21.0", () => {
     const html = markupOf(<Provenance file={{ ...network.file, ...{ website, codebase } }} />, scene);
     expect(html).toMatch(/Operator: example.org.*href="https:\/\/git.example.org\/mars"/);
   });
+});
+
+test("0.22.0: a wallet that took over from a doubted passkey is a successor, and leads back to none", () => {
+  const address = "mars15d7vrdy80j2mjk7xk58t2qyennmuv75zdyrlrd";
+  restore();
+  expect(isSuccessor(address)).toBe(false);
+  restore(addedIn22);
+  expect([isSuccessor(address), relatedWallets("predecessor", address)]).toEqual([true, []]);
 });

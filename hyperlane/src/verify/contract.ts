@@ -12,6 +12,7 @@ export const EARLIER_RELEASES = {
   "0.19.0": "e0e424798339201d8d58ab6d8230323ad093e2cb9012090e90239141ef7c5f6b",
   "0.20.0": "f1bf1e4cc6d0e441f134d41e64245ce4136b31cea350591d21f98663923ef9b9",
   "0.21.0": "b26ed726ff950a8163053cf8786114d883d376cc6400d115492ec2051f29b013",
+  "0.22.0": "db4c3abf9a245e6cbb0d09971bfaabc6a7664ea048826fc9263c745ad595e6f3",
 };
 
 /** This release counts both as published and as built in this checkout. */

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
-import { isAtLeast } from "mars-sdk";
 import { HyperlaneError } from "mars-sdk/hyperlane";
 import type { RouteTerms } from "mars-sdk/schema/hyperlane";
 import { toHex, zeroAddress } from "viem";
@@ -59,11 +58,11 @@ it("verify recognizes a revert that only the error's data names", async (test) =
 });
 
 it("verify knows the contract of every earlier release", async () => {
-  const { version } = JSON.parse(await readFile(inCheckout("hyperlane/package.json"), "utf8"));
-  const releases = (await readFile(inCheckout("CHANGELOG.md"), "utf8")).match(/(?<=^## )[\d.]+/gm) ?? [];
+  const listed = await readFile(inCheckout("packages/marsd/assets/releases.txt"), "utf8");
+  const releases = listed.matchAll(/^(\S+) +(\w+) +mars_hyperlane\.wasm$/gm);
   assert.deepEqual(
-    new Set(Object.keys(EARLIER_RELEASES)),
-    new Set(releases.filter((each) => each !== version && isAtLeast(each, "0.19.0"))),
+    EARLIER_RELEASES,
+    Object.fromEntries(Array.from(releases, ([, version, sum]) => [version, sum])),
   );
 });
 
