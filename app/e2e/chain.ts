@@ -1,5 +1,6 @@
 import type { ChildProcess } from "node:child_process";
-import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { createHash } from "node:crypto";
+import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { NetworkFile } from "mars-sdk";
@@ -33,6 +34,24 @@ export class Chain {
       await cp(`${repository}packages/marsd/assets/network.json`, chain.env.MARSD_NETWORK);
     else await cp(saved, chain.home, { recursive: true });
     await chain.run();
+    return chain;
+  }
+
+  /** Continues the chain that is stored with the contracts of a release. */
+  static async ofRelease(release: string): Promise<Chain> {
+    const stored = `${repository}packages/marsd/tests/stored/${release}`;
+    const chain = new Chain(await mkdtemp(join(tmpdir(), "mars-app-")), FREE_PORTS);
+    // The dump has no codes, so they go where a chain keeps them.
+    const codes = join(chain.home, "embedded/code/state/wasm");
+    await mkdir(codes, { recursive: true });
+    await call("tar", ["-xJf", `${stored}/contracts.tar.xz`, "-C", codes]);
+    for (const name of await readdir(codes)) {
+      const code = await readFile(join(codes, name));
+      await rename(join(codes, name), join(codes, `${createHash("sha256").update(code).digest("hex")}.wasm`));
+    }
+    await cp(`${stored}/network.json`, chain.env.MARSD_NETWORK);
+    await chain.run();
+    await chain.marsd("dev", "load", `${stored}/chain.dump`);
     return chain;
   }
 

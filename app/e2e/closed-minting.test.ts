@@ -6,7 +6,6 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { press, sees } from "./act";
 import { chainWithIssuer, pretendIssuer } from "./issuer";
-import { writeState } from "./orbit";
 import { start } from "./processes";
 import { Stage } from "./stage";
 
@@ -80,26 +79,6 @@ test("one signature pays an invoice, with the cost and the change that the revie
   expect(change).toBeGreaterThan(0n);
   for (const amount of [paid, change]) expect(review).toContain(formatUnits(amount, 6));
   await sees(page, /Paid on .* by you/);
-});
-
-test("with an older gateway, both pages offer the two steps", async () => {
-  const setVersion = (version: string) =>
-    writeState(stage.chain, mars.network.address("gateway"), ["contract_info"], {
-      contract: "gateway",
-      version,
-    });
-  await setVersion("0.18.0");
-  onTestFinished(() => setVersion("0.19.0"));
-  const firstStep = (page: Page) => page.getByRole("link", { name: /^Bring USDC to/ });
-
-  const invoice = (await visitInvoice("tea")).page;
-  await sees(invoice, /takes two steps\. Bring 4\.52\d+ USDC/);
-  expect(await firstStep(invoice).getAttribute("href")).toBe("/mint?pay=USDC%40noble-1&get=USDC");
-
-  const { page } = await visit(PURCHASE);
-  await sees(page, "This takes two steps. First get USDC");
-  await firstStep(page).click();
-  await sees(page, "Send 100 USDC");
 });
 
 test("Portfolio sells USDM for USDC on the chain that issues it", async () => {

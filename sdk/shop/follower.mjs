@@ -1,6 +1,7 @@
 // Follows a merchant's payments and refunds. Each response may come from another node, and any of them may lag.
 
-import { latestBlock, parseLink, runQuery, unlessUnknown, verifyPayment } from "mars-sdk";
+import { latestBlock, OLDEST_SUPPORTED, olderContracts, parseLink, runQuery, verifyPayment } from "mars-sdk";
+import { BadSetting } from "./errors.mjs";
 import { isSignedBy } from "./till.mjs";
 
 /** @import { Mars } from "mars-sdk" */
@@ -23,6 +24,23 @@ export async function checkedBlock({ rpc, network }) {
   throw new Error(`the node runs ${block.chainId}, but the network file is for ${network.file.chain_id}`);
 }
 
+/**
+ * Throws `BadSetting` if the deployment is too old for this server. False if the node does not tell.
+ * @param {Mars} mars
+ */
+export async function checkContracts(mars) {
+  const older = await checkedBlock(mars)
+    .then(() => olderContracts(mars, mars.network))
+    .catch((error) => console.error(`the versions of the contracts are unknown: ${error.message}`));
+  if (!older) return false;
+  if (older.length === 0) return true;
+  const names = older.map(({ name, version }) => `${name} ${version}`).join(", ");
+  throw new BadSetting(
+    `this server needs the contracts of ${OLDEST_SUPPORTED} or later, but the network has ${names}; ` +
+      "run your previous server until the DAO has upgraded them: docs/operate/upgrade.md#upgrade-the-contracts",
+  );
+}
+
 /** @type {(payment: PaymentResponse, ownKey: string) => string} */
 function whyTaken({ payment, key }, ownKey) {
   const paid = `payment ${payment} was for another invoice with its id and amount`;
@@ -41,7 +59,7 @@ function whyTaken({ payment, key }, ownKey) {
 export function follow(mars, merchant, books, publicKey) {
   const { network, rpc } = mars;
   let progress = { height: 0, polls: 0 };
-  /** How far the search for unlisted refunds has come. A node may prune its block before it ends. */
+  /** How far the search for undated refunds has come. A node may prune its block before it ends. */
   let search = { total: "0", read: 0 };
 
   /**
@@ -57,15 +75,8 @@ export function follow(mars, merchant, books, publicKey) {
 
   /** @param {PaymentResponse} payment */
   async function paysAwaitedLink(payment) {
-    const id = payment.invoice;
-    const signed = parseLink(books.awaitedLink(id) ?? "");
-    if (!signed) return false;
-    return verifyPayment(rpc, payment, signed, {
-      verify: isSignedBy,
-      // Only a chosen id can collide by accident.
-      searchFor: books.fragments.has(id) ? undefined : 0,
-      onUnverified: ({ message }) => console.error(`order ${id}: payment accepted unverified: ${message}`),
-    });
+    const signed = parseLink(books.awaitedLink(payment.invoice) ?? "");
+    return signed !== undefined && verifyPayment(rpc, payment, signed, { verify: isSignedBy });
   }
 
   /** @param {PaymentResponse[]} payments */
@@ -91,7 +102,7 @@ export function follow(mars, merchant, books, publicKey) {
     while (BigInt(books.refunds.total) < BigInt(total)) {
       const { count } = books.refunds;
       const query = network.query("payments", { refunds: { merchant, start_after: count, limit: PAGE } });
-      const refunds = (await unlessUnknown(runQuery(rpc, query, height)))?.value.refunds ?? [];
+      const { refunds } = (await runQuery(rpc, query, height)).value;
       if (refunds.length === 0) return searchRefunds(total, payments, height);
       const sum = refunds.reduce((sum, { usdm }) => sum + BigInt(usdm), BigInt(books.refunds.total));
       books.bookRefunds(refunds, { count: count + refunds.length, total: `${sum}` });
@@ -99,7 +110,7 @@ export function follow(mars, merchant, books, publicKey) {
   }
 
   /**
-   * A contract from before 0.18.0 records a refund only in its payment.
+   * An undated refund is stored only in its payment.
    * @type {typeof readRefunds}
    */
   async function searchRefunds(total, payments, height) {

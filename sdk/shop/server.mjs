@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Unreachable } from "mars-sdk";
 import { BadSetting, load } from "./errors.mjs";
 import { filesIn, openBooks, openKeys } from "./folder.mjs";
-import { checkedBlock, follow } from "./follower.mjs";
+import { checkContracts, checkedBlock, follow } from "./follower.mjs";
 import { Notifier } from "./notifier.mjs";
 import { Rates } from "./rates.mjs";
 import { answer } from "./routes.mjs";
@@ -18,6 +18,8 @@ import { openNetwork, readSettings, USAGE } from "./settings.mjs";
 import { openShop } from "./shop.mjs";
 
 const POLL_EVERY_MS = 1_000;
+/** How long the start waits for the versions of the contracts. A later answer can still end the server. */
+const CHECK_WITHIN_MS = 5_000;
 
 /** @type {(shop: import("./routes.mjs").Shop, port: number) => Promise<string>} */
 async function listen(shop, port) {
@@ -38,13 +40,15 @@ async function main() {
     return console.log(`marsd tx payments open "My shop" --till ${till.publicKey} --from minter`);
 
   const { mars, contract } = await openNetwork(settings);
+  let isChecked = await Promise.race([checkContracts(mars), sleep(CHECK_WITHIN_MS, false)]);
+
   const files = filesIn(folder);
   const books = await openBooks(folder, `${mars.network.file.chain_id}/${contract}/${merchant}`, settings);
   const notifier = webhook ? await load(files.secret, () => new Notifier(books, webhook, secret)) : undefined;
   const rates = rateSource ? new Rates(rateSource, files.rates) : undefined;
   const shop = openShop({ mars, merchant, till, books, rates, page, payout });
 
-  // A shop that has sold before starts whatever the node says, because it has payments to book and to announce.
+  // A shop that has sold before starts whatever its merchant is now, because it has payments to book and to announce.
   const isNew = books.payout === undefined;
   const checked = checkedBlock(mars)
     .then(shop.checkMerchant)
@@ -60,6 +64,7 @@ async function main() {
   const collect = follow(mars, merchant, books, till.publicKey);
   for (;;) {
     void rates?.refresh();
+    if (!isChecked) isChecked = await checkContracts(mars);
     await collect().catch((error) => console.error(error.message)); // tried again
     await sleep(POLL_EVERY_MS);
   }

@@ -4,7 +4,6 @@ import { type AssetAmount, maxIn, minOut } from "./amount.js";
 import type { SignedInvoice } from "./invoice.js";
 import { type Call, pay } from "./message.js";
 import type { AssetId, Network } from "./network.js";
-import type { Route } from "./trade/router.js";
 import type { Choice } from "./schema/governance.js";
 import type { ReceiveMsg as PaymentsHook } from "./schema/payments.js";
 import type { ReceiveMsg as StakingHook } from "./schema/staking.js";
@@ -16,6 +15,7 @@ import type {
   RedeemReceipt,
   ReceiveMsg as TreasuryHook,
 } from "./schema/treasury.js";
+import type { Route } from "./trade/router.js";
 
 export type Terms = {
   /** How much worse than the simulation the result may be, in basis points. */

@@ -5,8 +5,8 @@ import { ethereumKeyType } from "./keys.js";
 import type { Call } from "./message.js";
 import { type Asset, assetKey, type Network, type NetworkFile } from "./network.js";
 import { lossAt } from "./recipient.js";
-import type { Route } from "./trade/router.js";
 import type { Action, Forward, Memo, Order } from "./schema/memo.js";
+import type { Route } from "./trade/router.js";
 
 /** What the gateway does with a coin. `quoteGateway` and `quoteGatewayPayment` give it its limits. */
 export type GatewayAction = Action;

@@ -126,9 +126,10 @@ export {
   Network,
   type NetworkFile,
 } from "./network.js";
-export { latestBlock, nextTime, type Querier, runQuery, unlessRefused, unlessUnknown } from "./node.js";
+export { latestBlock, nextTime, type Querier, runQuery, unlessRefused } from "./node.js";
+export { OLDEST_SUPPORTED, type OlderContract, olderContracts, voteOf } from "./older.js";
 export { knownPools } from "./pools.js";
-export { bankBalances, contractQuery, contractVersion, isAtLeast, mapQuery, type Query } from "./query.js";
+export { bankBalances, contractQuery, mapQuery, type Query } from "./query.js";
 export { lossAt } from "./recipient.js";
 export {
   findRefusal,

@@ -143,7 +143,7 @@ export class Mars {
     );
   }
 
-  /** The limits on the XMS that redemptions and exits pay. Undefined if the treasury has none, as up to 0.18.0. */
+  /** The limits on the XMS that redemptions and exits pay. Undefined if the treasury has none. */
   reserveLimits(): Promise<ReserveLimits | undefined> {
     return queryReserveLimits(this, this.network);
   }

@@ -83,10 +83,3 @@ export const unlessRefused = <T>(asked: Promise<T>): Promise<T | undefined> =>
     if (error instanceof NodeError) return undefined;
     throw error;
   });
-
-/** Undefined if the contract is too old to know the query. */
-export const unlessUnknown = <T>(asked: Promise<T>): Promise<T | undefined> =>
-  asked.catch((error) => {
-    if (error instanceof NodeError && /unknown variant/.test(error.message)) return undefined;
-    throw error;
-  });

@@ -55,18 +55,6 @@ export function contractQuery<T>(contract: string, message: object): Query<T> {
   };
 }
 
-/** The version that a contract stores under the cw2 standard. */
-export const contractVersion = (contract: string): Query<string> => ({
-  key: `version ${contract}`,
-  path: "/cosmwasm.wasm.v1.Query/RawContractState",
-  data: encodeFields(contract, "contract_info"),
-  read: (bytes) => JSON.parse(toText(decodeFields(bytes).get(1)?.[0])).version,
-  shownAs: { contract, message: { raw: "contract_info" } },
-});
-
-export const isAtLeast = (version: string, release: string): boolean =>
-  version.localeCompare(release, "en", { numeric: true }) >= 0;
-
 type Coins = Map<string, bigint>;
 const PAGE = 100;
 

@@ -6,10 +6,9 @@ import {
   gatewayOrder,
   Mars,
   Network,
-  NodeError,
 } from "mars-sdk";
 import { expect, test } from "vitest";
-import { file, network } from "./network.js";
+import { answered, file, network } from "./network.js";
 
 /** An address with a payload of this many bytes, and six characters in place of the checksum. */
 const address = (bytes: number) => `mars1${"q".repeat(Math.ceil((bytes * 8) / 5) + 6)}`;
@@ -84,15 +83,12 @@ test("an owner with the bytes of a hexadecimal receiver is rejected", () => {
   expect(to("0x751E76e8199196d454941c45d1b3a323f1433bd7")).not.toThrow();
 });
 
-test("only a gateway that lacks the query counts as too old to exit", async () => {
-  const features = (log: string) =>
-    gatewayFeatures({ query: () => Promise.reject(new NodeError(log)) }, network);
-  await expect(features("unknown variant `payments`")).resolves.toEqual({
-    exit: false,
-    pay: false,
-    buy: false,
-  });
-  await expect(features("out of gas")).rejects.toThrow("out of gas");
+test("a gateway can pay only if it has the network's payments contract", async () => {
+  const features = (contract: string | null) =>
+    gatewayFeatures({ query: async (query) => answered(query, { contract }) }, network);
+  expect(await features(network.address("payments"))).toEqual({ exit: true, pay: true, buy: true });
+  for (const other of [null, "mars1other"])
+    expect(await features(other)).toEqual({ exit: true, pay: false, buy: true });
 });
 
 const to = (symbol: string) => [{ pool: 1, ask: network.asset(symbol).id }];

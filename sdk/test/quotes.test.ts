@@ -4,7 +4,6 @@ import { describe, expect, test } from "vitest";
 import vectors from "../../tests/vectors/orders.json" with { type: "json" };
 import {
   type Appraisal,
-  gatewayFeatures,
   type Mars,
   paymentLink,
   type QuoteOptions,
@@ -55,7 +54,7 @@ describe.each(Object.entries({ ...MINTING, ...OTHERS }))("%s", (name, quote) => 
       await expect(quote(poor, { maxLoss })).rejects.toThrow(`maxLoss is ${maxLoss};`);
   });
 
-  test("has its released default", async () => {
+  test("has a default", async () => {
     if (name === "trade") await expect(quote(poor)).rejects.toThrow("maxLoss allows 5%");
     else expect(await quote(poor)).toMatchObject(appraisal);
   });
@@ -149,7 +148,6 @@ test.each<[State, object | undefined]>([
   [{ pool: 10_100n }, { buy: { route, min_out: "100495000" } }],
   [{ canMint: false, pool: 9_899n }, undefined],
   [{ canMint: false }, { buy: { route, min_out: "99500000" } }],
-  [{ canMint: false, version: "0.18.0" }, undefined],
 ])("the gateway's order for USDM with %o", async (state, action) => {
   expect((await quoteGateway(marsWith(state), network, purchase)).best?.action).toEqual(action);
 });
@@ -165,13 +163,4 @@ test("the gateway swaps for an invoice if that takes a smaller transfer", async 
     loss: 400n,
   });
   await expect(quote({ canMint: false, pool: 9_400n })).rejects.toThrow("paused");
-  await expect(quote({ canMint: false, version: "0.18.0" })).rejects.toThrow("paused");
-});
-
-test.each<[State, boolean]>([
-  [{ version: "0.18.9" }, false],
-  [{ version: "0.100.0" }, true],
-  [{ broken: ["raw"] }, false],
-])("with %o, the gateway can buy: %s", async (state, buy) => {
-  expect(await gatewayFeatures(marsWith(state), network)).toEqual({ exit: true, pay: true, buy });
 });

@@ -21,8 +21,7 @@ test("the limits are in XMS", async () => {
   });
 });
 
-test("a treasury has no limits if they are unset or it is older, but not because its node fails", async () => {
+test("a treasury has no limits if they are unset, but not because its node fails", async () => {
   expect(await read({ limits: null })).toBeUndefined();
-  expect(await read(new NodeError("unknown variant `reserve_limits`"))).toBeUndefined();
   await expect(read(new NodeError("out of gas"))).rejects.toThrow("out of gas");
 });

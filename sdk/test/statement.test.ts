@@ -37,13 +37,8 @@ function read(
   return readStatement(new Mars(file), { merchant: 1, period: "2026", ...request });
 }
 
-test.each(vectors.statements)("$name", async ({ period, time_zone, now, lists_refunds, ...expected }) => {
-  const fault = ({ name }: Question) =>
-    !lists_refunds && name === "refunds" && abci("unknown variant `refunds`");
-  const statement = await read(
-    { period, timeZone: time_zone, sales: Object(expected.sales) },
-    { now, fault },
-  );
+test.each(vectors.statements)("$name", async ({ period, time_zone, now, ...expected }) => {
+  const statement = await read({ period, timeZone: time_zone, sales: Object(expected.sales) }, { now });
   expect(statementFile(statement, "csv").text).toBe([vectors.header, ...expected.rows, ""].join("\n"));
   expect([statement.status, statement.totals.net]).toEqual([expected.status, expected.net]);
   if (expected.json) expect(statementFile(statement, "json").text).toBe(`${expected.json.join("\n")}\n`);

@@ -91,8 +91,6 @@ export type Preview = {
   fits?: AssetAmount;
   /** Pools connect the assets, but hold too little. */
   tooLarge?: boolean;
-  /** How to get around the refusal, with a link to the first step. */
-  detour?: { text: string; label: string; href: string };
 };
 
 /** A trade that the package quotes, and how its quotes become previews. */

@@ -9,11 +9,10 @@ import {
   type Network,
   readAmount,
 } from "mars-sdk";
-import type { BasketReceipt, ExitWindowResponse } from "mars-sdk/schema/treasury";
+import type { BasketReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, type Fact, preview } from "./exchange";
-import type { Limit } from "./limit";
 import { formatAmount, formatRounded } from "./preview";
 
 /** Slippage tolerance of a queued claim that exits, in basis points. */
@@ -76,16 +75,6 @@ export const exitClaim = (network: Network, id: number) =>
       return { deal, paid: deal.gets, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
     },
   );
-
-/** The daily budget of treasuries before 0.17.0. */
-export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
-  {
-    name: t("Today"),
-    total: BigInt(budget.capacity),
-    left: BigInt(left),
-    note: t("Refills continuously, over a day."),
-  },
-];
 
 /** What is left of a dollar's share after the fee, in cents: 99.95 */
 export const cents = (fee: number) => formatExact(BigInt(10_000 - fee), 2);

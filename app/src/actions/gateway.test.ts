@@ -1,4 +1,4 @@
-import { type Asset, type GatewayQuote, Network, NodeError, type Querier } from "mars-sdk";
+import { type Asset, type GatewayQuote, Network, type Querier } from "mars-sdk";
 import { expect, test } from "vitest";
 import { foreignAssets } from "../chain/reach";
 import { readAddress } from "../features/forms/form-address";
@@ -131,12 +131,11 @@ test.each([
   ]);
 });
 
-test("what takes two steps says so, also with a gateway that has no `order`", async () => {
-  const released: Querier = { query: () => Promise.reject(new NodeError("unknown variant `payments`")) };
-  const quote = (pay: Asset, get: Asset) =>
-    acrossChains(network, { pay, get, addresses }).quote(released, network, typed(pay, get));
-  await expect(quote(farUsdc, network.asset("XMS"))).rejects.toThrow("First get USDC on Mars Test");
-  await expect(quote(usdm, farUsdc)).rejects.toThrow("then trade that for USDC on Orbit");
+test("what takes two steps says so", async () => {
+  const chain: Querier = { query: () => Promise.reject(new Error("no query is needed")) };
+  const [pay, get] = [farUsdc, network.asset("XMS")];
+  const quote = acrossChains(network, { pay, get, addresses }).quote(chain, network, typed(pay, get));
+  await expect(quote).rejects.toThrow("First get USDC on Mars Test");
 });
 
 test("an owner on the wrong chain is refused", () => {

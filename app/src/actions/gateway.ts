@@ -5,10 +5,9 @@ import {
   type AssetAmount,
   type CoinTransfer,
   type GatewayAction,
-  type GatewayQuote,
   type GatewayComparison,
+  type GatewayQuote,
   gatewayCall,
-  gatewayFeatures,
   gatewayOrder,
   type Message,
   type Network,
@@ -18,8 +17,7 @@ import {
 } from "mars-sdk";
 import { chainName } from "../chain/name";
 import { listOf, t } from "../i18n";
-import { formatPlain } from "../money/amount";
-import { type Foreign, isForeign, labelOf, linkName, localOf } from "../money/located";
+import { type Foreign, isForeign, labelOf, localOf } from "../money/located";
 import { RELAY_TIME } from "./channels";
 import type { Fact, Outcome, Trading } from "./exchange";
 import { formatRounded } from "./preview";
@@ -109,20 +107,10 @@ const plainTransfer = ({ pay, get, addresses }: Crossing, foreign: Foreign): Quo
   },
 });
 
-/** A link to the form that transfers a foreign coin to this chain. */
-export const bringHere = (
+function throughGateway(
   network: Network,
-  asset: Asset,
-  amount?: bigint,
-): { label: string; href: string } => ({
-  label: t("Bring {symbol} to {chain}", { symbol: asset.symbol, chain: chainName(network) }),
-  href: `/mint?${new URLSearchParams({
-    pay: (amount ? formatPlain(amount, asset.decimals) : "") + linkName(asset),
-    get: linkName(localOf(asset)),
-  })}`,
-});
-
-function throughGateway(network: Network, { pay, get, addresses, way }: Crossing): Quoting<GatewayComparison> {
+  { pay, get, addresses, way }: Crossing,
+): Quoting<GatewayComparison> {
   const [sold, bought] = [localOf(pay), localOf(get)];
   const buys = bought.symbol === "USDM" && "native" in sold.id;
   const sells = sold.symbol === "USDM" && bought.symbol !== "USDM" && denomOf(bought) !== undefined;
@@ -162,22 +150,12 @@ function throughGateway(network: Network, { pay, get, addresses, way }: Crossing
   return {
     async quote(chain, _, request) {
       if (!buys && !sells) throw new Error(twoSteps);
-      // A gateway before 0.18.0 takes orders only from other chains.
-      if (!isForeign(pay) && !(await gatewayFeatures(chain, network)).exit) throw new Error(twoSteps);
       // The form asks for consent to a poor price, so it needs every quote.
       const found = await quoteGateway(chain, network, { ...request, maxLoss: 10_000n });
-      if (!found.best && found.direct && !buys) throw new Error(twoSteps);
+      if (!found.best && found.direct) throw new Error(twoSteps);
       return found;
     },
-    read(ways) {
-      const { best, direct, unavailable } = ways;
-      if (best || !direct) return previewsOf(ways, way, (quote, warning) => outcome(quote, direct, warning));
-      // A gateway before 0.19.0 can mint USDM, but not buy it.
-      const first = isForeign(pay)
-        ? bringHere(network, pay, direct.pays.amount)
-        : { label: t("Get USDM"), href: `/mint?${new URLSearchParams({ pay: linkName(pay), get: "USDM" })}` };
-      return unavailable.map((each) => ({ ...each, detour: { text: twoSteps, ...first } }));
-    },
+    read: (ways) => previewsOf(ways, way, (quote, warning) => outcome(quote, ways.direct, warning)),
   };
 }
 

@@ -154,7 +154,7 @@ test("a lender's interest leaves out the bad debt so far", () => {
 });
 
 test("a provider's rate is the interest on the notes that the deposit buys", () => {
-  const exchange = provideTerm(network, market, { address: "mars1me", held: 0n, bounded: true }, NOW);
+  const exchange = provideTerm(network, market, { address: "mars1me", held: 0n }, NOW);
   const receipt = {
     notes: "400000000",
     bought: "400000000",
@@ -211,20 +211,14 @@ test("repaying early in a closed market warns of the lost interest, and needs no
   });
 });
 
-test("providing takes no more notes than it shows, also from an older contract", () => {
-  const provide = (bounded: boolean) =>
-    outcome(
-      provideTerm(network, market, { address: "mars1me", held: 90_000n * ONE, bounded }, NOW),
-      { amount: ONE },
-      { notes: "900000000", bought: "0", cost: "0", usdm: "1000000", units: "1" },
-    );
-  expect(provide(true).facts[0]?.value).toBe("At most 909");
-  expect(provide(true).calls(5).map(hookOf)).toMatchObject([
-    { msg: { provide_up_to: { max_notes: "909000000" } } },
-  ]);
-  const [older, guard] = provide(false).calls(5);
-  expect(hookOf(older).msg).toHaveProperty("provide");
-  expect(guard?.msg).toEqual({ transfer: { date: DATE, notes: "89091000000", to: "mars1me" } });
+test("providing takes no more notes than it shows", () => {
+  const { facts, calls } = outcome(
+    provideTerm(network, market, { address: "mars1me", held: 90_000n * ONE }, NOW),
+    { amount: ONE },
+    { notes: "900000000", bought: "0", cost: "0", usdm: "1000000", units: "1" },
+  );
+  expect(facts[0]?.value).toBe("At most 909");
+  expect(calls(5).map(hookOf)).toMatchObject([{ msg: { provide_up_to: { max_notes: "909000000" } } }]);
 });
 
 test.each([
@@ -244,7 +238,7 @@ test.each([
       const receipt = { bought, cost: bought, usdm, notes: (lent * usdm) / (100n - lent), units: usdm };
       return { receipt: Object.fromEntries(Object.entries(receipt).map(([key, n]) => [key, String(n)])) };
     };
-    const exchange = provideTerm(network, market, { address: "mars1me", held, bounded: true }, NOW);
+    const exchange = provideTerm(network, market, { address: "mars1me", held }, NOW);
     const chain = connectToContracts({ simulate_provide });
     const [shown] = await Promise.all(
       exchange.previews({ amount: 1_000n * ONE } as Input).map((each) => chain.query(each)),
@@ -258,7 +252,7 @@ test.each([
 );
 
 test("providing warns if it buys notes above the market's price", () => {
-  const exchange = provideTerm(network, market, { address: "mars1me", held: 0n, bounded: true }, NOW);
+  const exchange = provideTerm(network, market, { address: "mars1me", held: 0n }, NOW);
   const warning = (cost: string) =>
     outcome(
       exchange,

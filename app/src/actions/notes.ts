@@ -127,8 +127,6 @@ export type Provider = {
   address: string;
   /** The notes of this maturity that the account has. */
   held: bigint;
-  /** Whether the contract has `provide_up_to`. */
-  bounded: boolean;
 };
 
 const ownNotes = ({ notes, bought }: ProvideReceipt): bigint => max(BigInt(notes) - BigInt(bought), 0n);
@@ -167,7 +165,7 @@ function simulateDeposit(
 export function provideTerm(
   network: Network,
   market: DateResponse | Pick<DateResponse, "date">,
-  { address, held, bounded }: Provider,
+  { address, held }: Provider,
   now: number,
 ): Exchange {
   const asset = network.asset("USDM");
@@ -188,15 +186,6 @@ export function provideTerm(
         const notes = "terms" in market ? afterLosses(market, bought + own) : 0n;
         const rate = aprOf(paid, BigInt(receipt.usdm) + notes, date - now);
         const terms = { date, buy: receipt.bought, min_units };
-        // The older message may take all notes. Sending the rest to oneself fails if it took too many.
-        const guard =
-          bounded || held === most
-            ? []
-            : [
-                network.call("fixed-income", {
-                  transfer: { date, notes: String(held - most), to: address },
-                }),
-              ];
         return {
           pays: [{ asset, amount }],
           gets: [],
@@ -223,11 +212,8 @@ export function provideTerm(
             pay(
               network.address("fixed-income"),
               { asset, amount },
-              bounded
-                ? { provide_up_to: { ...terms, max_notes: String(most), deadline } }
-                : { provide: { ...terms, deadline } },
+              { provide_up_to: { ...terms, max_notes: String(most), deadline } },
             ),
-            ...guard,
           ],
         };
       }),

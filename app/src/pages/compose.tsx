@@ -19,7 +19,7 @@ import { isFaulty, type Reading } from "../proposal/read";
 import { kindOf, messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
-import { useRelease } from "../state/use-release";
+import { useIsOlder } from "../state/use-older";
 import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
 
@@ -168,11 +168,9 @@ function Edit({ draft, earlier, change }: EditProps) {
   // The form for parameters starts with the current ones.
   const loading = message === "update_params" && body === undefined;
   const params = useConfig(loading ? contract : undefined)?.params;
-  const canPatch = useRelease("governance", "0.16.0");
   useEffect(() => {
-    if (!isObject(params) || canPatch === undefined) return;
-    change({ ...draft, body: { params }, ...(canPatch && { base: params }) });
-  }, [params, canPatch, draft, change]);
+    if (isObject(params)) change({ ...draft, body: { params }, base: params });
+  }, [params, draft, change]);
   return (
     <section className="draft">
       <div className="row">
@@ -236,11 +234,10 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const { network } = useApp();
   const params = useAnswer(network.query("governance", { config: {} })).value?.params;
   const weight = useAnswer(network.query("governance", { weight: { messages } })).value;
-  const current = useRelease("governance", "0.22.0");
-  if (params === undefined || weight === undefined || current === undefined) return null;
+  const isOlder = useIsOlder();
+  if (params === undefined || weight === undefined || isOlder) return null;
   const hasOneQuorum = params.quorum === params.heavy_quorum;
-  // Earlier contracts require this majority only of heavy proposals, whatever the quorums.
-  const needsMajority = weight.heavy || (hasOneQuorum && current);
+  const needsMajority = weight.heavy || hasOneQuorum;
   const needs = percent(weight.heavy ? params.heavy_quorum : params.quorum);
   const numbers = listOf(weight.heavy_messages.map(String));
   return (

@@ -126,31 +126,28 @@ test("fee income includes exits where the treasury counts them", () => {
 });
 
 /** The page for a new proposal, where the heavy quorum is 10%. */
-function preview(quorum: number, heavy: boolean, version: string): string {
+function preview(quorum: number, heavy: boolean): string {
   const governance = {
     config: { params: { threshold: 25, quorum, heavy_quorum: 1_000 } },
     weight: { heavy, heavy_messages: heavy ? [1] : [] },
   };
-  return textOf(<Compose />, { answers: { governance }, now, version });
+  return textOf(<Compose />, { answers: { governance }, now });
 }
 
 test.each([
-  { version: "0.22.0", quorum: 1_000, heavy: false, majority: true, raised: false },
-  { version: "0.21.0", quorum: 1_000, heavy: false, majority: false, raised: false },
-  { version: "0.22.0", quorum: 999, heavy: false, majority: false, raised: false },
-  { version: "0.22.0", quorum: 1_000, heavy: true, majority: true, raised: false },
-  { version: "0.21.0", quorum: 1_000, heavy: true, majority: true, raised: false },
-  { version: "0.22.0", quorum: 250, heavy: true, majority: true, raised: true },
-  { version: "0.21.0", quorum: 250, heavy: true, majority: true, raised: true },
-])("what a new proposal needs in $version: quorum $quorum, heavy $heavy", (each) => {
-  const text = preview(each.quorum, each.heavy, each.version);
+  { quorum: 1_000, heavy: false, majority: true, raised: false },
+  { quorum: 999, heavy: false, majority: false, raised: false },
+  { quorum: 1_000, heavy: true, majority: true, raised: false },
+  { quorum: 250, heavy: true, majority: true, raised: true },
+])("what a new proposal needs: quorum $quorum, heavy $heavy", (each) => {
+  const text = preview(each.quorum, each.heavy);
   expect(text).toContain("To pass, it needs");
   expect(text.includes("and a majority of the circulating votes")).toBe(each.majority);
   expect(text.includes("Message 1 raises the quorum")).toBe(each.raised);
 });
 
 test("a new proposal tells the proposer's threshold from the quorum", () => {
-  expect(preview(250, false, "0.21.0")).toContain(
+  expect(preview(250, false)).toContain(
     "To propose, you need the votes of 0.25 % of all XMS. To pass, it needs 2.5 % of all XMS in favor.",
   );
 });

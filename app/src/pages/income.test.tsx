@@ -102,7 +102,7 @@ test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) 
 });
 
 /** A lender's page with two late loans against BTC. */
-function lateLoans(simulate_foreclose: object, version: string, pauses: object[] = []): string {
+function lateLoans(simulate_foreclose: object, pauses: object[] = []): string {
   const late = {
     ...income,
     dates: { dates: [date(-40, 580)], can_open: [] },
@@ -113,21 +113,20 @@ function lateLoans(simulate_foreclose: object, version: string, pauses: object[]
     answers: { "fixed-income": late, treasury: { pauses: { pauses } } },
     now: NOW,
     address: YOU,
-    version,
   });
 }
 
-test.each(["0.21.0", "0.22.0"])("a lender is offered the foreclosures that %s allows", (version) => {
+test("a lender is offered the foreclosures that the contract allows", () => {
   const receipt = { taken: "2000000", written_off: "0" };
-  expect(lateLoans({ receipt }, version)).toContain("Foreclose on 0.02 BTC");
-  expect(lateLoans({ refusal: { code: "too_early" } }, version)).not.toMatch(/Foreclos(e|ure) on/);
+  expect(lateLoans({ receipt })).toContain("Foreclose on 0.02 BTC");
+  expect(lateLoans({ refusal: { code: "too_early" } })).not.toMatch(/Foreclos(e|ure) on/);
 });
 
 test.each([
-  ["0.22.0", "a collateral asset is paused in the treasury", "owner", "The MarsDAO can unpause it."],
-  ["0.21.0", "the price is paused", `${NOW + DAY}`, "It unpauses by itself on"],
-])("a lender reads once why foreclosure waits in %s: %s", (version, message, limit, advice) => {
-  const text = lateLoans({ refusal: { code: "paused", message, value: "BTC", limit } }, version);
+  ["a collateral asset is paused in the treasury", "owner", "The MarsDAO can unpause it."],
+  ["the price is paused", `${NOW + DAY}`, "It unpauses by itself on"],
+])("a lender reads once why foreclosure waits: %s", (message, limit, advice) => {
+  const text = lateLoans({ refusal: { code: "paused", message, value: "BTC", limit } });
   expect(text).not.toContain("Foreclose on");
   expect(text.match(/Foreclosure on BTC must wait/g)).toHaveLength(1);
   expect(text).toContain(`so its value is uncertain. ${advice}`);
@@ -135,9 +134,7 @@ test.each([
 
 test("a lender is warned before foreclosing on a paused coin, where the contract allows it", () => {
   const warnings = (simulation: object, asset: object, paused: boolean) =>
-    lateLoans(simulation, "0.22.0", [{ switch: { asset }, paused, state: {} }]).match(
-      /without the loss reserve/g,
-    );
+    lateLoans(simulation, [{ switch: { asset }, paused, state: {} }]).match(/without the loss reserve/g);
   const allowed = { receipt: { taken: "2000000", written_off: "0" } };
   expect(warnings(allowed, income.loan.asset, true)).toHaveLength(1);
   expect(warnings(allowed, income.loan.asset, false)).toBeNull();
@@ -145,11 +142,16 @@ test("a lender is warned before foreclosing on a paused coin, where the contract
   expect(warnings({ refusal: { code: "too_early" } }, income.loan.asset, true)).toBeNull();
 });
 
-test("lenders are told in advance that paused collateral delays foreclosure, from 0.22.0", () => {
-  const rules = (version: string) =>
-    textOf(<Notes />, { answers: { "fixed-income": income }, now: NOW, path: "/notes?way=lend", version });
-  expect(rules("0.22.0")).toContain("collateral here. You must wait while that collateral");
-  expect(rules("0.21.0")).toMatch(/collateral here\.(?! You must wait)/);
+test("lenders are told in advance that paused collateral delays foreclosure, but not on older contracts", () => {
+  const rules = (older: string[]) =>
+    textOf(<Notes />, {
+      answers: { "fixed-income": income },
+      loads: { "older contracts": older },
+      now: NOW,
+      path: "/notes?way=lend",
+    });
+  expect(rules([])).toContain("collateral here. You must wait while that collateral");
+  expect(rules(["fixed-income"])).not.toContain("you can foreclose");
 });
 
 test("without any date, the first provider is invited", () => {
@@ -173,12 +175,6 @@ test("membership shows what is worn, and what one can get", () => {
   expect(text).toMatch(/Your membership boost is 13\s%/);
   expect(text).toContain("250 USDM · 80 left");
   expect(text).toContain("You have reached the limit per account.");
-
-  const unknown = new Error(
-    "Error parsing into type QueryMsg: unknown variant `drops_without_art`, expected",
-  );
-  const older = { ...membership, drops_without_art: unknown, drops: { drops: [drop] } };
-  expect(textOf(<Membership />, { answers: { membership: older }, now: NOW, address: YOU })).toBe(text);
 });
 
 test("a drop and an unworn token say what they add, by the contract's current boosts", () => {

@@ -35,7 +35,8 @@ export default function Membership() {
     address === undefined ? undefined : network.query("membership", { worn: { account: address } }),
   ).value;
   const boosts = useAnswer(network.query("membership", { config: {} })).value?.boosts;
-  const { query, drops } = useDrops();
+  const query = network.query("membership", { drops_without_art: { limit: 100 } });
+  const drops = useAnswer(query);
   return (
     <>
       <div className="lead">
@@ -82,15 +83,6 @@ export default function Membership() {
       </div>
     </>
   );
-}
-
-/** All drops. A contract from before 0.16.0 can list them only with their art. */
-function useDrops() {
-  const { network } = useApp();
-  const withoutArt = network.query("membership", { drops_without_art: { limit: 100 } });
-  const isOlder = useAnswer(withoutArt).error?.includes("unknown variant `drops_without_art`");
-  const query = isOlder ? network.query("membership", { drops: { limit: 100 } }) : withoutArt;
-  return { query, drops: useAnswer(query) };
 }
 
 /** The tokens of an account. Pictures are large and hardly change, so they are read once per transaction. */

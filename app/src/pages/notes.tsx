@@ -18,7 +18,7 @@ import { percent } from "../money/amount";
 import { formatDuration } from "../money/time";
 import { useAccount, useAnswer, useAnswers, useApp, useNow, useTitle } from "../state/hooks";
 import { useChoice, useWay } from "../state/use-choice";
-import { useRelease } from "../state/use-release";
+import { useIsOlder } from "../state/use-older";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { borrow: t("Borrow"), lend: t("Lend"), provide: t("Provide") };
@@ -45,8 +45,7 @@ export default function Notes() {
 function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
   const now = useNow();
   const address = useAccount()?.address;
-  // Links of earlier releases name no tab, and offer USDM to lend.
-  const [way, setWay] = useWay(WAYS, /pay=[^&]*USDM/.test(location.search) ? "lend" : "borrow");
+  const [way, setWay] = useWay(WAYS, "borrow");
   const open = dates.filter((each) => each.date > now);
   const offered =
     way === "provide"
@@ -133,8 +132,7 @@ const WORDS: Record<Way, string> = {
 };
 
 function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefined }) {
-  const current = useRelease("fixed-income", "0.17.0");
-  const waitsForPause = useRelease("fixed-income", "0.22.0");
+  if (useIsOlder()) return null;
   return (
     <section className="stack">
       <h2>{t("How it works")}</h2>
@@ -146,17 +144,16 @@ function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefi
               "If your health falls below 1, or you are more than {grace} late, anyone can repay your loan for its collateral, plus a bonus of up to {bonus}.",
               { grace: formatDuration(terms.grace), bonus: percent(terms.bonus) },
             )}{" "}
-            {current &&
-              t(
-                "If a healthy loan is only late, the bonus starts at zero and grows by one percentage point a day.",
-              )}
+            {t(
+              "If a healthy loan is only late, the bonus starts at zero and grows by one percentage point a day.",
+            )}
           </p>
         )
       ) : (
         <p className="dim">
           {t("A note pays 1 USDM at maturity.")}{" "}
-          {current && t("If a loan is 30 days late, you can foreclose on its collateral here.")}{" "}
-          {waitsForPause && t("You must wait while that collateral or its price is paused.")}
+          {t("If a loan is 30 days late, you can foreclose on its collateral here.")}{" "}
+          {t("You must wait while that collateral or its price is paused.")}
         </p>
       )}
     </section>
@@ -183,11 +180,10 @@ function Lend({ terms, now }: { terms: DateResponse; now: number }) {
 
 function Provide({ date, terms, address, now }: Omit<FormProps, "way"> & { address: string; now: number }) {
   const { network } = useApp();
-  const bounded = useRelease("fixed-income", "0.17.0") ?? false;
   const notes = useAnswer(terms && network.query("fixed-income", { account: { date, address } })).value
     ?.notes;
   const exchange = {
-    ...provideTerm(network, terms ?? { date }, { address, bounded, held: BigInt(notes ?? 0) }, now),
+    ...provideTerm(network, terms ?? { date }, { address, held: BigInt(notes ?? 0) }, now),
     ...useBadDebt(terms),
   };
   return (

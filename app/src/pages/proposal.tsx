@@ -1,5 +1,4 @@
-import { contractQuery } from "mars-sdk";
-import type { Contracts } from "mars-sdk/schema/contracts";
+import { voteOf } from "mars-sdk";
 import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
 import { Link } from "wouter-preact";
 import { AccountGate } from "../features/account/account-gate";
@@ -141,14 +140,7 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   const { network } = useApp();
   const address = useAccount()?.address;
   const governance = network.address("governance");
-  // Every version of the DAO answers `vote`, though the schema now calls it `vote_of`.
-  const vote = useAnswer(
-    address
-      ? contractQuery<Contracts["governance"]["answers"]["vote_of"]>(governance, {
-          vote: { proposal, voter: address },
-        })
-      : undefined,
-  );
+  const vote = useAnswer(address ? voteOf(network, proposal, address) : undefined);
   const power = useAnswer(
     address ? network.query("governance", { power: { address, height: snapshot_height } }) : undefined,
   ).value?.power;

@@ -211,7 +211,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
             </div>
           ) : way === "exit" ? (
             <Suspense fallback={null}>
-              <ExitTerms used={used} />
+              <ExitTerms />
             </Suspense>
           ) : way === "redeem" ? (
             <Suspense fallback={null}>

@@ -9,7 +9,7 @@ export type Parameter = {
   fields: string[];
   label: string;
   effect: string;
-  /** Only older contracts read it. */
+  /** The contract stores it, but it has no effect. */
   unused?: boolean;
   range?: { min: string; max: string };
 };

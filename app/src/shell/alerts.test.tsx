@@ -5,7 +5,7 @@ import type { ChainProposal } from "../chain/modules";
 import { readPauses } from "../chain/pauses";
 import { network } from "../test/network";
 import { fixedPrice, inspection, oracleOf } from "../test/oracle";
-import { textOf } from "../test/render";
+import { markupOf, textOf } from "../test/render";
 import { treasury } from "../test/treasury";
 import Alerts, { Banner } from "./alerts";
 
@@ -85,4 +85,13 @@ test.each([
     },
   );
   expect(text.includes("USDM follows")).toBe(warns);
+});
+
+test("older contracts get one notice, which says how to upgrade them", () => {
+  const page = (older: string[]) =>
+    markupOf(<Alerts />, { answers: {}, loads: { "older contracts": older }, now });
+  expect(page(["oracle", "swap"])).toMatch(
+    /runs older contracts.*href="\/manual\/operate\/upgrade#upgrade-the-contracts".*before 0\.22\.0: 2.*oracle, swap/,
+  );
+  expect(page([])).toBe("");
 });

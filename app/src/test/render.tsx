@@ -25,8 +25,6 @@ type Scene = {
   hash?: string;
   path?: string;
   listsTokens?: boolean;
-  /** Of every contract. */
-  version?: string;
 };
 
 // A single pass cannot wait, so the parts that load on demand are left out.
@@ -39,18 +37,7 @@ options.vnode = (node) => {
 /** The HTML of a page, where the contracts answer like this at the time `now`. */
 export function markupOf(
   page: ReactNode,
-  {
-    answers,
-    modules = {},
-    loads = {},
-    progress,
-    now,
-    address,
-    hash = "",
-    path = "/",
-    listsTokens,
-    version = "0.17.0",
-  }: Scene,
+  { answers, modules = {}, loads = {}, progress, now, address, hash = "", path = "/", listsTokens }: Scene,
 ): string {
   const answer = (key: string) => {
     if (key.startsWith("coins "))
@@ -58,7 +45,6 @@ export function markupOf(
     if (key.startsWith("coin "))
       return answers.bank && { value: answers.bank[key.split(" ")[2] ?? ""] ?? 0n, height: 1 };
     if (key.startsWith("count ")) return { value: answers.payments?.count, height: 1 };
-    if (key.startsWith("version ")) return { value: version, height: 1 };
     const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})(?: among .*)?$/.exec(key) ?? [];
     const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
     const found = answers[contract]?.[name];

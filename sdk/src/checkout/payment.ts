@@ -168,41 +168,37 @@ export async function quotePayment(
   return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
 }
 
-/** Throws unless the gateway can pay this invoice now. */
+/** Throws unless the gateway can pay this invoice now, and returns its verified details. */
 async function checkInvoice(
   chain: Querier,
   network: Network,
   signed: SignedInvoice,
   pay: Asset,
-): Promise<{ details: InvoiceDetails; canBuy: boolean }> {
+): Promise<InvoiceDetails> {
   const { chainId, contract, invoice, signature } = signed;
   assertCoin(pay);
   if (chainId !== network.file.chain_id || contract !== network.address("payments")) {
     throw new RangeError(`This is not an invoice for this deployment on ${network.file.chain_id}.`);
   }
-  const features = await gatewayFeatures(chain, network);
-  if (!features.pay) {
+  if (!(await gatewayFeatures(chain, network)).pay) {
     throw new RangeError(`The gateway on ${chainId} cannot pay invoices yet.`);
   }
   const usdm = network.asset("USDM");
   const simulate_pay = { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] };
   receiptOf(await chain.query(network.query("payments", { simulate_pay })));
-  return { details: await invoiceDetails(chain, network, signed), canBuy: features.buy };
+  return invoiceDetails(chain, network, signed);
 }
 
-/**
- * The ways among which `quoteGatewayPayment` chooses for a coin other than USDM, by the amount to transfer. If only
- * a swap can pay and the gateway is too old for that, `direct` is what to bring to this chain instead.
- */
+/** The ways among which `quoteGatewayPayment` chooses for a coin other than USDM, by the amount to transfer. */
 export async function gatewayPaymentWays(
   chain: Querier,
   network: Network,
   signed: SignedInvoice,
   pay: Asset,
   options: Options = {},
-): Promise<Ways<GatewayPurchase> & { direct?: AssetAmount | undefined }> {
+): Promise<Ways<GatewayPurchase>> {
   const { invoice, signature } = signed;
-  const { details, canBuy } = await checkInvoice(chain, network, signed, pay);
+  const details = await checkInvoice(chain, network, signed, pay);
   // The treasury and the pools list XMS as a token, so the gateway cannot spend its coin.
   if ("cw20" in pay.id) throw new RangeError(`The gateway cannot mint with ${pay.symbol}, or swap it.`);
   const unavailable: Unavailable[] = [];
@@ -214,9 +210,8 @@ export async function gatewayPaymentWays(
   // Whatever is wrong with the pools, the treasury's answer stands.
   const inPools = () =>
     swapWithMargin(chain, network, pay, BigInt(invoice.usdm), options).catch(() => undefined);
-  if (!mint && !canBuy) return { quotes: [], unavailable, direct: (await inPools())?.pays };
   // A swap must not beat the mint just because its margin is capped.
-  const maySwap = canBuy && (!mint || purchaseTolerance(options) === toleranceOf(options));
+  const maySwap = !mint || purchaseTolerance(options) === toleranceOf(options);
   const offers = cheapestFirst(
     [mint, maySwap ? await inPools() : undefined].filter((each) => each !== undefined),
   );
@@ -266,7 +261,7 @@ export async function quoteGatewayPayment(
     return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
   }
   const { invoice, signature } = signed;
-  const { details } = await checkInvoice(chain, network, signed, pay);
+  const details = await checkInvoice(chain, network, signed, pay);
   return {
     action: { pay: { invoice, signature } },
     details,

@@ -54,11 +54,8 @@ export type Statement = {
   from: string;
   to: string;
   time_zone: string;
-  /**
-   * Only a `closed` statement never changes. It is `open` until the chain has a block after the period, and then
-   * `provisional` if the contract is too old to date refunds.
-   */
-  status: "open" | "provisional" | "closed";
+  /** A `closed` statement never changes. It is `open` until the chain has a block after the period. */
+  status: "open" | "closed";
   rows: StatementRow[];
   /** `net` is `received` less `refunded`, and can be negative. */
   totals: StatementAmounts & { net: string };
@@ -67,7 +64,7 @@ export type Statement = {
 type Entry = { type: StatementRow["type"]; time: number; payment: PaymentResponse; usdm: bigint };
 
 /** Oldest first. An undated refund takes the time of its payment, so that it counts in exactly one period. */
-function entriesOf({ payments, refunds = [] }: Ledger): Entry[] {
+function entriesOf({ payments, refunds }: Ledger): Entry[] {
   const firstRefunds = new Map(refunds.toReversed().map((refund) => [refund.payment, refund]));
   const entries: Entry[] = [];
   for (const payment of payments) {
@@ -149,7 +146,7 @@ export async function readStatement(
     from,
     to,
     time_zone: timeZone.trim(),
-    status: isOpen ? "open" : ledger.refunds ? "closed" : "provisional",
+    status: isOpen ? "open" : "closed",
     rows,
     totals: totalsOf(rows),
   };

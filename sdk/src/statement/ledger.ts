@@ -10,13 +10,12 @@ export type Ledger = {
   /** The lists have everything that happened before this time, in Unix seconds. */
   time: number;
   payments: PaymentResponse[];
-  /** Undefined if the contract is too old to list them. */
-  refunds: RefundResponse[] | undefined;
+  refunds: RefundResponse[];
 };
 
 type Page = { merchant: number; start_after: number; limit: number };
 
-const reports = (error: unknown, text: string) => error instanceof NodeError && error.message.includes(text);
+const isOutOfGas = (error: unknown) => error instanceof NodeError && error.message.includes("out of gas");
 
 /**
  * A node may prune a block before a long list has been read, so each page comes from the newest one. Both lists only
@@ -42,7 +41,7 @@ export async function readLedger(rpc: Rpc, network: Network, merchant: number): 
         all.push(...entries);
         if (entries.length < limit) return all;
       } catch (error) {
-        if (limit === 1 || !reports(error, "out of gas")) throw error;
+        if (limit === 1 || !isOutOfGas(error)) throw error;
         limit = Math.ceil(limit / 4);
       }
     }
@@ -53,13 +52,8 @@ export async function readLedger(rpc: Rpc, network: Network, merchant: number): 
   const payments = await list(
     async (page) => (await ask(network.query("payments", { payments: page }))).payments,
   );
-  try {
-    const refunds = await list(
-      async (page) => (await ask(network.query("payments", { refunds: page }))).refunds,
-    );
-    return { time, payments, refunds };
-  } catch (error) {
-    if (!reports(error, "unknown variant `refunds`")) throw error;
-    return { time, payments, refunds: undefined };
-  }
+  const refunds = await list(
+    async (page) => (await ask(network.query("payments", { refunds: page }))).refunds,
+  );
+  return { time, payments, refunds };
 }

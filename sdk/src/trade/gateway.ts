@@ -3,8 +3,7 @@
 import type { AssetAmount } from "../amount.js";
 import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
-import { type Querier, unlessUnknown } from "../node.js";
-import { contractVersion, isAtLeast } from "../query.js";
+import type { Querier } from "../node.js";
 import { accept, maxLossOf, withoutPoorPurchase } from "./accept.js";
 import { type Appraisal, appraise } from "./appraise.js";
 import { chooseWay } from "./choose.js";
@@ -30,25 +29,13 @@ export type GatewayComparison = {
 /** The most that an order gives up for the treasury's sure price, in basis points. */
 const MAX_SURE_DISCOUNT = 50n;
 
-/** No smart query tells this. If a `Querier` cannot read raw state, the older orders still work. */
-async function canBuy(chain: Querier, network: Network): Promise<boolean> {
-  try {
-    return isAtLeast(await chain.query(contractVersion(network.address("gateway"))), "0.19.0");
-  } catch {
-    return false;
-  }
-}
-
-/** Which newer orders the gateway accepts. One that can `exit` also accepts `gatewayCall`. */
+/** Which orders the gateway accepts. It can `pay` once the DAO has given it the network's payments contract. */
 export async function gatewayFeatures(
   chain: Querier,
   network: Network,
 ): Promise<{ exit: boolean; pay: boolean; buy: boolean }> {
-  const found = await unlessUnknown(chain.query(network.query("gateway", { payments: {} })));
-  // Before 0.18.0, the gateway has neither this query nor those orders.
-  if (!found) return { exit: false, pay: false, buy: false };
-  const pay = network.has("payments") && found.contract === network.address("payments");
-  return { exit: true, pay, buy: await canBuy(chain, network) };
+  const { contract } = await chain.query(network.query("gateway", { payments: {} }));
+  return { exit: true, pay: network.has("payments") && contract === network.address("payments"), buy: true };
 }
 
 export function assertCoin({ id, coin, symbol }: Asset): void {
@@ -58,13 +45,11 @@ export function assertCoin({ id, coin, symbol }: Asset): void {
 }
 
 /** The treasury comes first, and so wins a tie. */
-async function waysFor(chain: Querier, network: Network, { pay, get }: TradeRequest): Promise<Way[]> {
+function waysFor(network: Network, { pay, get }: TradeRequest): Way[] {
   const usdm = network.asset("USDM").key;
-  if (pay.key === usdm) return (await gatewayFeatures(chain, network)).exit ? ["exit", "swap"] : ["swap"];
+  if (pay.key === usdm) return ["exit", "swap"];
   // The pools list XMS as a token, so the gateway cannot swap its coin.
-  return get.key === usdm && "native" in pay.id && (await canBuy(chain, network))
-    ? ["mint", "swap"]
-    : ["mint"];
+  return get.key === usdm && "native" in pay.id ? ["mint", "swap"] : ["mint"];
 }
 
 /**
@@ -101,10 +86,8 @@ export async function quoteGateway(
   const { pay, get } = request;
   [pay, get].forEach(assertCoin);
   const maxLoss = maxLossOf(request);
-  const [here, ways] = await Promise.all([
-    compareWays(chain, network, request),
-    waysFor(chain, network, request),
-  ]);
+  const here = await compareWays(chain, network, request);
+  const ways = waysFor(network, request);
   const offers = ways
     .flatMap((way) => here.quotes.filter((each) => each.way === way && amountOf(get, each.gets) > 0n))
     .map(({ calls, lead, gets, ...quote }) => ({

@@ -2,7 +2,7 @@
 
 import { type AssetAmount, parseUnits } from "../amount.js";
 import type { Network } from "../network.js";
-import { type Querier, unlessUnknown } from "../node.js";
+import type { Querier } from "../node.js";
 
 export type ReserveLimits = {
   /** The most that redemptions and the queue pay at once, and again each day. */
@@ -17,9 +17,9 @@ export async function queryReserveLimits(
   chain: Querier,
   network: Network,
 ): Promise<ReserveLimits | undefined> {
-  const response = await unlessUnknown(chain.query(network.query("treasury", { reserve_limits: {} })));
-  if (!response?.limits) return undefined;
-  const { per_day, per_usdm } = response.limits;
+  const { limits } = await chain.query(network.query("treasury", { reserve_limits: {} }));
+  if (!limits) return undefined;
+  const { per_day, per_usdm } = limits;
   const xms = (amount: string) => ({ asset: network.asset("XMS"), amount: BigInt(amount) });
   return { perDay: xms(per_day.capacity), left: xms(per_day.level), perUsdm: parseUnits(per_usdm, 18) };
 }

@@ -57,17 +57,11 @@ test("an order is settled by the key that signed it, even if that was replaced s
   await shop.hears(order.id, "order.paid");
 });
 
-test("on an old contract, only chosen ids are looked up, all at once, and a failure is logged", async () => {
+test("a stored payment without a key counts by its amount and time", async () => {
   const shop = await runningShop();
-  const waiting: (() => void)[] = [];
-  shop.merchant.onSearch = () => new Promise<void>((answer) => waiting.push(answer));
-  const orders = await Promise.all(["", "1", "2"].map((id) => shop.order(`usdm=1&id=${id}`)));
+  const orders = await Promise.all(["", "1"].map((id) => shop.order(`usdm=1&id=${id}`)));
   for (const { id, usdm } of orders) shop.pay({ id, usdm });
-  await expect.poll(() => waiting.length).toBe(2);
-  for (const answer of waiting) answer();
   for (const { id } of orders) await shop.hears(id, "order.paid");
-  for (const id of [1, 2]) await shop.logs(`order ${id}: payment accepted unverified: transaction indexing`);
-  expect(waiting).toHaveLength(2);
 });
 
 test("the payment of a link that a restored backup forgot is logged, but not announced", async () => {

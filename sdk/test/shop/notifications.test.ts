@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 
-import { newShop, runningShop } from "./server.js";
+import { runningShop } from "./server.js";
 import { nodeOf } from "./surroundings.js";
 
 test("orders expire by the blocks of their own chain, and never behind a lagging node", async () => {
@@ -45,16 +45,14 @@ test("a chain that was reset is read again, even if it has as many payments", as
   await shop.hears(second.id, "order.paid");
 });
 
-test("refunds follow their payment, before and after the contract lists them", async () => {
-  const shop = await newShop();
-  shop.merchant.refunds = undefined;
-  await shop.start();
+test("refunds follow their payment, whether they have a date or not", async () => {
+  const shop = await runningShop();
   const order = await shop.order();
   shop.pay(order);
   await shop.hears(order.id, "order.paid");
   shop.refund(order.id, 1n);
-  await shop.hears(order.id, "order.paid", "order.refunded");
   shop.merchant.refunds = [];
+  await shop.hears(order.id, "order.paid", "order.refunded");
   shop.refund(order.id, 2n);
   shop.refund(order.id, 3n);
   await expect

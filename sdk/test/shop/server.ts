@@ -78,7 +78,7 @@ export class TestShop {
     return (await fetch(`${this.url}/orders/${id}`)).json();
   }
 
-  /** Without an expiry, it is recorded as by a contract before 0.20.0. */
+  /** Without an expiry, it has no key either, like a payment that a contract before 0.20.0 stored. */
   pay({ id, usdm, expiry }: Pick<Reply, "id" | "usdm"> & { expiry?: number }, key = this.merchant.key): void {
     this.merchant.payments.push({
       invoice: id,
@@ -94,7 +94,7 @@ export class TestShop {
   refund(invoice: string, usdm: bigint): void {
     const payment = this.merchant.payments.find((each) => each.invoice === invoice) ?? expect.unreachable();
     payment.refunded = `${BigInt(payment.refunded) + usdm}`;
-    this.merchant.refunds?.push({ ...payment, usdm: `${usdm}` });
+    this.merchant.refunds.push({ ...payment, usdm: `${usdm}` });
   }
 
   /** Waits until the server has begun a poll, and then the next one. */
@@ -111,6 +111,11 @@ export class TestShop {
     await expect
       .poll(() => [...events().values()].flatMap(({ id, type }) => (id === order ? type : [])))
       .toEqual(types);
+  }
+
+  /** Waits until the server has ended by itself. */
+  async exits(code: number): Promise<void> {
+    await expect.poll(() => this.child?.exitCode).toBe(code);
   }
 
   async logs(text: string): Promise<void> {

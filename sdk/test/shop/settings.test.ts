@@ -27,6 +27,28 @@ test("the server starts while its node is down", async () => {
   await shop.logs("The node cannot be reached");
 });
 
+test("a shop does not start while one contract is older, even if it has sold before", async () => {
+  const shop = await runningShop();
+  await shop.order();
+  shop.merchant.versions = { mars1oracle: "0.21.0" };
+  await expect(shop.start()).rejects.toThrow(
+    /^exit 3: .* 0\.22\.0 or later, but the network has oracle 0\.21\.0; .*upgrade\.md#upgrade-the-contracts/,
+  );
+});
+
+test("a shop sells while its node withholds the versions, and stops once they turn out older", async () => {
+  const shop = await newShop();
+  shop.merchant.versions = { mars1payments: new Error("try later") };
+  await shop.start();
+  await shop.logs("the versions of the contracts are unknown: try later");
+  const order = await shop.order();
+  shop.pay(order);
+  await shop.hears(order.id, "order.paid");
+  shop.merchant.versions = { mars1payments: "0.19.0" };
+  await shop.exits(3);
+  await shop.logs("the network has payments 0.19.0");
+});
+
 test("a link can be relative", async () => {
   const shop = await runningShop("--page", "pay.html");
   expect((await shop.order()).link).toMatch(/^pay\.html#pay=1&/);

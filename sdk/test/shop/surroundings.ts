@@ -16,15 +16,15 @@ export type Merchant = {
   key: string;
   payout: string;
   payments: Payment[];
-  /** Undefined for a contract from before 0.18.0. */
-  refunds?: Omit<Payment, "payer">[] | undefined;
+  /** Those that have a date. */
+  refunds: Omit<Payment, "payer">[];
   /** That of the newest block, in seconds. */
   time: number;
   chainId?: string;
   /** Queries go to a node that is a block behind, and has only this many payments. */
   lagsAt?: number | undefined;
-  /** The answer to a search for a transaction waits for this. */
-  onSearch?: () => Promise<unknown>;
+  /** The cw2 versions that are not 0.22.0, by address. An error is the node's answer. */
+  versions?: Record<string, string | Error>;
   /** How often the node was asked for its newest block, and how many payments it has listed. */
   served: { blocks: number; payments: number };
 };
@@ -48,15 +48,19 @@ function answer(merchant: Merchant, { method, params }: Request): unknown {
     const sync_info = { latest_block_height: "7", latest_block_time: new Date(time * 1000).toISOString() };
     return { node_info: { network: chainId }, sync_info };
   }
-  if (method === "tx_search") return new Error("transaction indexing is disabled");
-  const query = JSON.parse(toText(decodeFields(fromHex(params.data ?? "")).get(2)?.[0]));
+  const fields = decodeFields(fromHex(params.data ?? ""));
   const payments = merchant.payments.slice(0, lagsAt);
   const reply = (value: object) =>
     abci(fromHex(encodeFields(JSON.stringify(value))), lagsAt === undefined ? 7 : 6);
+  if (params.path?.endsWith("RawContractState")) {
+    const version = merchant.versions?.[toText(fields.get(1)?.[0])] ?? "0.22.0";
+    return version instanceof Error ? version : reply({ contract: "mars:any", version });
+  }
+  const query = JSON.parse(toText(fields.get(2)?.[0]));
   const { start_after, limit } = query.payments ?? query.refunds ?? {};
   const page = <T>(list: T[]) => list.slice(start_after, start_after + limit);
   if (query.invoice) return reply({ payment: payments.find(({ invoice }) => invoice === query.invoice.id) });
-  if (query.refunds) return refunds ? reply({ refunds: page(refunds) }) : abci("unknown variant `refunds`");
+  if (query.refunds) return reply({ refunds: page(refunds) });
   if (query.payments) {
     served.payments += page(payments).length;
     return reply({ payments: page(payments) });
@@ -67,10 +71,7 @@ function answer(merchant: Merchant, { method, params }: Request): unknown {
 
 /** The address of a node, which follows changes to `merchant`. */
 export const nodeOf = (merchant: Merchant): Promise<string> =>
-  listen(async (_, body) => {
-    if (body.includes("tx_search")) await merchant.onSearch?.();
-    return node((request) => answer(merchant, request))(JSON.parse(body));
-  });
+  listen((_, body) => node((request) => answer(merchant, request))(JSON.parse(body)));
 
 export type Call = { headers: Record<string, string>; body: string };
 

@@ -16,7 +16,6 @@ export function DaoFigures() {
   const staked = useAnswer(network.query("staking", { pool: {} })).value?.staked;
   const power = useAnswer(address ? network.query("governance", { power: { address } }) : undefined).value
     ?.power;
-  // Treasuries before 0.17.0 count only minting fees.
   const income = books?.fee_income;
   const dollars = (value: string | undefined) =>
     formatDollars(value === undefined ? undefined : BigInt(value));

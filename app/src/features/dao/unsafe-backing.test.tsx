@@ -79,8 +79,7 @@ test("a message that cannot be decoded is not checked", () => {
   expect(shown([{ any: { type_url: "/new.Msg", value: "" } }])).toContain("could not be checked. A message");
 });
 
-test("a treasury from before the limits has none", () => {
-  const text = shown([secondAsset], { reserve_limits: new Error("unknown variant `reserve_limits`") });
-  expect(text).toContain("has no limits");
-  expect(text).not.toContain("could not be checked");
+test("limits that cannot be read do not pass for safe", () => {
+  const text = shown([secondAsset], { reserve_limits: new Error("out of gas") });
+  expect(text).toContain("could not be checked. out of gas");
 });

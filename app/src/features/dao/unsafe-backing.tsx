@@ -45,9 +45,7 @@ function describe({ name, figure }: Risk, { reserve }: Backing): string {
 function useReserve(): Answered<Backing["reserve"]> {
   const { network } = useApp();
   const solvency = useAnswer(network.query("treasury", { solvency: {} }));
-  const asked = useAnswer(network.query("treasury", { reserve_limits: {} }));
-  // A treasury that is too old for the query has no limits.
-  const answer: typeof asked = asked.error?.includes("unknown variant") ? { value: {} } : asked;
+  const answer = useAnswer(network.query("treasury", { reserve_limits: {} }));
   return mapAnswer(together(solvency, answer), ([{ reserve }, { limits }]) => ({
     amount: BigInt(reserve),
     limits: limits

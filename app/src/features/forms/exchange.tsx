@@ -1,7 +1,6 @@
 import type { Calls, GasPrice, Way } from "mars-sdk";
 import { balance } from "mars-sdk";
 import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "preact/compat";
-import { Link } from "wouter-preact";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
 import { amountOf, buttonLabel, formatRounded, maxPayable, usedOfLimits } from "../../actions/preview";
@@ -208,11 +207,6 @@ export function ExchangeForm({
               <GetAsset asset={pay} />
             )}
           </div>
-        )}
-        {it.detour && (
-          <p className="note">
-            {it.detour.text} <Link href={it.detour.href}>{it.detour.label}</Link>
-          </p>
         )}
         {canExit && <p className="note">{t("You can still exit: select it below.")}</p>}
         {fits && (

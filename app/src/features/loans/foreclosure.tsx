@@ -44,7 +44,7 @@ export function Foreclosable({
       return refusal?.code === "paused" ? [[network.assetOf(asset).symbol, refusal] as const] : [];
     }),
   );
-  // The contract forecloses these after an auction, and before 0.22.0.
+  // The contract forecloses these after an auction.
   const allowed = keys.filter((_, at) => results[at]?.value?.receipt).map(({ asset }) => assetKey(asset));
   const treasury = useAnswer(allowed.length > 0 ? network.query("treasury", { pauses: {} }) : undefined);
   const doubtful = (treasury.value?.pauses ?? []).flatMap((entry) =>

@@ -54,3 +54,10 @@ test("not everybody can cash out at once while the treasury has assets in a pool
   expect(shown([])).toContain("Everybody can cash out");
   expect(shown([{}])).not.toContain("Everybody can cash out");
 });
+
+test("nothing is guaranteed while one contract is older", () => {
+  const shown = (older: string[]) =>
+    textOf(<Guarantees />, { answers: {}, loads: { "older contracts": older }, now });
+  expect(shown([])).toContain("The guarantees");
+  expect(shown(["governance"])).toBe("");
+});

@@ -23,9 +23,6 @@ import { ShopName, ShopWarnings } from "./shop";
 import { usePaymentProgress } from "./use-payment";
 import { useSettlement } from "./use-settlement";
 
-/** The longest that a receipt waits for the paying transaction. */
-const SEARCH_MS = 2_000;
-
 /** An invoice as its buyer sees it, from the price to the receipt. */
 export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const { live, network } = useApp();
@@ -36,7 +33,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const byChannel = new Map(foreign.map((asset) => [asset.channel.here.channel, asset]));
   const { merchant, id, expiry } = signed.invoice;
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
-  const invoice = useSettlement(signed, SEARCH_MS);
+  const invoice = useSettlement(signed);
   const verified = useDetails(signed, seller.value?.details.keys);
   const step = usePaymentProgress(signed.invoice);
   const [transfers, setTransfers] = useState(0);

@@ -2,7 +2,6 @@
 
 import {
   type Asset,
-  type AssetAmount,
   balance,
   type GatewayPayment,
   gatewayPaymentWays,
@@ -15,7 +14,7 @@ import {
 } from "mars-sdk";
 import type { Fact } from "../../actions/exchange";
 import { explain } from "../../actions/explain";
-import { bringHere, orderCalls } from "../../actions/gateway";
+import { orderCalls } from "../../actions/gateway";
 import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";
 import { choosePayment, type PaymentChoice } from "../../actions/payment-choice";
 import { formatAmount } from "../../actions/preview";
@@ -43,14 +42,13 @@ export type PaymentProps<A> = {
   facts: Fact[];
 };
 
-type Quoted = PaymentChoice<GatewayPayment & { way?: Way }> & { direct?: AssetAmount | undefined };
+type Quoted = PaymentChoice<GatewayPayment & { way?: Way }>;
 
 async function quoteOrRefusal(chain: Querier, network: Network, { signed, asset }: Attempt): Promise<Quoted> {
   try {
     if (asset.symbol === "USDM")
       return { quote: await quoteGatewayPayment(chain, network, signed, asset.local) };
-    const ways = await gatewayPaymentWays(chain, network, signed, asset.local);
-    return { ...choosePayment(ways), direct: ways.direct };
+    return choosePayment(await gatewayPaymentWays(chain, network, signed, asset.local));
   } catch (error) {
     if (error instanceof Refused) return { refusal: error.refusal };
     throw error;
@@ -68,7 +66,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
   const { value, error } = useQuote([signed, asset.key], (chain) =>
     quoteOrRefusal(chain, network, { signed, asset }),
   );
-  const { quote, warning, refusal, direct } = value ?? {};
+  const { quote, warning, refusal } = value ?? {};
   const [agreed, agree] = useConsent(warning);
   const paid = quote && { asset, amount: quote.pays.amount };
   const change = quote?.change.amount
@@ -85,7 +83,6 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         }
       : error !== undefined && { problem: t("There is no quote for this."), advice: error };
   const here = chainName(network);
-  const bring = bringHere(network, asset);
   return (
     <section className="slip">
       <EscrowWarning of={asset.local} />
@@ -100,18 +97,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         <BalanceAfter asset={asset} now={had} change={paid && -paid.amount} />
       </AmountField>
       <div className="says">
-        {direct && (
-          <p className="note">
-            {t(
-              "Minting is closed, so this takes two steps. Bring {amount} to {chain}, plus a little for fees. Then return to this page and pay with it.",
-              { amount: formatAmount(direct), chain: here },
-            )}{" "}
-            <a href={bring.href} target="_blank" rel="noreferrer">
-              {bring.label}
-            </a>
-          </p>
-        )}
-        {words && !direct && (
+        {words && (
           <div className="note bad">
             <b>{words.problem}</b> {words.advice} {short && <GetAsset asset={asset} />}
           </div>

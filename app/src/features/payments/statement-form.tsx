@@ -99,9 +99,6 @@ function Saved({ statement: { status, totals } }: { statement: Statement }) {
   const notes = {
     closed: t("This period is closed."),
     open: t("This period is not over on the chain, so its statement can still change."),
-    provisional: t(
-      "Refunds have no dates until the MarsDAO upgrades the contract, so this statement can still change.",
-    ),
   };
   return (
     <p className={status === "closed" ? "note good" : "note warn"} role="status">

@@ -7,16 +7,15 @@ import { mapAnswer } from "../figures/answer";
 /** `payment` is that of the invoice's id. Unless `paid`, it was for another invoice, and this one cannot be paid. */
 type Settlement = { payment: PaymentResponse | undefined; paid: boolean };
 
-/** `searchFor` is that of `verifyPayment`. A till needs no search, because its ids are random. */
-export function useSettlement(signed: SignedInvoice | undefined, searchFor = 0): Answered<Settlement> {
+export function useSettlement(signed: SignedInvoice | undefined): Answered<Settlement> {
   useClosePace();
   const { live, network } = useApp();
   const invoice = signed && { merchant: signed.invoice.merchant, id: signed.invoice.id };
   const answer = useAnswer(invoice && network.query("payments", { invoice }));
   const payment = answer.value?.payment ?? undefined;
   const { value: paid, error } = useLoad(
-    ["settlement", signed, payment?.payment, searchFor],
-    signed && payment && (() => verifyPayment(live.rpc, payment, signed, { searchFor })),
+    ["settlement", signed, payment?.payment],
+    signed && payment && (() => verifyPayment(live.rpc, payment, signed)),
   );
   // The open invoice stays on screen while its payment is being verified.
   const before = useRef<Answered<Settlement>>({});

@@ -1,25 +1,23 @@
-import { cents, exitLimits } from "../../actions/exit";
-import type { Used } from "../../actions/limit";
+import { cents } from "../../actions/exit";
 import { WAY_NAMES } from "../../actions/trade";
 import { listOf, t } from "../../i18n";
 import { percent } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
-import { useRelease } from "../../state/use-release";
-import { Rulers } from "../forms/ruler";
+import { useIsOlder } from "../../state/use-older";
 import { useReserveLimits, xmsPerUsdm } from "./reserve-limits";
 import { soleCoin, useBacking } from "./use-backing";
 
 /** What an exit pays, and why that can be less than a dollar. */
-export default function ExitTerms({ used }: { used: Used }) {
+export default function ExitTerms() {
   const { network } = useApp();
   const window = useAnswer(network.query("treasury", { exit_window: {} })).value;
-  const hasBudget = useRelease("treasury", "0.17.0") === false;
+  const isOlder = useIsOlder();
   return (
-    window && (
+    window &&
+    !isOlder && (
       <section className="stack">
         <h2>{WAY_NAMES.exit}</h2>
         <ExitWords fee={window.fee} />
-        {hasBudget && <Rulers limits={exitLimits(window)} used={used} />}
       </section>
     )
   );

@@ -4,7 +4,7 @@ import { format, formatExact, parseDecimal } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
 import { Row } from "../../ui/row";
 
-/** Undefined if the MarsDAO has set none. Treasuries up to 0.18.0 have none, and reject the query. */
+/** Undefined if the MarsDAO has set none. */
 export function useReserveLimits(): ReserveLimits | undefined {
   return useAnswer(useApp().network.query("treasury", { reserve_limits: {} })).value?.limits ?? undefined;
 }

@@ -70,7 +70,6 @@ test("the reserve's limits are shown if the treasury has any", () => {
   const page = (answer: object) => shown(inspection("1"), <Treasury />, { reserve_limits: answer });
   expect(page(reserve_limits)).toMatch(/100,000 XMS a day.*40,000 XMS.*0\.6 XMS per USDM/);
   expect(page({ limits: null })).not.toContain("at most");
-  expect(page(new Error("unknown variant `reserve_limits`"))).toBe(page({ limits: null }));
 });
 
 test.each([

@@ -5,6 +5,7 @@ import { format, formatPrice, formatSignificant, inDollars, max, percent } from 
 import { usdmMarket } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useAnswer, useApp } from "../../state/hooks";
+import { useIsOlder } from "../../state/use-older";
 import { Answer } from "../figures/answer";
 import { PriceNotes } from "../figures/price-notes";
 import { Composition } from "./composition";
@@ -13,9 +14,9 @@ import { isShort, PAR, type Payout, usePayout } from "./use-payout";
 
 const EXIT = "/swap?way=exit";
 
-function headline({ backing, usdm, gets, rate, stale, troubled }: Payout): string {
+function headline({ backing, usdm, gets, rate, stale, troubled }: Payout, isOlder: boolean): string {
   if (backing.owed === 0n) return t("Nobody holds USDM yet");
-  if (!troubled && !stale && rate !== undefined)
+  if (!troubled && !stale && !isOlder && rate !== undefined)
     return t("Cash out at any time, for {percent}", { percent: percent(max(0n, PAR - rate)) });
   if (soleCoin(backing) && gets.length > 0) {
     const each = gets.map(
@@ -49,11 +50,12 @@ export function UsdmCard() {
 /** The card's headline in one line, on a bad day only. */
 export function UsdmNotice() {
   const payout = usePayout().value;
+  const isOlder = useIsOlder();
   const coverage = payout?.backing.coverage;
   return (
     payout?.troubled && (
       <p className="band">
-        <b>{headline(payout)}</b> ·{" "}
+        <b>{headline(payout, isOlder)}</b> ·{" "}
         {coverage !== undefined &&
           isShort(coverage) &&
           `${t("Assets cover {percent}", { percent: percent(coverage) })} · `}
@@ -66,10 +68,11 @@ export function UsdmNotice() {
 function Proceeds(payout: Payout) {
   const { backing, usdm, gets, lagging, troubled } = payout;
   const { network } = useApp();
+  const isOlder = useIsOlder();
   const market = usdmMarket(network, useAnswer(knownPools(network)).value?.pools ?? []);
   return (
     <section>
-      <h2 className="title">{headline(payout)}</h2>
+      <h2 className="title">{headline(payout, isOlder)}</h2>
       <p className="dim">
         {gets.length > 0 &&
           t("{amount} USDM gets you {list}.", {
@@ -95,7 +98,7 @@ function Proceeds(payout: Payout) {
             </p>
           )}
           <p>
-            {t("Exits cannot be paused, and need no current price.")}{" "}
+            {!isOlder && t("Exits cannot be paused, and need no current price.")}{" "}
             {lagging.length > 0 &&
               t(
                 "The treasury's price of {assets} is still catching up with the market. An exit may pay more once it has.",
