@@ -272,6 +272,16 @@ fn files_of_0_21_keep_their_meaning() {
     }
 }
 
+/// Only this template changed in that release, and only in its texts.
+#[test]
+fn the_collection_of_0_22_keeps_its_meaning() {
+    let terms = |file, count| -> Vec<membership::Drop> {
+        let drops = drops_in(text_of(&stored_templates(file, count), "collection"));
+        drops.into_iter().map(|drop| membership::Drop { text: String::new(), ..drop }).collect()
+    };
+    assert_eq!(terms(include_str!("../../tests/stored/0.22.0/templates.txt"), 1), terms(WITH_COLLECTION, 40));
+}
+
 #[test]
 fn the_files_of_the_collection_of_0_21_keep_their_meaning() {
     let saved = stored_templates(WITH_COLLECTION, 40);
