@@ -11,7 +11,6 @@
 
 mod boost;
 mod error;
-mod former;
 mod hook;
 mod owner;
 mod payment;
@@ -31,14 +30,9 @@ pub use owner::{
 pub use payment::nonpayable;
 pub use query::{query, query_chain};
 pub use ratio::assert_control_ratio;
-#[allow(deprecated)]
-pub use switch::pause;
 pub use switch::{
-    assert_not_paused, confirm_pause, load_switch, pause_redemption, pause_switch, pause_with_role,
-    query_pauses, query_switch, unpause,
+    assert_not_paused, confirm_pause, load_switch, pause_switch, pause_with_role, query_pauses, query_switch,
+    unpause,
 };
 pub use terms::{assert_deadline, assert_min_out, assert_nonzero, recipient, subtract};
 pub use upgrade::upgrade;
-
-#[doc(hidden)]
-pub use former::*;

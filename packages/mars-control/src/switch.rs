@@ -2,7 +2,7 @@ use std::fmt::Display;
 
 use cosmwasm_std::{Addr, DepsMut, Env, QuerierWrapper, Response, Storage};
 use cw_storage_plus::Map;
-use mars_types::pause::{GUARDIAN_EXIT_PAUSE, GuardianPause, PauseEntry, PauseError, PausesResponse};
+use mars_types::pause::{GuardianPause, PauseEntry, PauseError, PausesResponse};
 use mars_types::{PauseSwitch, events};
 
 use crate::error::ControlError;
@@ -64,41 +64,6 @@ pub fn pause_switch(
 ) -> Result<Response, ControlError> {
     let role = acting_role(deps.as_ref(), env, sender)?;
     pause_with_role(deps.storage, env, sender, role, name, rule)
-}
-
-/// Pauses one of the switches that stop redemption. They share a pause window and a cooldown, which
-/// ends at `rests_until`, so the guardian cannot chain pauses. Unused since 0.17.0.
-#[doc(hidden)]
-pub fn pause_redemption(
-    storage: &mut dyn Storage,
-    env: &Env,
-    sender: &Addr,
-    role: PauseRole,
-    name: &str,
-    rests_until: u64,
-) -> Result<Response, ControlError> {
-    let now = env.block.time.seconds();
-    let rule = match role {
-        PauseRole::Owner => GUARDIAN_EXIT_PAUSE,
-        PauseRole::Guardian => GUARDIAN_EXIT_PAUSE
-            .shared(now, rests_until)
-            .map_err(|_| ControlError::PauseResting { now, until: rests_until })?,
-    };
-    pause_with_role(storage, env, sender, role, name, rule)
-}
-
-/// Same as [`pause_switch`], but a pause by a light proposal never expires.
-#[doc(hidden)]
-#[deprecated(since = "0.16.0", note = "use `pause_switch`, which limits pauses by light proposals")]
-pub fn pause(
-    storage: &mut dyn Storage,
-    env: &Env,
-    sender: &Addr,
-    name: &str,
-    rule: GuardianPause,
-) -> Result<Response, ControlError> {
-    let role = pause_role(storage, env, sender)?;
-    pause_with_role(storage, env, sender, role, name, rule)
 }
 
 /// Same as [`pause_switch`], for contracts that determine the role themselves.

@@ -118,10 +118,6 @@ pub fn execute(contract: &Addr, message: &impl Serialize, funds: Vec<Coin>) -> S
     Ok(WasmMsg::Execute { contract_addr: contract.to_string(), msg, funds }.into())
 }
 
-// Aliases kept for backward compatibility.
-#[doc(hidden)]
-pub use {execute as call, held_invariant as is_held, increase_allowance as allow};
-
 #[cfg(test)]
 mod tests {
     use cosmwasm_std::from_json;

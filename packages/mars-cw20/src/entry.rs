@@ -1,40 +1,16 @@
 //! Entry points shared by all tokens. They extend [`crate::contract`] with bank coin conversion.
 
 use cosmwasm_std::{entry_point, Binary, Deps, DepsMut, Env, MessageInfo, Response};
-use cw20::{Cw20Coin, Cw20ExecuteMsg as Cw20};
-use mars_types::token::{self, ExecuteMsg as Msg, QueryMsg};
-use serde::Deserialize;
+use cw20::Cw20ExecuteMsg as Cw20;
+use mars_types::token::{ExecuteMsg as Msg, InstantiateMsg, MigrateMsg, QueryMsg};
 
 use crate::{coins, contract, ContractError};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// Wire-compatible with `WithCoin<token::InstantiateMsg>`. Deserializing that type would pull in
-/// floating-point instructions, which older chains reject.
-#[derive(Deserialize)]
-pub struct InstantiateMsg {
-    minter: Option<String>,
-    distribution: Option<Vec<Cw20Coin>>,
-    name: Option<String>,
-    symbol: Option<String>,
-    coin: Option<String>,
-}
-
-/// Wire-compatible with `WithCoin<token::MigrateMsg>`.
-#[derive(Deserialize)]
-pub struct MigrateMsg {
-    coin: Option<String>,
-}
-
 #[entry_point]
-pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    let InstantiateMsg { minter, distribution, name, symbol, coin } = msg;
-    let msg = token::InstantiateMsg { minter, distribution, name, symbol };
-    let response = contract::instantiate(deps.branch(), env, info, msg)?;
-    if let Some(denom) = coin {
-        coins::set_denom(deps, denom)?;
-    }
-    Ok(response)
+pub fn instantiate(deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
+    contract::instantiate(deps, env, info, msg)
 }
 
 #[entry_point]
@@ -78,17 +54,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     contract::query(deps, env, msg)
 }
 
-/// A migration that sets the bank denom does not require a version bump.
 #[entry_point]
-pub fn migrate(mut deps: DepsMut, env: Env, msg: MigrateMsg) -> Result {
-    let response =
-        if msg.coin.is_some() && cw2::get_contract_version(deps.storage)?.version == contract::VERSION {
-            Response::new().add_attribute("action", "migrate").add_attribute("version", contract::VERSION)
-        } else {
-            contract::migrate(deps.branch(), env, token::MigrateMsg {})?
-        };
-    if let Some(denom) = msg.coin {
-        coins::set_denom(deps, denom)?;
-    }
-    Ok(response)
+pub fn migrate(deps: DepsMut, env: Env, msg: MigrateMsg) -> Result {
+    contract::migrate(deps, env, msg)
 }

@@ -26,7 +26,6 @@ mod coins;
 pub mod contract;
 pub mod entry;
 mod error;
-mod former;
 mod ledger;
 mod messages;
 mod query;
@@ -39,6 +38,3 @@ pub use error::ContractError;
 pub use messages::{execute, issue};
 pub use query::query;
 pub use transfer::SendToMinter;
-
-#[doc(hidden)]
-pub use former::SentToMinter;

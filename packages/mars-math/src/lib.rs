@@ -57,6 +57,3 @@ pub use reward::{
 pub use share::{coverage_bps_floor, share_room_floor, within_share};
 pub use stable::{AMPLIFICATION_SCALE, pool_share_bps_ceil};
 pub use twap::{Average, Point, average, follow, limited_step, point_between};
-// Former name, kept for compatibility with 0.1.0.
-#[doc(hidden)]
-pub use twap::limited_step as held_to_last;

@@ -71,11 +71,6 @@ impl Sandbox {
         self.app.instantiate_contract(code, owner.clone(), msg, &[], "test", admin).map_err(refusal)
     }
 
-    /// Stores the code of the protocol's tokens.
-    pub fn store_token_code(&mut self) -> u64 {
-        self.app.store_code(token_code())
-    }
-
     /// Creates a token with 6 decimals that `minter` can mint.
     pub fn token(&mut self, minter: &Addr, symbol: &str) -> Addr {
         let minter_name = minter.to_string();

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Addr, Api, BankMsg, Coin, Uint128, WasmMsg, coins, to_json_binary};
 use cw_multi_test::{AppResponse, BankSudo};
-use mars_types::token::{CoinsResponse, ExecuteMsg, MigrateMsg, QueryMsg, WithCoin, XMS_SUPPLY};
+use mars_types::token::{CoinsResponse, ExecuteMsg, MigrateMsg, QueryMsg, XMS_SUPPLY};
 use mars_types::{Asset, Refusal};
 
 use crate::actions::message;
@@ -30,7 +30,7 @@ impl Mars {
     /// Sets a token's bank denom through a migration.
     pub fn name_coin(&mut self, token: &Addr, denom: &str) -> Result<AppResponse, Refusal> {
         let contract = self.app.contract_data(token).unwrap();
-        let msg = to_json_binary(&WithCoin { msg: MigrateMsg {}, coin: Some(denom.into()) }).unwrap();
+        let msg = to_json_binary(&MigrateMsg { coin: Some(denom.into()) }).unwrap();
         let migrate = WasmMsg::Migrate { contract_addr: token.into(), new_code_id: contract.code_id, msg };
         self.transact(contract.admin.expect("an admin"), vec![migrate.into()])
     }

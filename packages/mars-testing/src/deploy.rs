@@ -185,7 +185,7 @@ impl Mars {
         let admin = Some(owner.to_string());
         let guardian =
             Some(GuardianUnchecked { address: Guardian.addr().into_string(), sunset: START + guardian_for });
-        let usdm = UsdmInstantiateMsg { minter: treasury.to_string() };
+        let usdm = UsdmInstantiateMsg { minter: treasury.to_string(), coin: None };
         let usdm =
             app.instantiate_contract(token_code, owner.clone(), &usdm, &[], "usdm", admin.clone()).unwrap();
         let xms = app
@@ -309,7 +309,7 @@ fn distribution() -> XmsInstantiateMsg {
     })
     .into();
     assert_eq!(distribution.iter().map(|coin| coin.amount).sum::<Uint128>(), XMS_SUPPLY);
-    XmsInstantiateMsg { distribution }
+    XmsInstantiateMsg { distribution, coin: None }
 }
 
 pub(crate) fn cw20_code() -> Code {

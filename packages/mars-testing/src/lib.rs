@@ -33,7 +33,6 @@ mod delegator;
 mod deploy;
 mod exits;
 mod fixed_income;
-mod former;
 mod gateway;
 mod genesis;
 mod governance;

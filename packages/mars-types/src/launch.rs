@@ -13,12 +13,6 @@ pub const BONUS_AT_ONCE: u128 = 2_000;
 pub const MIN_CIRCULATING: Uint128 = Uint128::new(10_000_000_000_000);
 /// Share of the accepted deposits used to seed the USDM pool, in bp.
 pub const USDM_POOL_BPS: u128 = 1_300;
-/// Minimum and maximum share of deposits that seeded the XMS pool before 0.16.0, in bp.
-#[doc(hidden)]
-pub const XMS_POOL_BPS: [u128; 2] = [300, 1_200];
-/// Target value that seeded the XMS pool before 0.16.0, in µUSD.
-#[doc(hidden)]
-pub const XMS_POOL_FLOOR: u128 = 500_000_000_000;
 
 /// The error for any sender other than the contract set with `SetGenesis`.
 pub fn not_genesis(sender: &Addr) -> Refusal {

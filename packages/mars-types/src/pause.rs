@@ -3,11 +3,8 @@ use cosmwasm_schema::cw_serde;
 /// The guardian's usual pause: 14 days, renewable at any time.
 pub const GUARDIAN_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 0 };
 /// Guardian pause limits for new stakes: 72 hours, then a 7-day cooldown, so that the guardian cannot keep
-/// voters out. Contracts before 0.17.0 also apply them to redemption and prices.
+/// voters out.
 pub const GUARDIAN_EXIT_PAUSE: GuardianPause = GuardianPause { lapse: 72 * 3_600, rest: 7 * 86_400 };
-/// Guardian pause limits for inbound transfers in a bridge before 0.22.0: 14 days, then a 7-day cooldown.
-/// Later bridges use [`GUARDIAN_PAUSE`].
-pub const GUARDIAN_BRIDGE_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 7 * 86_400 };
 /// Seconds until the guardian's `unpause` takes effect. Without a delay, the guardian could unpause, trade
 /// alone and pause again in one transaction.
 pub const GUARDIAN_LIFT: u64 = 3_600;
@@ -18,25 +15,6 @@ pub const GUARDIAN_LIFT: u64 = 3_600;
 pub struct GuardianPause {
     pub lapse: u64,
     pub rest: u64,
-}
-
-impl GuardianPause {
-    /// The limits for a switch in a group with a shared pause window. The first pause opens the
-    /// window, later pauses expire with it, and the cooldown then applies to the whole group.
-    /// `rests_until` is the group's latest `guardian_rests_until`. Only contracts before 0.17.0 have
-    /// such a group.
-    ///
-    /// # Errors
-    /// `Resting` during the shared cooldown.
-    pub fn shared(self, now: u64, rests_until: u64) -> Result<Self, PauseError> {
-        if now >= rests_until {
-            return Ok(self);
-        }
-        match rests_until.saturating_sub(self.rest).saturating_sub(now) {
-            0 => Err(PauseError::Resting { until: rests_until }),
-            left => Ok(Self { lapse: left.min(self.lapse), ..self }),
-        }
-    }
 }
 
 #[cw_serde]
@@ -84,10 +62,6 @@ pub struct PauseEntry<S> {
     /// Whether the switch is currently paused.
     pub paused: bool,
 }
-
-// Former name, kept for compatibility with 0.1.0.
-#[doc(hidden)]
-pub use PauseError as PauseRefused;
 
 /// Why the guardian cannot pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

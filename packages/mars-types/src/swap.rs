@@ -36,9 +36,6 @@ pub const MAX_AMPLIFICATION: u32 = 10_000;
 pub const MIN_RAMP: u64 = 86_400;
 /// Maximum number of pools per `CollectFees` or `Observe`.
 pub const MAX_POOLS_PER_CALL: usize = 20;
-// Former name, kept for compatibility with 0.1.0.
-#[doc(hidden)]
-pub use MAX_POOLS_PER_CALL as MAX_POOLS_A_CALL;
 /// Maximum number of TWAP windows per `Observe` query.
 pub const MAX_WINDOWS: usize = 5;
 /// Maximum TWAP window in an `Observe` query, in seconds.

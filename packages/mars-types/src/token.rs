@@ -26,17 +26,19 @@ pub struct InstantiateMsg {
     pub distribution: Option<Vec<Cw20Coin>>,
     pub name: Option<String>,
     pub symbol: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coin: Option<String>,
 }
 
 impl From<UsdmInstantiateMsg> for InstantiateMsg {
-    fn from(UsdmInstantiateMsg { minter }: UsdmInstantiateMsg) -> Self {
-        Self { minter: Some(minter), ..Self::default() }
+    fn from(UsdmInstantiateMsg { minter, coin }: UsdmInstantiateMsg) -> Self {
+        Self { minter: Some(minter), coin, ..Self::default() }
     }
 }
 
 impl From<XmsInstantiateMsg> for InstantiateMsg {
-    fn from(XmsInstantiateMsg { distribution }: XmsInstantiateMsg) -> Self {
-        Self { distribution: Some(distribution), ..Self::default() }
+    fn from(XmsInstantiateMsg { distribution, coin }: XmsInstantiateMsg) -> Self {
+        Self { distribution: Some(distribution), coin, ..Self::default() }
     }
 }
 
@@ -51,6 +53,9 @@ impl From<LpInstantiateMsg> for InstantiateMsg {
 pub struct UsdmInstantiateMsg {
     /// Address of the treasury, the only USDM minter.
     pub minter: String,
+    /// Denom of the token's bank coin, which must not be mintable. It is immutable once conversion is enabled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coin: Option<String>,
 }
 
 /// Instantiates `xms-cw20` with its whole supply and no minter.
@@ -58,6 +63,9 @@ pub struct UsdmInstantiateMsg {
 pub struct XmsInstantiateMsg {
     /// Initial balances, with no duplicate addresses. The amounts must add up to exactly [`XMS_SUPPLY`].
     pub distribution: Vec<Cw20Coin>,
+    /// Denom of the token's bank coin, which must not be mintable. It is immutable once conversion is enabled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coin: Option<String>,
 }
 
 /// Instantiates `lp-cw20`, a pool's LP token, without initial balances and with a permanent minter.
@@ -69,8 +77,13 @@ pub struct LpInstantiateMsg {
     pub minter: String,
 }
 
+/// Migrates a token. Only USDM and XMS can have a bank coin.
 #[cw_serde]
-pub struct MigrateMsg {}
+pub struct MigrateMsg {
+    /// Denom of the token's bank coin, which must not be mintable. It is immutable once conversion is enabled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coin: Option<String>,
+}
 
 /// The cw20 queries, in the same format as `cw20::Cw20QueryMsg`.
 #[cw_serde]

@@ -2,7 +2,7 @@
 
 use cw_storage_plus::Map;
 use mars_types::bridge::{ExecuteMsg, QueryMsg, Switch};
-use mars_types::pause::{PauseSwitch, PausesResponse, GUARDIAN_BRIDGE_PAUSE};
+use mars_types::pause::{GuardianPause, PauseSwitch, PausesResponse};
 use mars_types::RefusalCode::Paused;
 
 use super::world::{refused, World, CHANNEL, START};
@@ -51,7 +51,8 @@ fn the_guardian_can_pause_again_right_after_a_false_alarm() {
 #[test]
 fn a_cooldown_from_before_0_22_neither_shows_nor_applies() {
     let mut world = with_holders_abroad();
-    let stored = PauseSwitch::default().by_guardian(START, GUARDIAN_BRIDGE_PAUSE).unwrap();
+    let with_cooldown = GuardianPause { lapse: 14 * DAY, rest: 7 * DAY };
+    let stored = PauseSwitch::default().by_guardian(START, with_cooldown).unwrap();
     let store = world.transact(|deps, _| {
         Map::new("switches").save(deps.storage, INBOUND, &stored)?;
         Ok((vec![], vec![]))

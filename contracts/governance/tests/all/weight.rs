@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use mars_types::governance::{Role, LIGHT_MESSAGES, TREASURY_KEEPS_ASSETS};
+use mars_types::governance::{Role, TREASURY_KEEPS_ASSETS};
+use mars_types::Contract;
 
 /// Names of a contract's messages, from its schema.
 fn messages(contract: &str) -> BTreeSet<String> {
@@ -13,8 +14,8 @@ fn messages(contract: &str) -> BTreeSet<String> {
 }
 
 fn light(role: Role) -> BTreeSet<String> {
-    let (_, names) = LIGHT_MESSAGES.iter().find(|(of, _)| *of == role).unwrap();
-    names.iter().map(ToString::to_string).collect()
+    let contracts = Contract::ALL.into_iter().filter(|contract| contract.info().role == Some(role));
+    contracts.flat_map(|contract| contract.info().light).map(ToString::to_string).collect()
 }
 
 /// The complete list of heavy messages, so that the weight of a new message is decided on purpose.
@@ -99,7 +100,10 @@ fn every_light_message_exists() {
         assert!(unknown.is_empty(), "{contract}: {unknown:?}");
     }
     for dangerous in ["confirm_pause", "update_ownership", "set_guardian", "set_source", "withdraw_reserve"] {
-        assert!(LIGHT_MESSAGES.iter().all(|(_, names)| !names.contains(&dangerous)), "{dangerous}");
+        assert!(
+            Contract::ALL.iter().all(|contract| !contract.info().light.contains(&dangerous)),
+            "{dangerous}"
+        );
     }
     let known = messages("mars-treasury");
     assert!(TREASURY_KEEPS_ASSETS.iter().all(|name| known.contains(*name)));

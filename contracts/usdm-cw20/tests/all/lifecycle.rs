@@ -15,14 +15,14 @@ use super::setup::{Token, assert_refused, usdm};
 fn instantiation_takes_no_coins_and_needs_a_valid_minter() {
     let mut deps = mock_dependencies();
     let minter = deps.api.addr_make("minter");
-    let msg = UsdmInstantiateMsg { minter: minter.to_string() };
+    let msg = UsdmInstantiateMsg { minter: minter.to_string(), coin: None };
     let paying = message_info(&minter, &[coin(5, "umars")]);
     let error = contract::instantiate(deps.as_mut(), mock_env(), paying, msg).unwrap_err();
     assert_eq!(
         error.to_string(),
         "wrong_funds: invalid funds for this message (value 5umars, limit no coins)"
     );
-    let msg = UsdmInstantiateMsg { minter: minter.to_string().to_uppercase() };
+    let msg = UsdmInstantiateMsg { minter: minter.to_string().to_uppercase(), coin: None };
     let error =
         contract::instantiate(deps.as_mut(), mock_env(), message_info(&minter, &[]), msg).unwrap_err();
     let refusal = Refusal::from(error);
@@ -86,7 +86,7 @@ fn only_older_versions_of_a_protocol_token_can_migrate() {
     ];
     for (name, from, allowed) in cases {
         cw2::set_contract_version(&mut deps.storage, name, from).unwrap();
-        let outcome = contract::migrate(deps.as_mut(), mock_env(), MigrateMsg {});
+        let outcome = contract::migrate(deps.as_mut(), mock_env(), MigrateMsg { coin: None });
         let stored = cw2::get_contract_version(&deps.storage).unwrap();
         if allowed {
             outcome.unwrap();

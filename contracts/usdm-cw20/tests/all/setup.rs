@@ -35,7 +35,7 @@ impl Token {
         let [minter, holder, spender, receiver] =
             ["minter", "holder", "spender", "receiver"].map(|role| chain.api().addr_make(role));
         let code = chain.store_code(usdm());
-        let msg = UsdmInstantiateMsg { minter: minter.to_string() };
+        let msg = UsdmInstantiateMsg { minter: minter.to_string(), coin: None };
         let address = chain
             .instantiate_contract(code, minter.clone(), &msg, &[], "USDM", Some(minter.to_string()))
             .unwrap();

@@ -61,7 +61,7 @@ fn allowances_of_earlier_versions_and_new_ones_are_listed() {
         let [first, second] = &spenders;
         for version in ["0.15.0", "0.15.1"] {
             cw2::set_contract_version(&mut pair.ours.storage, "mars:usdm-cw20", version).unwrap();
-            contract::migrate(pair.ours.as_mut(), mock_env(), MigrateMsg {}).unwrap();
+            contract::migrate(pair.ours.as_mut(), mock_env(), MigrateMsg { coin: None }).unwrap();
             assert_eq!(pair.compare(first), owners.len());
         }
         let amount = 7u128.into();
@@ -88,6 +88,6 @@ fn a_migration_leaves_a_complete_index_alone() {
     cw2::set_contract_version(&mut deps.storage, "mars:usdm-cw20", "0.16.0").unwrap();
     let records = |deps: &Deps| deps.storage.range_keys(None, None, Order::Ascending).count();
     let before = records(&deps);
-    contract::migrate(deps.as_mut(), mock_env(), MigrateMsg {}).unwrap();
+    contract::migrate(deps.as_mut(), mock_env(), MigrateMsg { coin: None }).unwrap();
     assert_eq!(records(&deps), before);
 }

@@ -63,7 +63,7 @@ fn storage_use_exceeds_cw20_base_only_by_one_read_in_a_send() {
     let env = mock_env();
     let (mut ours, mut theirs) = (Meter::default(), Meter::default());
     let creator = message_info(&minter, &[]);
-    let msg = UsdmInstantiateMsg { minter: minter.to_string() };
+    let msg = UsdmInstantiateMsg { minter: minter.to_string(), coin: None };
     usdm_cw20::contract::instantiate(deps(&mut ours, &chain), env.clone(), creator.clone(), msg).unwrap();
     let msg = cw20_base::msg::InstantiateMsg {
         name: "USD Mars".into(),

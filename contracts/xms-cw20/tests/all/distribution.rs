@@ -44,8 +44,10 @@ fn recipients_must_be_valid_and_not_the_token_itself() {
     let mut deps = mock_dependencies();
     let env = mock_env();
     let creator = message_info(&deps.api.addr_make("deployer"), &[]);
-    let whole =
-        |address: String| XmsInstantiateMsg { distribution: vec![Cw20Coin { address, amount: XMS_SUPPLY }] };
+    let whole = |address: String| XmsInstantiateMsg {
+        distribution: vec![Cw20Coin { address, amount: XMS_SUPPLY }],
+        coin: None,
+    };
     let itself = env.contract.address.to_string();
     let outcome = contract::instantiate(deps.as_mut(), env.clone(), creator.clone(), whole(itself.clone()));
     assert_refused(outcome, Code::TokenItself, itself, "another address");
@@ -59,6 +61,7 @@ fn instantiation_takes_no_coins() {
     let mut deps = mock_dependencies();
     let paying = message_info(&deps.api.addr_make("deployer"), &[coin(1, "umars"), coin(2, "uusdc")]);
     let msg = XmsInstantiateMsg {
+        coin: None,
         distribution: vec![Cw20Coin {
             address: deps.api.addr_make("dao").to_string(),
             amount: Uint128::new(SUPPLY),

@@ -28,6 +28,7 @@ pub fn instantiate(distribution: &[(&str, u128)]) -> Outcome<Token> {
     let code = chain.store_code(xms());
     let holders: Vec<Addr> = distribution.iter().map(|(role, _)| addr(role)).collect();
     let msg = XmsInstantiateMsg {
+        coin: None,
         distribution: distribution
             .iter()
             .zip(&holders)

@@ -21,8 +21,8 @@ pub(super) fn instantiation(spec: &ContractSpec, msg: &Value) -> Result<()> {
     };
     let msg = &placeholder::replace_all(msg, &|_| Ok(0)).map_err(|error| invalid(&error))?;
     let result = match spec.wasm.file_name().and_then(|name| name.to_str()).unwrap_or_default() {
-        "usdm_cw20.wasm" => read::<token::WithCoin<token::UsdmInstantiateMsg>>(msg).map(|_| Ok(())),
-        "xms_cw20.wasm" => read::<token::WithCoin<token::XmsInstantiateMsg>>(msg).map(|_| Ok(())),
+        "usdm_cw20.wasm" => read::<token::UsdmInstantiateMsg>(msg).map(|_| Ok(())),
+        "xms_cw20.wasm" => read::<token::XmsInstantiateMsg>(msg).map(|_| Ok(())),
         "mars_oracle.wasm" => read::<oracle::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_treasury.wasm" => read::<treasury::InstantiateMsg>(msg)
             .map(|msg| msg.params.map_or(Ok(()), |params| params.check())),

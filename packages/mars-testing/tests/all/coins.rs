@@ -10,7 +10,7 @@ use mars_types::RefusalCode::{
     Balance, CoinSupply, CoinsOpen, InvalidInput, NoCoins, NotNewer, TokenItself, WrongFunds,
 };
 use mars_types::token::{
-    ExecuteMsg as Msg, LpInstantiateMsg, MIN_COIN_SUPPLY, QueryMsg, UsdmInstantiateMsg, WithCoin, XMS_SUPPLY,
+    ExecuteMsg as Msg, LpInstantiateMsg, MIN_COIN_SUPPLY, QueryMsg, UsdmInstantiateMsg, XMS_SUPPLY,
 };
 use mars_types::treasury::{self, Level};
 use mars_types::{AssetUnchecked, Refusal, staking};
@@ -170,10 +170,11 @@ fn usdm_is_instantiated_with_a_coin_but_an_lp_token_is_not() {
     let mut mars = Mars::deploy();
     let (code, coin) = (mars.store_code(Contract::Usdm), Some("uusdm".to_string()));
     let minter = Owner.addr().into_string();
-    let usdm = WithCoin { msg: UsdmInstantiateMsg { minter: minter.clone() }, coin: coin.clone() };
+    let usdm = UsdmInstantiateMsg { minter: minter.clone(), coin: coin.clone() };
     let usdm = mars.app.instantiate_contract(code, Owner.addr(), &usdm, &[], "usdm", None).unwrap();
     assert_eq!((mars.coins(&usdm).denom, mars.coins(&usdm).open), (coin.clone(), false));
-    let lp = WithCoin { msg: LpInstantiateMsg { name: "Pool".into(), symbol: "LP".into(), minter }, coin };
+    let lp = LpInstantiateMsg { name: "Pool".into(), symbol: "LP".into(), minter };
+    let lp = mars_types::token::InstantiateMsg { coin, ..lp.into() };
     let error = mars.app.instantiate_contract(code, Owner.addr(), &lp, &[], "lp", None).unwrap_err();
     assert_eq!(Refusal::find(&format!("{error:#}")).unwrap().limit, "USDM or XMS");
 }

@@ -2,7 +2,7 @@
 
 use cosmwasm_schema::{Api, generate_api};
 use mars_types::outbox;
-use mars_types::token::{self, WithCoin};
+use mars_types::token;
 
 /// The schema of a contract whose messages have the usual names in their module.
 macro_rules! contract {
@@ -49,16 +49,16 @@ pub fn api(package: &str) -> Option<Api> {
             migrate: token::MigrateMsg,
         },
         "usdm-cw20" => generate_api! {
-            instantiate: WithCoin<token::UsdmInstantiateMsg>,
+            instantiate: token::UsdmInstantiateMsg,
             execute: token::ExecuteMsg,
             query: token::QueryMsg,
-            migrate: WithCoin<token::MigrateMsg>,
+            migrate: token::MigrateMsg,
         },
         "xms-cw20" => generate_api! {
-            instantiate: WithCoin<token::XmsInstantiateMsg>,
+            instantiate: token::XmsInstantiateMsg,
             execute: token::ExecuteMsg,
             query: token::QueryMsg,
-            migrate: WithCoin<token::MigrateMsg>,
+            migrate: token::MigrateMsg,
         },
         _ => return None,
     })

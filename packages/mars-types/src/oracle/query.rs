@@ -192,7 +192,7 @@ impl Market {
     }
 
     /// The price at which redemptions pay XMS, in USD. The 24-hour TWAP counts in full, so holding the pool
-    /// down for an hour does not buy the reserve cheaply. Treasuries before 0.18.0 pay at `redeem`.
+    /// down for an hour does not buy the reserve cheaply.
     pub fn payout_price(&self) -> Decimal {
         self.redeem.max(self.twap_24h)
     }
@@ -257,6 +257,6 @@ pub struct RedemptionPausesResponse {
     pub assets: Vec<Asset>,
     /// Pools that price XMS or an asset that the XMS price depends on.
     pub pools: Vec<SwapPool>,
-    /// Always 0. Before 0.17.0, the end of the cooldown that these switches shared, in Unix seconds.
+    /// Always 0: these switches have no cooldown.
     pub rests_until: u64,
 }

@@ -40,7 +40,7 @@ pub struct FeederRules {
     pub max_age: u64,
     /// Maximum deviation from the median of all unexpired reports: 10 to 1,000 bp.
     pub deviation: Bps,
-    /// Ignored. Before 0.17.0, the seconds for which reports were compared with the previous median.
+    /// Ignored.
     pub memory: u64,
     /// Minimum number of fresh reports: from 3 to the number of feeders.
     pub min_fresh: u8,

@@ -12,17 +12,6 @@ pub const MIN_COIN_SUPPLY: Uint128 = Uint128::new(900_000_000_000_000);
 /// Storage key of the coin's denom, which is absent until conversion is enabled.
 pub const COIN_KEY: &str = "coin";
 
-/// An instantiate or migrate message for USDM or XMS, with an optional bank denom.
-#[cw_serde]
-pub struct WithCoin<T> {
-    #[serde(flatten)]
-    pub msg: T,
-    /// Denom of the token's bank coin, which must not be mintable. It is immutable once conversion is
-    /// enabled.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub coin: Option<String>,
-}
-
 #[cw_serde]
 pub struct CoinsResponse {
     /// Denom of the token's bank coin, if it has one.

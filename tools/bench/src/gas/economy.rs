@@ -9,7 +9,7 @@ use mars_types::governance::{MemberUnchecked, Pace, Role};
 use mars_types::oracle::{FeederRules, PoolRules, Report, SourceUnchecked};
 use mars_types::staking::Emission;
 use mars_types::swap::{Hop, NewPool, PoolResponse};
-use mars_types::token::{UsdmInstantiateMsg, WithCoin, XmsInstantiateMsg};
+use mars_types::token::{UsdmInstantiateMsg, XmsInstantiateMsg};
 use mars_types::treasury::{Level, PositionKind};
 use mars_types::{
     AssetUnchecked, Bps, Contract, GuardianUnchecked, collector, governance, oracle, staking, swap, treasury,
@@ -91,18 +91,17 @@ impl Economy {
         let guardian = Some(GuardianUnchecked { address: stage.at("guardian").into(), sunset: LATER });
         // Treasury and USDM need each other's address.
         let minter = Stage::future_address(treasury, 5);
-        let msg = WithCoin { msg: UsdmInstantiateMsg { minter }, coin: Some("uusdm".into()) };
+        let msg = UsdmInstantiateMsg { minter, coin: Some("uusdm".into()) };
         let usdm = stage.instantiate("usdm", usdm, &msg).await;
         let share = |stage: &Stage, role: &str, whole: u128| Cw20Coin {
             address: stage.at(role).into(),
             amount: Uint128::new(whole * MILLION),
         };
         let distribution = HOLDERS.map(|(role, whole)| share(&stage, role, whole)).to_vec();
-        let distribution = XmsInstantiateMsg { distribution };
-        let msg = WithCoin { msg: &distribution, coin: Some("uxms".into()) };
+        let msg = XmsInstantiateMsg { distribution: distribution.clone(), coin: Some("uxms".into()) };
         let xms_address = stage.instantiate("xms", xms, &msg).await;
         // A stablecoin that is a cw20 token.
-        stage.instantiate("dai", xms, &distribution).await;
+        stage.instantiate("dai", xms, &XmsInstantiateMsg { distribution, coin: None }).await;
         let msg =
             oracle::InstantiateMsg { owner: owner.clone(), guardian: guardian.clone(), usdm: usdm.clone() };
         let oracle = stage.instantiate("oracle", oracle, &msg).await;

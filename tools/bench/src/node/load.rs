@@ -142,7 +142,7 @@ impl Stage {
             code_id: stored.attributes("store_code", "code_id").next().unwrap().parse().unwrap(),
             label: "token".into(),
             admin: None,
-            msg: json!(XmsInstantiateMsg { distribution }),
+            msg: json!(XmsInstantiateMsg { distribution, coin: None }),
             funds: vec![],
         };
         let made = send(node_any(message::instantiate(&from, instance))).await;
