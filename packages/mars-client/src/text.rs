@@ -1,4 +1,4 @@
-//! Reads text files in all common encodings of editors, spreadsheets and shells, and quotes untrusted text.
+//! Reads text files as editors, spreadsheets and shells save them, and quotes untrusted text.
 
 use std::fs;
 use std::io::{self, Read};
@@ -6,17 +6,11 @@ use std::path::Path;
 
 use crate::{Error, Result};
 
-/// Why bytes cannot be decoded reliably.
+/// Bytes that are not text in a supported encoding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum TextError {
-    #[error(
-        "line {line} has the byte 0x{byte:02X}, so this is not UTF-8 but an older Windows encoding; save the file as UTF-8"
-    )]
-    CodePage { line: usize, byte: u8 },
-    #[error("this is UTF-16 with an error in line {line}; save the file as UTF-8")]
-    Utf16 { line: usize },
-    #[error("line {line} has a zero byte, so this is not a text file")]
-    Binary { line: usize },
+#[error("line {line} is not UTF-8 text; save the file as UTF-8")]
+pub struct TextError {
+    pub line: usize,
 }
 
 /// Reads a text file, or standard input if `path` is `-`. `what` describes the file in errors, like `proposal
@@ -50,27 +44,18 @@ fn describe_file(what: &str, path: &Path) -> String {
     }
 }
 
-/// Decodes UTF-8 or UTF-16 with or without a byte-order mark. Removes the mark and converts line endings to
-/// `\n`.
+/// Decodes UTF-8, or UTF-16 with a byte-order mark. Removes the mark and converts line endings to `\n`.
 ///
 /// # Errors
 /// Other encodings are not guessed, because the same byte has a different meaning in each.
 pub fn decode(bytes: &[u8]) -> Result<String, TextError> {
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes)?,
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes)?,
-        // Without a mark, because all files read here start with an ASCII character.
-        [1..=u8::MAX, 0, ..] => {
-            utf16(bytes, u16::from_le_bytes).map_err(|_| TextError::Binary { line: 1 })?
-        }
-        [0, 1..=u8::MAX, ..] => {
-            utf16(bytes, u16::from_be_bytes).map_err(|_| TextError::Binary { line: 1 })?
-        }
-        _ => utf8(bytes)?.to_string(),
-    };
-    match text.split_once('\0') {
-        Some((before, _)) => Err(TextError::Binary { line: last_line(before.as_bytes()) }),
-        None => Ok(unix_lines(text.strip_prefix('\u{feff}').unwrap_or(&text))),
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+    let text = unix_lines(&text);
+    // UTF-16 without a mark is valid UTF-8, with a zero byte beside each ASCII character.
+    let is_wrong = |c: char| c == '\0' || (is_malformed && c == char::REPLACEMENT_CHARACTER);
+    match text.lines().position(|line| line.contains(is_wrong)) {
+        Some(index) => Err(TextError { line: index.saturating_add(1) }),
+        None => Ok(text),
     }
 }
 
@@ -117,31 +102,6 @@ fn describe_special_character(c: char) -> Option<&'static str> {
     })
 }
 
-fn utf8(bytes: &[u8]) -> Result<&str, TextError> {
-    std::str::from_utf8(bytes).map_err(|error| {
-        let (before, after) = bytes.split_at(error.valid_up_to());
-        let line = last_line(before);
-        match after.first() {
-            Some(byte) if !bytes.contains(&0) => TextError::CodePage { line, byte: *byte },
-            _ => TextError::Binary { line },
-        }
-    })
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, TextError> {
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let mut text = String::with_capacity(pairs.len());
-    for letter in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
-        text.push(letter.map_err(|_| TextError::Utf16 { line: last_line(text.as_bytes()) })?);
-    }
-    if rest.is_empty() { Ok(text) } else { Err(TextError::Utf16 { line: last_line(text.as_bytes()) }) }
-}
-
-/// The number of the last line of `before`.
-fn last_line(before: &[u8]) -> usize {
-    before.iter().filter(|byte| **byte == b'\n').count().saturating_add(1)
-}
-
 /// The text in quotes, on one line. Whatever could pass for another character or move the text around it is
 /// escaped. That includes repeated spaces, which would push text to the start of the terminal's next line.
 pub fn escaped(text: &str) -> String {
@@ -179,8 +139,6 @@ mod tests {
             ("Notepad", marked(&windows).into_bytes()),
             ("PowerShell", utf16(&marked(&windows), u16::to_le_bytes)),
             ("UTF-16 BE", utf16(&marked(TEXT), u16::to_be_bytes)),
-            ("UTF-16 without a mark", utf16(TEXT, u16::to_le_bytes)),
-            ("UTF-16 BE without a mark", utf16(TEXT, u16::to_be_bytes)),
         ] {
             assert_eq!(decode(&bytes).as_deref(), Ok(TEXT), "{name}");
         }
@@ -190,12 +148,19 @@ mod tests {
 
     #[test]
     fn refuses_unknown_encodings() {
-        assert_eq!(decode(b"a\nBr\xfccke"), Err(TextError::CodePage { line: 2, byte: 0xfc }));
-        assert_eq!(decode(b"\xff\xfea\0\n\0b"), Err(TextError::Utf16 { line: 2 }));
-        assert_eq!(decode(b"\xff\xfea\0\x00\xd8b\0"), Err(TextError::Utf16 { line: 1 }));
-        assert_eq!(decode(b"ab\n\0c"), Err(TextError::Binary { line: 2 }));
-        for wasm in [b"\0asm\x01\0\0\0".as_slice(), b"\0asm\x01\0\0\0\xff"] {
-            assert_eq!(decode(wasm), Err(TextError::Binary { line: 1 }));
+        for (name, bytes, line) in [
+            ("Windows-1252", b"a\nBr\xfccke".as_slice(), 2),
+            ("a no-break space of Windows-1252 in an amount", b"a\r\nb\r\n1\xa0000", 3),
+            ("Mac Roman", b"a\rBr\x9fcke", 2),
+            ("UTF-16 without a mark", b"a\0\n\0b\0", 1),
+            ("UTF-16 BE without a mark", b"\0a\0\n\0b", 1),
+            ("UTF-16 that is cut off", b"\xff\xfea\0\n\0b", 2),
+            ("UTF-16 with half a pair", b"\xff\xfea\0\x00\xd8b\0", 1),
+            ("UTF-32", b"\xff\xfe\0\0a\0\0\0", 1),
+            ("UTF-16 appended to UTF-8", b"a\nb\0\r\0\n\0", 2),
+            ("wasm", b"\0asm\x01\0\0\0", 1),
+        ] {
+            assert_eq!(decode(bytes), Err(TextError { line }), "{name}");
         }
     }
 
@@ -206,9 +171,8 @@ mod tests {
         let refused = || read("proposal file", &path).unwrap_err().to_string();
         assert_eq!(refused(), format!("proposal file {} does not exist", path.display()));
         fs::write(&path, b"\xe9").unwrap();
-        assert!(
-            refused().starts_with(&format!("proposal file {}: line 1 has the byte 0xE9", path.display()))
-        );
+        let reason = "line 1 is not UTF-8 text; save the file as UTF-8";
+        assert_eq!(refused(), format!("proposal file {}: {reason}", path.display()));
     }
 
     #[test]
