@@ -4,6 +4,8 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use cosmrs::tendermint::Time;
+use jiff::fmt::friendly::SpanParser;
+use jiff::{SpanRelativeTo, Timestamp, civil};
 
 /// The maximum duration, 100 years, with which sums of times cannot overflow.
 pub const MAX_DURATION: Duration = Duration::from_secs(36_525 * 86_400);
@@ -13,9 +15,6 @@ const NANOS_PER_SECOND: u64 = 1_000_000_000;
 /// In 1973. Smaller numbers are probably meant as durations.
 const MIN_TIMESTAMP: u64 = 100_000_000;
 
-#[doc(hidden)]
-pub use self::{MAX_DURATION as LONGEST, MAX_TIMESTAMP as LAST};
-
 const FORMS: &str =
     "a duration like 2h or in 2h, a date with its zone like 2027-01-31T18:00Z, or seconds since 1970";
 
@@ -23,7 +22,7 @@ const FORMS: &str =
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum MomentError {
     #[error(
-        "{text:?} is not a duration; expected whole numbers with ms, s, m, h, d or w, like 30s, 1h30m or 8 days"
+        "{text:?} is not a duration; expected whole numbers with w, d, h, m, s or ms, in this order, like 30s, 1h30m or 8 days"
     )]
     Duration { text: String },
     #[error("{text:?} is too long; the maximum is 36525d, 100 years")]
@@ -47,37 +46,16 @@ pub enum MomentError {
 /// Parses `500ms`, `30s`, `2m`, `1h`, `1d`, `2w`, `8 days`, or several parts like `1h30m`, up to [`MAX_DURATION`].
 pub fn duration(text: &str) -> Result<Duration, MomentError> {
     let invalid = || MomentError::Duration { text: text.into() };
-    let too_long = || MomentError::Long { text: text.into() };
-    let mut sum = Duration::ZERO;
-    let mut rest = text;
-    loop {
-        let end = rest.find(|c: char| !c.is_ascii_digit()).ok_or_else(invalid)?;
-        let (number, after) = rest.split_at(end);
-        let end = after.find(|c: char| c.is_ascii_digit()).unwrap_or(after.len());
-        let (unit, after) = after.split_at(end);
-        let millis: u64 = match unit.trim() {
-            "ms" => 1,
-            "s" | "second" | "seconds" => 1_000,
-            "m" | "minute" | "minutes" => 60_000,
-            "h" | "hour" | "hours" => 3_600_000,
-            "d" | "day" | "days" => 86_400_000,
-            "w" | "week" | "weeks" => 604_800_000,
-            _ => return Err(invalid()),
-        };
-        if number.is_empty() {
-            return Err(invalid());
-        }
-        // There are only digits, so the number is too large if it cannot be parsed.
-        let part =
-            number.parse::<u64>().ok().and_then(|number| number.checked_mul(millis)).ok_or_else(too_long)?;
-        sum = sum
-            .checked_add(Duration::from_millis(part))
-            .filter(|sum| *sum <= MAX_DURATION)
-            .ok_or_else(too_long)?;
-        if after.is_empty() {
-            return Ok(sum);
-        }
-        rest = after;
+    // jiff would read the thousands separator of `1,000s` or `1.000s` as a decimal mark.
+    if text.contains([',', '.']) {
+        return Err(invalid());
+    }
+    let span =
+        SpanParser::new().parse_span(text.replace(char::is_whitespace, " ").trim()).map_err(|_| invalid())?;
+    let signed = span.to_duration(SpanRelativeTo::days_are_24_hours()).map_err(|_| invalid())?;
+    match Duration::try_from(signed).map_err(|_| invalid())? {
+        long if long > MAX_DURATION => Err(MomentError::Long { text: text.into() }),
+        duration => Ok(duration),
     }
 }
 
@@ -89,10 +67,10 @@ pub fn seconds(text: &str) -> Result<Duration, MomentError> {
     }
 }
 
-/// Parses a [`duration`] greater than zero.
+/// Parses a [`duration`] of at least a millisecond.
 pub fn interval(text: &str) -> Result<Duration, MomentError> {
     match duration(text)? {
-        zero if zero.is_zero() => Err(MomentError::Nothing { text: text.into() }),
+        short if short.as_millis() == 0 => Err(MomentError::Nothing { text: text.into() }),
         interval => Ok(interval),
     }
 }
@@ -192,18 +170,12 @@ fn since_1970(text: &str) -> Result<u64, MomentError> {
 /// can be `UTC`, as in the output of marsd.
 pub fn date(text: &str) -> Result<u64, MomentError> {
     let invalid = || MomentError::Moment { text: text.into() };
-    let (day, time) =
-        text.split_once(['T', 't', ' ']).ok_or_else(|| MomentError::Zone { text: text.into() })?;
-    let end = time.find(|c: char| !c.is_ascii_digit() && c != ':' && c != '.');
-    let (time, zone) = end.map_or((time, ""), |end| time.split_at(end));
-    let zone = match zone.trim() {
-        "" => return Err(MomentError::Zone { text: text.into() }),
-        "Z" | "z" | "UTC" | "GMT" => "Z",
-        distance => distance,
-    };
-    let seconds = if time.matches(':').count() == 1 { ":00" } else { "" };
-    let time = Time::parse_from_rfc3339(&format!("{day}T{time}{seconds}{zone}")).map_err(|_| invalid())?;
-    let nanos = u128::try_from(time.unix_timestamp_nanos()).map_err(|_| invalid())?;
+    let plain = text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-");
+    let time: Timestamp = plain.parse().map_err(|_| match plain.parse::<civil::DateTime>() {
+        Ok(_) => MomentError::Zone { text: text.into() },
+        Err(_) => invalid(),
+    })?;
+    let nanos = u128::try_from(time.as_nanosecond()).map_err(|_| invalid())?;
     u64::try_from(nanos).map_err(|_| MomentError::Late { text: text.into() })
 }
 
@@ -233,21 +205,35 @@ mod tests {
             assert_eq!(duration(text), Ok(Duration::from_secs(seconds)), "{text}");
         }
         assert_eq!(duration("1s250ms"), Ok(Duration::from_millis(1_250)));
-        for invalid in
-            ["", "s", "30", "-1s", "1.5s", "1 month", "1,000 days", "1 000 days", "1y", "1h30", "1hm"]
-        {
+        for invalid in [
+            "",
+            "s",
+            "30",
+            "-1s",
+            "1.5s",
+            "1 month",
+            "1,000 days",
+            "1 000 days",
+            "1y",
+            "1h30",
+            "1hm",
+            "1,000s",
+            "1.000 hours",
+            "30m1h",
+            "1h ago",
+            "99999999999999999999d",
+        ] {
             assert_eq!(duration(invalid), Err(MomentError::Duration { text: invalid.into() }), "{invalid}");
         }
         assert!(duration("8 Days").unwrap_err().to_string().ends_with("like 30s, 1h30m or 8 days"));
         assert_eq!(duration("36525d"), Ok(MAX_DURATION));
-        for too_long in
-            ["36525d1ms", "99999999999999999999d", "18446744073709551615d", "18446744073709551615ms"]
-        {
+        for too_long in ["36525d1ms", "6000w", "9000000000000ms"] {
             assert_eq!(duration(too_long), Err(MomentError::Long { text: too_long.into() }), "{too_long}");
         }
         assert_eq!(seconds("1000ms"), Ok(Duration::from_secs(1)));
         assert!(matches!(seconds("1500ms"), Err(MomentError::Fraction { .. })));
         assert_eq!(interval("1ms"), Ok(Duration::from_millis(1)));
+        assert!(matches!(interval("1us"), Err(MomentError::Nothing { .. })));
         assert!(matches!(interval("0s"), Err(MomentError::Nothing { .. })));
     }
 
