@@ -151,7 +151,7 @@ impl Oracle {
                         None => "counts".into(),
                         Some(Ignored::TooOld(age)) => format!("too old: {}", span(age)),
                         Some(Ignored::OutOfBand(distance)) => {
-                            format!("out of band: {distance} % from the last accepted price")
+                            format!("out of band: {distance} % from the median of the current reports")
                         }
                     };
                     [report.feeder.to_string(), grouped(&report.price.to_string()), utc(report.time), state]

@@ -27,7 +27,7 @@ pub struct Reports {
 pub enum Ignored {
     /// Its age in seconds.
     TooOld(u64),
-    /// How far it is from the last accepted median.
+    /// How far it is from the median of the current reports.
     OutOfBand(Percent),
 }
 
@@ -59,21 +59,25 @@ impl Reports {
             return None;
         }
         let age = self.now.saturating_sub(report.time);
-        let median = self.feeds.last_median.filter(|_| self.rules.is_some_and(|rules| age <= rules.max_age));
-        let distance = median.and_then(|median| {
-            median
-                .price
-                .abs_diff(report.price)
-                .checked_div(median.price)
-                .ok()
-                .filter(|distance| !distance.is_zero())
-        });
+        let median = self.median().filter(|_| self.is_current(report));
+        let distance = median.and_then(|median| median.abs_diff(report.price).checked_div(median).ok());
         Some(distance.map_or(Ignored::TooOld(age), |distance| Ignored::OutOfBand(Percent::of(distance))))
     }
 
-    /// The explanation if there is no price because reports are too far from the last one.
+    fn is_current(&self, report: &FeedEntry) -> bool {
+        self.rules.is_some_and(|rules| self.now.saturating_sub(report.time) <= rules.max_age)
+    }
+
+    /// The median of all current reports, with which the oracle compares each of them.
+    fn median(&self) -> Option<Decimal> {
+        let current = self.feeds.feeds.iter().filter(|report| self.is_current(report));
+        let prices: Vec<u128> = current.map(|report| report.price.atomics().u128()).collect();
+        mars_math::median(&prices).map(Decimal::raw)
+    }
+
+    /// The explanation if there is no price because the reports disagree.
     pub fn out_of_band(&self) -> Option<String> {
-        let (median, rules) = (self.feeds.last_median?, self.rules?);
+        let (median, rules) = (self.median()?, self.rules?);
         let out = self
             .feeds
             .feeds
@@ -82,14 +86,14 @@ impl Reports {
         let out = u64::try_from(out.count()).ok().filter(|out| *out > 0)?;
         let band = Percent::of(Decimal::bps(rules.deviation.0.into()));
         Some(format!(
-            "{} outside the band of {band} % around the last accepted price, {} USD; a price that really moved this far is \
-             accepted once the last one is {} old",
+            "{} outside the band of {band} % around the median of the current reports, {} USD; the price \
+             returns once {} feeders agree, and marsd query oracle feeds shows which ones differ",
             match out {
                 1 => "1 report is".into(),
                 _ => format!("{} are", count(out, "report")),
             },
-            grouped(&median.price.to_string()),
-            span(rules.memory),
+            grouped(&median.to_string()),
+            rules.min_fresh,
         ))
     }
 }

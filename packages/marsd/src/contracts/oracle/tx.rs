@@ -83,10 +83,10 @@ pub struct SetSource {
     /// Maximum age of a report
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "120s")]
     pub max_age: Duration,
-    /// Maximum deviation of a report from the last accepted median, in basis points
+    /// Maximum deviation of a report from the median of all current reports, in basis points
     #[arg(long, value_name = "BP", default_value_t = 200)]
     pub deviation: u16,
-    /// How long new reports are checked against the last accepted median
+    /// Has no effect
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "600s")]
     pub memory: Duration,
     /// Minimum number of valid reports

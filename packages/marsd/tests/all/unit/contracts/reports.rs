@@ -19,7 +19,8 @@ fn reports_outside_the_band_are_not_reported_as_old() {
                 report(100, 990, true),
                 report(100, 10, false),
             ],
-            last_median: Some(AcceptedMedian { price: Decimal::one(), time: 900 }),
+            // The oracle does not compare reports with it.
+            last_median: Some(AcceptedMedian { price: Decimal::percent(50), time: 900 }),
         },
         rules: Some(FeederRules::default()),
         now: 1_000,
@@ -29,7 +30,7 @@ fn reports_outside_the_band_are_not_reported_as_old() {
     assert_eq!(ignored, [three(), three(), None, Some(Ignored::TooOld(990))]);
     let why = reports.out_of_band().unwrap();
     assert!(
-        why.starts_with("2 reports are outside the band of 2 % around the last accepted price, 1 USD"),
+        why.starts_with("2 reports are outside the band of 2 % around the median of the current reports, 1 USD; the price returns once 3 feeders agree"),
         "{why}"
     );
 }
