@@ -7,9 +7,7 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::{CosmosMsg, Uint128, WasmMsg};
 use mars_types::oracle::{self, SourceUnchecked, SourcesResponse};
-use mars_types::treasury::{
-    self, AssetsResponse, ConfigResponse, MintLimit, Params, ReserveLimitsResponse, SolvencyResponse,
-};
+use mars_types::treasury::{self, AssetsResponse, ConfigResponse, MintLimit, Params, SolvencyResponse};
 use mars_types::{AssetUnchecked, Bps, Contract};
 use serde::Deserialize;
 use serde_json::Value;
@@ -99,14 +97,13 @@ impl Backing {
         Self::query(chain, &network.contract("treasury")?.address, &network.contract("oracle")?.address).await
     }
 
-    /// Also queries the reserve. A treasury from before 0.19.0 has no limits for it.
+    /// Also queries the reserve.
     pub async fn with_reserve(self, chain: &Chain, network: &Network) -> Result<Self> {
         let treasury = &network.contract("treasury")?.address;
         let SolvencyResponse { reserve: xms, .. } =
             chain.smart(treasury, &treasury::QueryMsg::Solvency {}).await?;
-        let response: Option<ReserveLimitsResponse> =
-            chain.smart_if_known(treasury, &treasury::QueryMsg::ReserveLimits {}).await?;
-        let limits = response.and_then(|response| response.limits);
+        let limits =
+            crate::older::reserve_limits(chain, treasury).await?.and_then(|response| response.limits);
         let limits = limits.map(|set| Limits { per_day: set.per_day.capacity, per_usdm: set.per_usdm });
         Ok(Self { reserve: Some(Reserve { xms, limits }), ..self })
     }

@@ -2,6 +2,7 @@
 //! queries with `abci_query`.
 
 mod backlog;
+mod cw2;
 mod delivery;
 mod fee_market;
 mod lookup;

@@ -83,6 +83,12 @@ impl Refused {
         self.log.contains("unknown query path")
     }
 
+    /// Whether a contract has no message or query with the name of this one.
+    pub fn does_not_know(&self, message: &serde_json::Value) -> bool {
+        crate::message::name_of(message)
+            .is_some_and(|name| self.log.contains(&format!("unknown variant `{name}`")))
+    }
+
     /// Whether a message failed, and not the checks of fee and signatures that come first.
     pub fn is_of_a_message(&self) -> bool {
         self.log.contains("failed to execute message")
@@ -278,6 +284,16 @@ impl Error {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_unknown_value_is_not_an_unknown_message() {
+        let log =
+            "Error parsing into type ExecuteMsg: unknown variant `gateway`, expected `swap` or `oracle`";
+        let refused = Refused { codespace: "wasm".into(), code: 5, log: log.into() };
+        assert!(refused.does_not_know(&serde_json::json!({"gateway": {}})));
+        assert!(!refused.does_not_know(&serde_json::json!({"update_contracts": {"role": "gateway"}})));
+        assert!(!refused.does_not_know(&serde_json::json!({"swap": {}})));
+    }
 
     fn refused(codespace: &str, code: u32, log: &str) -> Refused {
         Refused { codespace: codespace.into(), code, log: log.into() }

@@ -60,8 +60,6 @@ mod vectors;
 pub mod warnings;
 pub mod wasm;
 
-#[doc(hidden)]
-pub use backing_settings as backing;
 pub use cosmrs::proto;
 pub use cosmrs::{AccountId, Any};
 pub use error::{Error, Kind, Refused, Result};

@@ -21,9 +21,6 @@ use crate::{Error, Result};
 /// The `limit` for the largest page. A contract with a lower maximum returns fewer entries.
 pub const PAGE: Option<u32> = Some(100);
 
-/// Drops in a page that includes their art. More could exceed a node's gas limit for queries.
-const DROPS_WITH_ART: Option<u32> = Some(5);
-
 impl Chain {
     /// Queries a list of a contract to its end. `after` makes the query for the page after an entry, or for the
     /// first page. `entries` takes the entries out of a response. Pages get shorter if the node runs out of gas.
@@ -134,18 +131,7 @@ pub async fn merchants(chain: &Chain, contract: &str) -> Result<Vec<MerchantResp
 /// Queries all drops of a membership contract, without their art.
 pub async fn drops(chain: &Chain, contract: &str) -> Result<Vec<DropResponse>> {
     let query = membership::QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
-    if let Some(DropsResponse { drops }) = chain.smart_if_known(contract, &query).await? {
-        return Ok(drops);
-    }
-    // A contract from before 0.16.0 always includes the art.
-    let after = |last: Option<&DropResponse>| membership::QueryMsg::Drops {
-        start_after: last.map(|last| last.drop),
-        limit: DROPS_WITH_ART,
-    };
-    let mut drops = chain.list(contract, after, |page: DropsResponse| page.drops).await?;
-    for drop in &mut drops {
-        drop.details.art.clear();
-    }
+    let DropsResponse { drops } = chain.smart(contract, &query).await?;
     Ok(drops)
 }
 

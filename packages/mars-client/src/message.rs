@@ -22,6 +22,11 @@ use serde_json::{Value, json};
 use crate::ibc::{MSG_TRANSFER, MsgTransfer};
 use crate::{Error, Result, authz, json, wasm};
 
+/// The name of a contract's message or query, like `mint` for `{"mint": {…}}`.
+pub fn name_of(message: &serde_json::Value) -> Option<&str> {
+    message.as_object()?.keys().next().map(String::as_str)
+}
+
 /// How deep messages within messages are decoded.
 const MAX_NESTING: u8 = 8;
 

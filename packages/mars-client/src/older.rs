@@ -1,83 +1,204 @@
-//! Contracts that are older than this client, because a DAO upgrades long after its users do.
+//! Contracts from before [`OLDEST_SUPPORTED`]. The clients do not support them, apart from what a DAO needs during the
+//! weeks of an upgrade: deployment, proposals, prices, exits and pauses. All that those must know about them is here.
 
-use mars_types::Contract;
+use cosmwasm_std::{CosmosMsg, Decimal};
+use mars_types::governance::{CirculatingVotesResponse, Tally, TimelockResponse};
+use mars_types::oracle::{FeedEntry, FeederRules, RedemptionPausesResponse};
+use mars_types::pause::GUARDIAN_EXIT_PAUSE;
+use mars_types::token::CoinsResponse;
+use mars_types::treasury::ReserveLimitsResponse;
+use mars_types::{Contract, gateway, governance, oracle, token, treasury};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use crate::chain::Chain;
-use crate::{Error, Refused, Result};
+use crate::network::Network;
+use crate::{Error, Result};
 
-/// Where cw2 stores the name and version of a contract.
-const CONTRACT_INFO: &[u8] = b"contract_info";
+pub const OLDEST_SUPPORTED: &str = "0.22.0";
 
-/// The name of a message or a query, like `mint` for `{"mint": {…}}`.
-pub fn name_of(message: &Value) -> Option<&str> {
-    message.as_object()?.keys().next().map(String::as_str)
+/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not. An
+/// upgrade from before 0.16.0 needs the other three with them.
+pub(crate) const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", "swap", "governance"];
+
+/// The contract's version, if it is too old. A deployment has mixed versions between two proposals, so callers ask
+/// about each contract.
+pub async fn unsupported_version(chain: &Chain, contract: &str) -> Result<Option<String>> {
+    Ok(chain.contract_version(contract).await?.filter(|version| is_before(version, OLDEST_SUPPORTED)))
 }
 
-impl Refused {
-    /// Whether a contract has no message or query with the name of this one.
-    pub fn does_not_know(&self, message: &Value) -> bool {
-        name_of(message).is_some_and(|name| self.log.contains(&format!("unknown variant `{name}`")))
+/// Whether the loans must be migrated in the same proposal as their oracle.
+pub async fn loans_rely_on_their_oracle(chain: &Chain, loans: &str) -> Result<bool> {
+    predates(chain, loans, "0.17.0").await
+}
+
+/// Whether equal quorums give a light proposal the stakers' tally.
+pub async fn tallies_light_proposals(chain: &Chain, dao: &str) -> Result<bool> {
+    Ok(!predates(chain, dao, "0.22.0").await?)
+}
+
+/// None from a DAO before 0.16.0, which has only one timelock. Also none if the DAO rejects the messages, because
+/// simulating them gives a more useful error.
+pub async fn timelock(chain: &Chain, dao: &str, messages: &[CosmosMsg]) -> Result<Option<TimelockResponse>> {
+    match chain.smart(dao, &governance::QueryMsg::Timelock { messages: messages.into() }).await {
+        Err(Error::Rejected(_)) => Ok(None),
+        response => response.map(Some),
     }
 }
 
-impl Chain {
-    /// Like [`Chain::smart`], but returns none if the contract does not have the query.
-    pub async fn smart_if_known<T: DeserializeOwned>(
-        &self,
-        contract: &str,
-        query: &impl Serialize,
-    ) -> Result<Option<T>> {
-        match self.smart(contract, query).await {
-            Err(Error::Rejected(refused))
-                if serde_json::to_value(query).is_ok_and(|query| refused.does_not_know(&query)) =>
-            {
-                Ok(None)
-            }
-            response => response.map(Some),
+/// The votes of circulating XMS, if they need a majority of their own. Before 0.16.0, they never do.
+pub async fn circulating_votes(chain: &Chain, dao: &str, proposal: u64) -> Result<Option<Tally>> {
+    let response = if_known(chain, dao, &governance::QueryMsg::CirculatingVotes { proposal }).await?;
+    Ok(response.and_then(|response: CirculatingVotesResponse| response.tally))
+}
+
+/// None from a treasury before 0.19.0, which cannot have limits.
+pub async fn reserve_limits(chain: &Chain, treasury: &str) -> Result<Option<ReserveLimitsResponse>> {
+    if_known(chain, treasury, &treasury::QueryMsg::ReserveLimits {}).await
+}
+
+/// None from a token before 0.16.0, which cannot have a coin.
+pub(crate) async fn coins(chain: &Chain, token: &str) -> Result<Option<CoinsResponse>> {
+    if_known(chain, token, &token::QueryMsg::Coins {}).await
+}
+
+/// None from a gateway before 0.18.0, which cannot pay invoices.
+pub(crate) async fn payments(chain: &Chain, gateway: &str) -> Result<Option<gateway::PaymentsResponse>> {
+    if_known(chain, gateway, &gateway::QueryMsg::Payments {}).await
+}
+
+/// Whether the guardian can renew and lift the pauses of this contract.
+pub async fn has_adjustable_pauses(chain: &Chain, contract: &str) -> Result<bool> {
+    Ok(!predates(chain, contract, "0.17.0").await?)
+}
+
+/// Whether the guardian must wait between two pauses of this bridge's inbound transfers.
+pub async fn has_inbound_cooldown(chain: &Chain, bridge: &str) -> Result<bool> {
+    predates(chain, bridge, "0.22.0").await
+}
+
+/// In 0.16.0, the switches that stop redemptions share one cooldown, including those that were not paused.
+pub struct SharedCooldown(RedemptionPausesResponse);
+
+impl SharedCooldown {
+    /// None unless it is running at `now`.
+    pub async fn query(chain: &Chain, network: &Network, now: u64) -> Result<Option<Self>> {
+        let oracle = &network.contract(Contract::Oracle.info().key)?.address;
+        // Later oracles report no cooldown. A failure of this query must not keep the guardian from pausing.
+        let response = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await;
+        Ok(response.ok().and_then(|response| Self::running(response, now)))
+    }
+
+    fn running(response: RedemptionPausesResponse, now: u64) -> Option<Self> {
+        let start = response.rests_until.saturating_sub(GUARDIAN_EXIT_PAUSE.rest);
+        (start..response.rests_until).contains(&now).then_some(Self(response))
+    }
+
+    /// Its end, if it applies to this switch, which is named as in events.
+    pub fn end_for(&self, contract: Contract, switch: &str) -> Option<u64> {
+        let RedemptionPausesResponse { assets, pools, rests_until } = &self.0;
+        let applies = match contract {
+            Contract::Treasury => switch == "redeem" || switch == "settle",
+            Contract::Oracle => assets.iter().any(|asset| asset.key() == switch),
+            Contract::Swap => pools.iter().any(|pool| format!("swap:{}", pool.pool) == switch),
+            _ => false,
+        };
+        applies.then_some(*rests_until)
+    }
+}
+
+/// Whether most feeders report this price, and the oracle has yet to count them. Before 0.17.0, it keeps its last
+/// median for ten minutes after an honest jump, which a guard must not take for a false price.
+pub fn is_price_pending(price: Decimal, reports: &[FeedEntry], rules: &FeederRules, now: u64) -> bool {
+    let band = rules.deviation.u128() / 2;
+    let pending = reports.iter().filter(|report| {
+        !report.fresh
+            && now.saturating_sub(report.time) <= rules.max_age
+            && mars_math::deviates(report.price.atomics().u128(), price.atomics().u128(), band) == Ok(false)
+    });
+    pending.count() >= usize::from(rules.min_fresh).max(reports.len() / 2 + 1)
+}
+
+/// The response, or none if the contract does not have the query.
+async fn if_known<T: DeserializeOwned>(
+    chain: &Chain,
+    contract: &str,
+    query: &impl Serialize,
+) -> Result<Option<T>> {
+    match chain.smart(contract, query).await {
+        Err(Error::Rejected(refused))
+            if serde_json::to_value(query).is_ok_and(|query| refused.does_not_know(&query)) =>
+        {
+            Ok(None)
         }
+        response => response.map(Some),
     }
+}
 
-    /// The version that a contract stores under the cw2 standard, if it does.
-    pub async fn contract_version(&self, contract: &str) -> Result<Option<String>> {
-        #[derive(Deserialize)]
-        struct Info {
-            version: String,
-        }
-        let info = self.raw(contract, CONTRACT_INFO).await?;
-        Ok(serde_json::from_slice::<Info>(&info).ok().map(|info| info.version))
-    }
+/// A contract without a version predates nothing.
+async fn predates(chain: &Chain, contract: &str, release: &str) -> Result<bool> {
+    Ok(chain.contract_version(contract).await?.is_some_and(|version| is_before(&version, release)))
+}
 
-    /// Whether the contract at an address stores the cw2 name of this one. Any contract can.
-    pub(crate) async fn claims_to_be(&self, address: &str, contract: Contract) -> Result<bool> {
-        let info: Value =
-            serde_json::from_slice(&self.raw(address, CONTRACT_INFO).await?).unwrap_or_default();
-        Ok(info.get("contract").is_some_and(|name| name == contract.info().name))
-    }
-
-    /// Whether a contract is from before a release, like `[0, 17, 0]`. One without a version is not.
-    pub async fn predates(&self, contract: &str, release: [u32; 3]) -> Result<bool> {
-        Ok(self.contract_version(contract).await?.is_some_and(|version| {
-            version.split(['.', '-', '+']).map_while(|number| number.parse::<u32>().ok()).lt(release)
-        }))
-    }
+fn is_before(version: &str, release: &str) -> bool {
+    let numbers = |text: &str| -> Vec<u32> {
+        text.split(['.', '-', '+']).map_while(|number| number.parse().ok()).collect()
+    };
+    numbers(version) < numbers(release)
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
+    use cosmwasm_std::Addr;
+    use mars_types::Asset;
 
     use super::*;
 
     #[test]
-    fn an_unknown_value_is_not_an_unknown_message() {
-        let log =
-            "Error parsing into type ExecuteMsg: unknown variant `gateway`, expected `swap` or `oracle`";
-        let refused = Refused { codespace: "wasm".into(), code: 5, log: log.into() };
-        assert!(refused.does_not_know(&json!({"gateway": {}})));
-        assert!(!refused.does_not_know(&json!({"update_contracts": {"role": "gateway"}})));
-        assert!(!refused.does_not_know(&json!({"swap": {}})));
+    fn versions_are_compared_by_their_numbers() {
+        let versions = ["0.3.0", "0.21.9", "0.22.0", "0.22.0-rc.1", "0.100.0", "1.0.0"];
+        assert_eq!(versions.map(|it| is_before(it, "0.22.0")), [true, true, false, false, false, false]);
+    }
+
+    #[test]
+    fn a_shared_cooldown_covers_the_switches_that_stop_redemption_once_their_pause_has_ended() {
+        let rests_until = 1_000_000;
+        let response = RedemptionPausesResponse {
+            assets: vec![Asset::Native("uusdc".into())],
+            pools: vec![oracle::SwapPool { swap: Addr::unchecked("mars1swap"), pool: 1 }],
+            rests_until,
+        };
+        let resting = |now| {
+            let cooldown = SharedCooldown::running(response.clone(), now);
+            [
+                (Contract::Treasury, "settle"),
+                (Contract::Oracle, "native:uusdc"),
+                (Contract::Swap, "swap:1"),
+                (Contract::Treasury, "native:uusdc"),
+                (Contract::Swap, "swap:2"),
+            ]
+            .map(|(contract, switch)| cooldown.as_ref().and_then(|it| it.end_for(contract, switch)).is_some())
+        };
+        let start = rests_until - GUARDIAN_EXIT_PAUSE.rest;
+        assert_eq!(resting(start - 1), [false; 5]);
+        assert_eq!(resting(start), [true, true, true, false, false]);
+        assert_eq!(resting(rests_until), [false; 5]);
+    }
+
+    #[test]
+    fn only_current_reports_of_the_true_price_excuse_an_old_median() {
+        let pending = |prices: &[u128], now| {
+            let report = |price: &u128| FeedEntry {
+                feeder: Addr::unchecked("f"),
+                price: Decimal::raw(*price),
+                time: 0,
+                fresh: false,
+            };
+            let reports: Vec<_> = prices.iter().map(report).collect();
+            is_price_pending(Decimal::raw(1_030), &reports, &FeederRules::default(), now)
+        };
+        assert!(pending(&[1_029, 1_030, 1_031, 5, 5], 120));
+        assert!(!pending(&[1_030; 5], 121), "an outage");
+        assert!(!pending(&[1_030, 1_030, 1_030, 5, 5, 5, 5], 0), "a false majority");
     }
 }

@@ -46,19 +46,9 @@ pub fn unpaused(pools: &[PoolResponse], pauses: &[PauseEntry<Switch>]) -> Vec<Po
     pools.iter().filter(|pool| !is_paused(pool.pool)).cloned().collect()
 }
 
-/// Like [`best`], but avoids paused pools if that costs at most 5%. Anyone can create a pool at any price, and a
-/// pause must not send trades there. Without such a detour, returns the paused route, whose simulation reports the pause.
-pub fn around_pauses(
-    pools: &[PoolResponse],
-    pauses: &[PauseEntry<Switch>],
-    offer: &AssetUnchecked,
-    ask: &AssetUnchecked,
-    goal: Goal,
-) -> Option<Route> {
-    candidates(pools, pauses, offer, ask, goal).into_iter().next()
-}
-
-/// The result of [`around_pauses`] and the next best routes within 5%, in case the contract refuses it.
+/// The routes to try, the best first. It avoids paused pools if that costs at most 5%, and so do the next best routes,
+/// in case the contract refuses the first. Anyone can create a pool at any price, and a pause must not send trades
+/// there. Without such a detour, returns the paused route, whose simulation reports the pause.
 pub(crate) fn candidates(
     pools: &[PoolResponse],
     pauses: &[PauseEntry<Switch>],
@@ -73,7 +63,7 @@ pub(crate) fn candidates(
 }
 
 /// Finds the best route from `offer` to `ask` over at most four pools, without using a pool or asset twice.
-/// None if there is no route or not enough liquidity. To avoid paused pools, see [`around_pauses`].
+/// None if there is no route or not enough liquidity. Includes paused pools.
 pub fn best(
     pools: &[PoolResponse],
     offer: &AssetUnchecked,

@@ -36,9 +36,6 @@ pub const GAS_ADJUSTMENT: Decimal = Decimal::percent(140);
 /// Factor for the gas used by a transaction that ran out of gas, when it is sent again.
 pub const OUT_OF_GAS_ADJUSTMENT: Decimal = Decimal::percent(150);
 
-#[doc(hidden)]
-pub use self::OUT_OF_GAS_ADJUSTMENT as GAS_AFTER_RUNNING_OUT;
-
 /// Length of a secp256k1 signature.
 const SIGNATURE_BYTES: usize = 64;
 
@@ -195,12 +192,6 @@ impl Signer {
         Self { lock_file: Some(file), ..self }
     }
 
-    /// Former name of [`Signer::with_lock_file`].
-    #[doc(hidden)]
-    pub fn taking_turns(self, file: PathBuf) -> Self {
-        self.with_lock_file(file)
-    }
-
     /// Makes transactions expire unless they are included within the next `blocks` blocks. After that they can be
     /// sent again safely.
     pub fn valid_for(self, blocks: u64) -> Self {
@@ -225,12 +216,6 @@ impl Signer {
     fn paying(&self, amount: Vec<Coin>) -> Fee {
         let granter = self.fee_granter.as_ref().map(AccountId::to_string).unwrap_or_default();
         Fee { amount, granter, ..Default::default() }
-    }
-
-    /// Former name of [`Signer::watch_only`].
-    #[doc(hidden)]
-    pub fn watching(chain: Chain, chain_id: &str, prefix: &str, public: PublicKey) -> Result<Self> {
-        Self::watch_only(chain, chain_id, prefix, public)
     }
 
     /// The sender's address.

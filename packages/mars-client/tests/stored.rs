@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use mars_client::airdrop::{Entry, Published};
 use mars_client::coins::Coins;
 use mars_client::delegator;
-use mars_client::deploy::{Deployment, DeploymentFile};
+use mars_client::deploy::Deployment;
 use mars_client::drop_list::DropList;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
@@ -87,7 +87,8 @@ fn network_file_with_coins_and_a_delegator() {
 #[test]
 fn deployment_file_with_a_bond_and_changes_to_its_base() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.16.0/mars-chain.toml");
-    let DeploymentFile { deployment, surplus, fee_reserve, bond, .. } = DeploymentFile::load(&path).unwrap();
+    let deployment = Deployment::load(&path).unwrap();
+    let Deployment { surplus, fee_reserve, bond, .. } = deployment.clone();
     assert_eq!((surplus.as_deref(), fee_reserve.as_deref()), (Some("500000USDC"), Some("1000XMS")));
     let bond = bond.unwrap();
     assert_eq!(

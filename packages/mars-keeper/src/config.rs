@@ -7,7 +7,6 @@ use std::time::Duration;
 use cosmwasm_std::Decimal;
 use mars_client::network::GasPrice;
 use mars_client::{AccountId, Error, Result, decimal, document, moment};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 
 use crate::guard::{CONFIRMATION, ROUND};
@@ -16,91 +15,49 @@ use crate::source::{Endpoints, Reader, Source};
 /// A file with every setting.
 pub const EXAMPLE: &str = include_str!("example.toml");
 
-/// The whole file. Later versions add their sections here, so create it with [`Settings::load`] or from a
-/// [`Config`].
+/// The whole file.
 #[derive(Debug, Clone, Deserialize)]
-#[serde(from = "File")]
-#[non_exhaustive]
-pub struct Settings {
-    pub config: Config,
+#[serde(deny_unknown_fields)]
+pub struct Config {
+    pub chain: ChainConfig,
+    #[serde(default)]
+    pub watch: WatchConfig,
+    /// None: no prices are reported.
+    pub feed: Option<FeedConfig>,
+    /// None: nothing is paused.
+    pub guard: Option<GuardConfig>,
+    /// None: no loans are liquidated.
+    pub liquidate: Option<LiquidateConfig>,
     /// None: the keeper does not trade.
     pub peg: Option<PegConfig>,
-    /// The guardian, if the key of `[guard]` only has its grant to pause.
-    pub guard_on_behalf_of: Option<AccountId>,
+    #[serde(default, rename = "asset")]
+    pub assets: Vec<AssetConfig>,
     /// Currencies that sources quote in. Their prices are not reported.
+    #[serde(default, rename = "quote")]
     pub(crate) quotes: Vec<AssetConfig>,
+    #[serde(default)]
     pub(crate) endpoints: Endpoints,
+    #[serde(default, rename = "route")]
     pub(crate) routes: Vec<RouteConfig>,
 }
 
-/// [`Settings`] as they are written. With `#[serde(flatten)]`, errors would lose their line.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct File {
-    chain: ChainConfig,
-    #[serde(default)]
-    watch: WatchConfig,
-    feed: Option<FeedConfig>,
-    guard: Option<GuardSection>,
-    liquidate: Option<LiquidateConfig>,
-    #[serde(default)]
-    asset: Vec<AssetConfig>,
-    #[serde(default)]
-    quote: Vec<AssetConfig>,
-    #[serde(default)]
-    endpoints: Endpoints,
-    peg: Option<PegConfig>,
-    #[serde(default)]
-    route: Vec<RouteConfig>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct GuardSection {
-    key: String,
-    on_behalf_of: Option<AccountId>,
-}
-
-impl From<File> for Settings {
-    fn from(
-        File { chain, watch, feed, guard, liquidate, asset, quote, endpoints, peg, route }: File,
-    ) -> Self {
-        let guard_on_behalf_of = guard.as_ref().and_then(|guard| guard.on_behalf_of.clone());
-        let guard = guard.map(|guard| KeyName { key: guard.key });
-        Self {
-            config: Config { chain, watch, feed, guard, liquidate, assets: asset },
-            peg,
-            guard_on_behalf_of,
-            quotes: quote,
-            endpoints,
-            routes: route,
-        }
-    }
-}
-
-impl From<Config> for Settings {
-    fn from(config: Config) -> Self {
-        Self {
-            config,
-            peg: None,
-            guard_on_behalf_of: None,
-            quotes: vec![],
-            endpoints: Endpoints::new(),
-            routes: vec![],
-        }
-    }
-}
-
-impl Settings {
+impl Config {
     /// Reads and checks the file, TOML or JSON.
     pub fn load(path: &Path) -> Result<Self> {
-        let settings: Self = load(path)?;
-        settings.check()?;
-        Ok(settings)
+        let config: Self = document::load("keeper file", path).map_err(without_quoted_lines)?;
+        config.check()?;
+        Ok(config)
+    }
+
+    /// Names of the keys that it needs.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        let feeders = self.feed.iter().flat_map(|feed| &feed.keys);
+        let guardian = self.guard.iter().map(|guard| &guard.key);
+        std::iter::once(&self.chain.key).chain(feeders).chain(guardian).map(String::as_str)
     }
 
     fn check(&self) -> Result<()> {
-        let Config { feed, guard, assets, .. } = &self.config;
+        let Self { feed, guard, assets, .. } = self;
         let has_feeders = feed.as_ref().is_some_and(|feed| !feed.keys.is_empty());
         if has_feeders && assets.is_empty() {
             return wrong("[feed] needs [[asset]]".into());
@@ -135,23 +92,6 @@ impl Settings {
         }
         self.routes.iter().try_for_each(RouteConfig::check)
     }
-}
-
-/// The basic sections of the file. [`Settings`] has all.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Config {
-    pub chain: ChainConfig,
-    #[serde(default)]
-    pub watch: WatchConfig,
-    /// None: no prices are reported.
-    pub feed: Option<FeedConfig>,
-    /// The guardian; none: nothing is paused.
-    pub guard: Option<KeyName>,
-    /// None: no loans are liquidated.
-    pub liquidate: Option<LiquidateConfig>,
-    #[serde(default, rename = "asset")]
-    pub assets: Vec<AssetConfig>,
 }
 
 #[derive(Debug, Clone, Deserialize)]
@@ -195,8 +135,10 @@ pub struct FeedConfig {
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct KeyName {
+pub struct GuardConfig {
     pub key: String,
+    /// The guardian, if the key only has its grant to pause.
+    pub on_behalf_of: Option<AccountId>,
 }
 
 #[derive(Debug, Clone, Deserialize)]
@@ -209,7 +151,6 @@ pub struct LiquidateConfig {
 /// Limits of the job `peg`.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PegConfig {
     /// Symbol of the stablecoin to pay with, like `USDC`. It must have a stable pool with USDM.
     pub coin: String,
@@ -273,22 +214,6 @@ pub struct AssetConfig {
     pub sources: Vec<Source>,
 }
 
-impl Config {
-    /// Reads and checks the file, TOML or JSON.
-    pub fn load(path: &Path) -> Result<Self> {
-        let config: Self = load(path)?;
-        Settings::from(config.clone()).check()?;
-        Ok(config)
-    }
-
-    /// Names of the keys that it needs.
-    pub fn keys(&self) -> impl Iterator<Item = &str> {
-        let feeders = self.feed.iter().flat_map(|feed| &feed.keys);
-        let guardian = self.guard.iter().map(|guard| &guard.key);
-        std::iter::once(&self.chain.key).chain(feeders).chain(guardian).map(String::as_str)
-    }
-}
-
 impl AssetConfig {
     /// Checks the sources, and returns their readers.
     pub(crate) fn readers(&self, endpoints: &Endpoints) -> Result<Vec<Reader>> {
@@ -308,15 +233,15 @@ fn wrong<T>(text: String) -> Result<T> {
 }
 
 /// Errors name their line, but do not quote it, because it may have a key.
-fn load<T: DeserializeOwned>(path: &Path) -> Result<T> {
+fn without_quoted_lines(error: Error) -> Error {
     let is_quoted =
         |line: &str| line.trim_start_matches(|c: char| c == ' ' || c.is_ascii_digit()).starts_with('|');
-    document::load("keeper file", path).map_err(|error| match error {
+    match error {
         Error::Config(text) => {
             Error::Config(text.lines().filter(|line| !is_quoted(line)).collect::<Vec<_>>().join(": "))
         }
         other => other,
-    })
+    }
 }
 
 fn gas_price<'de, D: Deserializer<'de>>(file: D) -> Result<GasPrice, D::Error> {
@@ -344,11 +269,7 @@ fn seconds<const N: u64>() -> Duration {
 }
 
 fn duration<'de, D: Deserializer<'de>>(file: D) -> Result<Duration, D::Error> {
-    let text = String::deserialize(file)?;
-    if text == "0s" {
-        return Ok(Duration::ZERO);
-    }
-    moment::seconds(&text).map_err(serde::de::Error::custom)
+    moment::seconds(&String::deserialize(file)?).map_err(serde::de::Error::custom)
 }
 
 fn price<'de, D: Deserializer<'de>>(file: D) -> Result<Decimal, D::Error> {
@@ -359,19 +280,16 @@ fn price<'de, D: Deserializer<'de>>(file: D) -> Result<Decimal, D::Error> {
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> Result<Settings, String> {
-        let settings: Settings = toml::from_str(text).map_err(|error| error.to_string())?;
-        settings.check().map_err(|error| error.to_string())?;
-        Ok(settings)
+    fn read(text: &str) -> Result<Config, String> {
+        let config: Config = toml::from_str(text).map_err(|error| error.to_string())?;
+        config.check().map_err(|error| error.to_string())?;
+        Ok(config)
     }
 
     #[test]
     fn the_example_can_be_read_with_all_that_it_leaves_out() {
         let plain = read(EXAMPLE).unwrap();
-        assert!(
-            plain.config.assets.iter().map(|asset| &asset.name).eq(["BTC", "USDC"]) && plain.peg.is_none()
-        );
-        assert!(toml::from_str::<Config>(EXAMPLE).is_ok());
+        assert!(plain.assets.iter().map(|asset| &asset.name).eq(["BTC", "USDC"]) && plain.peg.is_none());
         // Settings that are off begin with `# ` and have no word before their sign.
         let is_setting = |line: &str| {
             let rest = line.trim_start();
@@ -382,9 +300,9 @@ mod tests {
             Some(rest) if is_setting(rest) => rest.to_string(),
             _ => line.to_string(),
         };
-        let Settings { config: all, peg, guard_on_behalf_of, routes, .. } =
-            read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
-        assert!(guard_on_behalf_of.is_some());
+        let all = read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
+        let Config { guard, peg, routes, .. } = all.clone();
+        assert!(guard.unwrap().on_behalf_of.is_some());
         let defaults: RouteConfig =
             toml::from_str(&format!("domain = 1\nnode = '{}'", routes[0].node)).unwrap();
         assert_eq!(format!("{routes:?}"), format!("[{defaults:?}]"));
@@ -403,7 +321,7 @@ mod tests {
     fn an_error_does_not_quote_its_line() {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, "[[asset]]\nsources = [{ uri = 'http://127.0.0.1:1/?key=secret' }]").unwrap();
-        let refused = Settings::load(file.path()).unwrap_err().to_string();
+        let refused = Config::load(file.path()).unwrap_err().to_string();
         assert!(
             refused.contains("line 2") && refused.contains("`uri`") && !refused.contains("secret"),
             "{refused}"

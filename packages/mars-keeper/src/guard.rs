@@ -38,8 +38,7 @@ pub struct Observation {
     pub assets: Vec<FedAsset>,
     /// uusdm.
     pub user_owned: Uint128,
-    /// None for the treasury of 0.1.0, which has no exits.
-    pub exit_fee: Option<Bps>,
+    pub exit_fee: Bps,
 }
 
 /// An asset of the treasury that feeders price.
@@ -75,9 +74,8 @@ pub fn dangers(observed: &Observation) -> Vec<Danger> {
             undervalued.push(name.as_str());
         }
     }
-    let Some(exit_fee) = observed.exit_fee else { return dangers };
     for (switch, limit, harm) in [
-        (Switch::Mint, exit_fee, "minting and then exiting is profitable"),
+        (Switch::Mint, observed.exit_fee, "minting and then exiting is profitable"),
         (Switch::Redeem, MAX_HIDDEN, "exits can take XMS for a false shortfall"),
         (Switch::Settle, MAX_HIDDEN, "queued claims can take XMS too cheaply"),
     ] {
@@ -232,7 +230,7 @@ mod tests {
     }
 
     /// The switches in danger, if each of two stablecoins that are worth $1 backs half of the USDM.
-    fn endangered(reported: [&str; 2], exit_fee: Option<Bps>) -> Vec<String> {
+    fn endangered(reported: [&str; 2], exit_fee: Bps) -> Vec<String> {
         let held = Uint128::new(500_000_000);
         let fed = |(name, reported): (&str, &str)| {
             let asset = Asset::Native(name.into());
@@ -294,12 +292,11 @@ mod tests {
 
     #[test]
     fn redemption_is_paused_if_all_holdings_together_are_undervalued_by_over_one_percent() {
-        let fee = Some(Bps(5));
+        let fee = Bps(5);
         assert!(endangered(["1.1", "0.998"], fee).is_empty());
         assert_eq!(endangered(["0.98", "1"], fee), ["mint"]);
         assert_eq!(endangered(["0.9799", "1"], fee), ["mint", "redeem", "settle"]);
         assert_eq!(endangered(["0.985", "0.985"], fee), ["mint", "redeem", "settle"]);
-        assert!(endangered(["0.5", "0.5"], None).is_empty());
     }
 
     #[test]

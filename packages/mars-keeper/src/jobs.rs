@@ -255,15 +255,6 @@ impl View<'_> {
         self.chain.smart(self.address(contract)?, query).await
     }
 
-    /// Like [`View::ask`], but returns none if the contract is too old to have the query.
-    pub(crate) async fn ask_if_known<T: DeserializeOwned>(
-        &self,
-        contract: &str,
-        query: &impl Serialize,
-    ) -> Result<Option<T>> {
-        self.chain.smart_if_known(self.address(contract)?, query).await
-    }
-
     /// The symbol of an asset in the network file, or else its denom or address.
     pub fn symbol(&self, asset: &Asset) -> String {
         let known = self.network.assets.iter().find(|known| asset_of(known) == *asset);

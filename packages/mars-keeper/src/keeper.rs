@@ -11,7 +11,7 @@ use mars_client::{Error, Result};
 
 use crate::account::Account;
 use crate::alerts::Alert;
-use crate::config::{Config, Settings};
+use crate::config::Config;
 use crate::feed::{self, Round};
 use crate::jobs::Job;
 use crate::routes::{self, Route};
@@ -53,18 +53,7 @@ pub struct Keeper {
 impl Keeper {
     /// Creates a keeper. `keys` must have all keys that the file names.
     pub fn new(config: Config, network: Network, keys: &Keys, log: Box<dyn Fn(&str)>) -> Result<Self> {
-        Self::with_settings(config.into(), network, keys, log)
-    }
-
-    /// Like [`Keeper::new`], with the sections of the file that [`Config`] lacks.
-    pub fn with_settings(
-        settings: Settings,
-        network: Network,
-        keys: &Keys,
-        log: Box<dyn Fn(&str)>,
-    ) -> Result<Self> {
-        let granter = settings.guard_on_behalf_of.clone();
-        let shared = Shared::new(settings, network, log)?;
+        let shared = Shared::new(config, network, log)?;
         let account = |name: &str| {
             let found = keys.get(name).cloned();
             let (key, lock) = found.ok_or_else(|| Error::Config(format!("the key {name} was not opened")))?;
@@ -74,8 +63,11 @@ impl Keeper {
         let payer = account(&shared.config.chain.key)?;
         let feeders = shared.config.feed.iter().flat_map(|feed| &feed.keys);
         let feeders = feeders.map(|key| account(key)).collect::<Result<_>>()?;
-        let guardian = shared.config.guard.as_ref().map(|guard| account(&guard.key)).transpose()?;
-        let guardian = guardian.map(|account| account.on_behalf_of(granter));
+        let guardian =
+            shared.config.guard.as_ref().map(|guard| {
+                account(&guard.key).map(|account| account.on_behalf_of(guard.on_behalf_of.clone()))
+            });
+        let guardian = guardian.transpose()?;
         Ok(Self { shared, payer, feeders, guardian })
     }
 

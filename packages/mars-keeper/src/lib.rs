@@ -37,7 +37,7 @@ mod watch;
 mod watcher;
 mod web;
 
-pub use config::{Config, Settings};
+pub use config::Config;
 pub use example::example;
 pub use jobs::Job;
 pub use keeper::{Finding, Keeper, Keys, Planned};

@@ -12,7 +12,7 @@ use mars_client::{Error, Result};
 use mars_types::Asset;
 use tokio::time::Instant;
 
-use crate::config::{AssetConfig, Settings};
+use crate::config::{AssetConfig, Config};
 use crate::jobs::asset_of;
 use crate::node::clock;
 use crate::prices::{MOVE, Quote, agreed, ceiling, is_beyond};
@@ -52,8 +52,8 @@ pub struct OwnPrice {
 }
 
 impl Markets {
-    pub fn new(settings: &Settings, network: &Network, chain: &Chain) -> Result<Self> {
-        for AssetConfig { name, .. } in &settings.config.assets {
+    pub fn new(file: &Config, network: &Network, chain: &Chain) -> Result<Self> {
+        for AssetConfig { name, .. } in &file.assets {
             find_asset(name, &network.assets)
                 .map_err(|error| Error::Config(format!("keeper file: [[asset]]: {error}")))?;
         }
@@ -66,12 +66,12 @@ impl Markets {
                 if markets.iter().any(|market| id(&market.name) == id(&config.name)) {
                     duplicates.push(config.name.clone());
                 } else {
-                    markets.push(Market::new(config, config.readers(&settings.endpoints)?, &mut duplicates));
+                    markets.push(Market::new(config, config.readers(&file.endpoints)?, &mut duplicates));
                 }
             }
             Ok::<_, Error>(markets)
         };
-        let (mut assets, mut currencies) = (open(&settings.config.assets)?, open(&settings.quotes)?);
+        let (mut assets, mut currencies) = (open(&file.assets)?, open(&file.quotes)?);
         share_quota(assets.iter_mut().chain(&mut currencies).flat_map(|market| &mut market.readers));
         let clients = Clients::new(chain.clone(), network.clone())
             .map_err(|error| Error::Internal(error.to_string()))?;
@@ -254,12 +254,12 @@ mod tests {
 
     fn markets(assets: Value, quotes: Value) -> Markets {
         let chain = json!({"key": "k", "max_gas_price": "1u", "max_daily_spend": "1u"});
-        let settings =
+        let config =
             serde_json::from_value(json!({"chain": chain, "asset": assets, "quote": quotes})).unwrap();
         let btc = mars_client::network::Asset::native("sats", "BTC", 8);
         let network = json!({"chain_id": "c", "bech32_prefix": "mars", "assets": [btc]});
         let chain = Chain::new("http://127.0.0.1:1").unwrap();
-        Markets::new(&settings, &serde_json::from_value(network).unwrap(), &chain).unwrap()
+        Markets::new(&config, &serde_json::from_value(network).unwrap(), &chain).unwrap()
     }
 
     fn market(name: &str, sources: &[Value]) -> Value {

@@ -10,7 +10,7 @@ use mars_client::network::{GasPrice, Network};
 use mars_client::{Error, Kind, Result};
 
 use crate::account::{Account, Budget};
-use crate::config::{Config, Settings};
+use crate::config::Config;
 use crate::guard::Guard;
 use crate::health::Health;
 use crate::jobs::{Call, Job, View, is_worth, peg};
@@ -51,8 +51,7 @@ pub struct Planned {
 }
 
 impl Shared {
-    pub fn new(settings: Settings, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
-        let Settings { config, peg, .. } = settings.clone();
+    pub fn new(config: Config, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
         let spend = Amount::parse(&config.chain.max_daily_spend, &network.assets).map_err(|error| {
             Error::Usage(format!(
                 "keeper file: chain.max_daily_spend: {error}; marsd keeper example has fees for this network"
@@ -72,13 +71,12 @@ impl Shared {
         }
         let max_usdm = config.liquidate.as_ref().map(|liquidate| &liquidate.max_usdm);
         let max_usdm = max_usdm.map(|text| usdm("liquidate.max_usdm", text, &network)).transpose()?;
-        let peg = peg.map(|peg| peg::Limits::new(&peg, &network)).transpose()?;
+        let peg = config.peg.as_ref().map(|peg| peg::Limits::new(peg, &network)).transpose()?;
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
         let (chain, outputs) = (&config.chain, config.watch.clone());
         let watcher = Watcher::new(network, &chain.nodes, chain.max_block_age, outputs, log)?;
-        let markets = Markets::new(&settings, &watcher.network, &watcher.chain)?;
-        let routes =
-            settings.routes.iter().map(|route| Route::new(route, &watcher)).collect::<Result<_>>()?;
+        let markets = Markets::new(&config, &watcher.network, &watcher.chain)?;
+        let routes = config.routes.iter().map(|route| Route::new(route, &watcher)).collect::<Result<_>>()?;
         Ok(Self {
             config,
             watcher,

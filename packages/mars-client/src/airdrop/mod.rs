@@ -7,7 +7,7 @@ mod table;
 
 pub use numbers::Mark;
 pub use published::{Claim, PART, Published, Summary};
-pub use table::{Column, Layout, ListProblems, Table, Unit, WHOLE, parse};
+pub use table::{Column, Layout, ListProblems, Table, Unit, WHOLE};
 
 pub(crate) use published::write as write_json;
 
@@ -46,9 +46,10 @@ mod tests {
         let json = format!("[{}]", table.lines().map(item).collect::<Vec<_>>().join(",\n"));
         let folder = tempfile::tempdir().unwrap();
         let start = computed();
-        let entries = parse(&table, "mars", None).unwrap();
+        let parse = |text| Table::parse(text, "mars", &Layout::default()).unwrap().entries;
+        let entries = parse(&table);
         let list = Published::write(folder.path(), "mars1airdrop", "june", &entries).unwrap();
-        assert_eq!(list.verify().unwrap(), parse(&json, "mars", None).unwrap());
+        assert_eq!(list.verify().unwrap(), parse(&json));
         computed() - start
     }
 

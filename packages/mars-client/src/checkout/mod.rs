@@ -10,6 +10,6 @@ mod settlement;
 
 pub use self::details::{DETAILS_MARK, Details, Issued};
 pub use self::error::CheckoutError;
-pub use self::payment::{Funding, Payment, cheaper_mint};
+pub use self::payment::{Funding, Payment};
 pub use self::price::{Currency, LocalPrice};
 pub use self::rate::Rate;

@@ -2,15 +2,12 @@
 
 use cosmrs::Any;
 use cosmwasm_std::Uint128;
+use mars_types::AssetUnchecked;
 use mars_types::payments::Cw20HookMsg;
 use mars_types::swap::Hop;
-use mars_types::treasury::MintReceipt;
-use mars_types::{AssetUnchecked, Simulation};
 
-use crate::chain::Chain;
 use crate::invoice::SignedInvoice;
 use crate::network::Network;
-use crate::trade::payment::Sources;
 use crate::trade::{Order, Quote, Way};
 use crate::{Result, message};
 
@@ -40,19 +37,6 @@ pub struct Payment {
     pub amount: Uint128,
     /// Defaults to the sender.
     pub refund_to: Option<String>,
-}
-
-/// The smallest mint of `usdm`, unless a swap costs less. A refused mint is returned only if there is no swap either. As
-/// in a trade, XMS is only swapped. It checks no price, unlike [`compare_payments`](crate::trade::compare_payments).
-pub async fn cheaper_mint(
-    chain: &Chain,
-    network: &Network,
-    asset: &AssetUnchecked,
-    usdm: Uint128,
-) -> Result<Option<Simulation<MintReceipt>>> {
-    let Sources { mint, swap } = Sources::smallest(chain, network, asset, usdm).await?;
-    let Some(swap) = swap.and_then(|swap| swap.simulation.receipt) else { return Ok(mint) };
-    Ok(mint.filter(|mint| mint.receipt.as_ref().is_some_and(|mint| mint.amount <= swap.offer.amount)))
 }
 
 impl Payment {

@@ -3,13 +3,12 @@
 use cosmrs::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use cosmwasm_std::Uint128;
 use mars_types::Contract;
-use mars_types::token::{CoinsResponse, MIN_COIN_SUPPLY, QueryMsg, XMS_SUPPLY};
+use mars_types::token::{MIN_COIN_SUPPLY, XMS_SUPPLY};
 
 use super::file::ContractSpec;
 use super::funds::units;
-use super::unless_unsupported;
 use crate::chain::Chain;
-use crate::{Error, Result};
+use crate::{Error, Result, older};
 
 /// The field of a token's instantiate message that names its coin.
 pub(super) const FIELD: &str = "coin";
@@ -71,10 +70,7 @@ pub(super) async fn find(
     let supply: QuerySupplyOfResponse = chain.query("/cosmos.bank.v1beta1.Query/SupplyOf", &request).await?;
     let supply = supply.amount.as_ref().map(units).transpose()?.unwrap_or_default();
     if let Some(address) = address {
-        // The tokens of earlier releases do not have this query.
-        let state: Option<CoinsResponse> =
-            unless_unsupported(chain.smart(address, &QueryMsg::Coins {}).await)?;
-        match state.and_then(|state| Some((state.denom?, state.open))) {
+        match older::coins(chain, address).await?.and_then(|state| Some((state.denom?, state.open))) {
             Some((named, _)) if named != denom => {
                 return Err(Error::Config(format!("the coin of {token} is {named}, the file says {denom}")));
             }

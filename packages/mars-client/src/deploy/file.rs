@@ -68,6 +68,18 @@ pub struct Deployment {
     /// Collateral for loans of the contract `fixed-income`.
     #[serde(default)]
     pub collateral: Vec<CollateralSpec>,
+    /// Given to the treasury by the deployer before any USDM exists, like `500000USDC`. A `fresh` launch opens the
+    /// XMS pool with it.
+    pub surplus: Option<String>,
+    /// Coins that the deployer keeps for fees when it opens their token, like `10000XMS`.
+    pub fee_reserve: Option<String>,
+    pub bond: Option<BondSpec>,
+    /// The contract or account that gets the LP tokens of the pools' seeds, instead of the deployer.
+    pub lp_recipient: Option<String>,
+    /// Given to the loss reserve of `fixed-income` by the deployer, like `100000USDM`.
+    pub loss_reserve: Option<String>,
+    /// Without them, the treasury keeps whatever limits it has.
+    pub reserve_limits: Option<ReserveLimitsSpec>,
 }
 
 /// An asset that secures loans.
@@ -227,7 +239,6 @@ pub struct AssetSpec {
 /// The XMS that the MarsDAO stakes with the chain's validators.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct BondSpec {
     /// Paid by the deployer, like `150000000XMS`.
     pub amount: String,
@@ -241,45 +252,11 @@ pub struct BondSpec {
 /// Limits on the XMS that leaves the treasury's reserve.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ReserveLimitsSpec {
     /// What redemptions and the queue can pay per day, like `100000XMS`.
     pub per_day: String,
     /// Max XMS that an exit pays per USDM to cover a shortfall.
     pub per_usdm: Decimal,
-}
-
-/// A deployment file: a [`Deployment`], and the settings that it has no field for.
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub struct DeploymentFile {
-    pub deployment: Deployment,
-    /// Given to the treasury by the deployer before any USDM exists, like `500000USDC`. A `fresh` launch opens the
-    /// XMS pool with it.
-    pub surplus: Option<String>,
-    /// Coins that the deployer keeps for fees when it opens their token, like `10000XMS`.
-    pub fee_reserve: Option<String>,
-    pub bond: Option<BondSpec>,
-    /// The contract or account that gets the LP tokens of the pools' seeds, instead of the deployer.
-    pub lp_recipient: Option<String>,
-    /// Given to the loss reserve of `fixed-income` by the deployer, like `100000USDM`.
-    pub loss_reserve: Option<String>,
-    /// Without them, the treasury keeps whatever limits it has.
-    pub reserve_limits: Option<ReserveLimitsSpec>,
-}
-
-impl From<Deployment> for DeploymentFile {
-    fn from(deployment: Deployment) -> Self {
-        Self {
-            deployment,
-            surplus: None,
-            fee_reserve: None,
-            bond: None,
-            lp_recipient: None,
-            loss_reserve: None,
-            reserve_limits: None,
-        }
-    }
 }
 
 impl Deployment {
@@ -307,6 +284,7 @@ impl Deployment {
             "genesis" => self.bonus = None,
             "sale" => self.sale = None,
             "incentives" => self.rewards = None,
+            "fixed-income" => self.loss_reserve = None,
             _ => {}
         }
     }

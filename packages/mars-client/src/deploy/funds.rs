@@ -48,12 +48,6 @@ impl Plan {
         Ok(missing_funds)
     }
 
-    /// Former name of [`Plan::missing_funds`].
-    #[doc(hidden)]
-    pub async fn lacks(&self, chain: &Chain, assets: &[Asset], fee: &FeeChoice) -> Result<Vec<String>> {
-        self.missing_funds(chain, assets, fee).await
-    }
-
     /// The deployer's coins that can pay for the plan. Of a coin that the plan opens, that is only the file's
     /// `fee_reserve`, because the others are not issued yet.
     pub async fn spendable(&self, chain: &Chain, denom: &str) -> Result<Uint128> {

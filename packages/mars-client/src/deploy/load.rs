@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use mars_types::Contract;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-use super::file::{Deployment, DeploymentFile};
+use super::file::Deployment;
 use super::{bond, params, placeholder, substitute, substitute_all};
 use crate::{Error, Result, document, text};
 
@@ -17,7 +16,7 @@ const MAX_EXTENDED: usize = 8;
 
 type Fields = Map<String, Value>;
 
-impl DeploymentFile {
+impl Deployment {
     /// Loads a deployment file and makes `artifacts` relative to its folder. A file with `extends` inherits
     /// unset fields from that file.
     pub fn load(path: &Path) -> Result<Self> {
@@ -27,16 +26,7 @@ impl DeploymentFile {
         let wrong = |error: Error| text::file_error(WHAT, path, &error);
         placeholder::require_filled(&Value::Object(fields.clone())).map_err(wrong)?;
 
-        let surplus = take_amount(&mut fields, "surplus", "500000USDC").map_err(wrong)?;
-        let fee_reserve = take_amount(&mut fields, "fee_reserve", "10000XMS").map_err(wrong)?;
-        let bond = take(&mut fields, "bond").map_err(wrong)?;
-        let reserve_limits = take(&mut fields, "reserve_limits").map_err(wrong)?;
         let edits = Edits::take(&mut fields).map_err(wrong)?;
-        let lp_recipient =
-            take::<String>(&mut fields, "lp_recipient").map_err(wrong)?.map(|name| edits.account(&name));
-        let loss_reserve = take_amount(&mut fields, "loss_reserve", "100000USDM")
-            .map_err(wrong)?
-            .filter(|_| edits.without.iter().all(|name| name != Contract::FixedIncome.info().key));
         let mut deployment: Deployment = if fields == own {
             // Errors name the line.
             document::parse(WHAT, path, &text)?
@@ -45,7 +35,7 @@ impl DeploymentFile {
                 .map_err(|error| text::file_error(WHAT, path, &error))?
         };
         deployment.artifacts = folder.join(&deployment.artifacts);
-        if bond.is_some() {
+        if deployment.bond.is_some() {
             bond::add_contract(&mut deployment).map_err(wrong)?;
         }
         edits.apply(&mut deployment).map_err(wrong)?;
@@ -54,29 +44,7 @@ impl DeploymentFile {
         if let Some(twice) = deployment.contracts.iter().find(|contract| !names.insert(&contract.name)) {
             return Err(text::file_error(WHAT, path, &format!("contract {:?} appears twice", twice.name)));
         }
-        Ok(Self { deployment, surplus, fee_reserve, bond, lp_recipient, loss_reserve, reserve_limits })
-    }
-}
-
-impl Deployment {
-    /// Like [`DeploymentFile::load`], for a file without the settings that only a [`DeploymentFile`] has.
-    pub fn load(path: &Path) -> Result<Self> {
-        match DeploymentFile::load(path)? {
-            DeploymentFile {
-                deployment,
-                surplus: None,
-                fee_reserve: None,
-                bond: None,
-                lp_recipient: None,
-                loss_reserve: None,
-                reserve_limits: None,
-            } => Ok(deployment),
-            _ => Err(text::file_error(
-                WHAT,
-                path,
-                &"surplus, fee_reserve, bond, lp_recipient, loss_reserve and reserve_limits need DeploymentFile::load",
-            )),
-        }
+        Ok(deployment)
     }
 }
 
@@ -146,14 +114,6 @@ fn take<T: DeserializeOwned>(fields: &mut Fields, name: &str) -> Result<Option<T
     value.map_err(|error| Error::Config(format!("{name}: {error}")))
 }
 
-fn take_amount(fields: &mut Fields, name: &str, example: &str) -> Result<Option<String>> {
-    match fields.remove(name) {
-        None => Ok(None),
-        Some(Value::String(amount)) => Ok(Some(amount)),
-        Some(other) => Err(Error::Config(format!("{name} is {other}, not an amount like {example:?}"))),
-    }
-}
-
 /// Settings that change a deployment in many places.
 struct Edits {
     /// Contracts and codes to leave out.
@@ -209,7 +169,7 @@ impl Edits {
                 contract.admin.as_deref().map(|admin| substitute(admin, &renamed)).transpose()?;
         }
         let feeders = deployment.sources.iter_mut().filter_map(|source| source.feeders.as_mut()).flatten();
-        for name in feeders.chain([&mut deployment.deployer]) {
+        for name in feeders.chain([&mut deployment.deployer]).chain(&mut deployment.lp_recipient) {
             *name = self.account(name);
         }
         Ok(())
@@ -247,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn surplus_is_inherited_and_never_dropped_silently() {
+    fn surplus_is_inherited_and_must_be_an_amount() {
         let folder = tempfile::tempdir().unwrap();
         let write = |name: &str, text: &str| {
             fs::write(folder.path().join(name), text).unwrap();
@@ -255,18 +215,15 @@ mod tests {
         };
         let base = "deployer = 'one'\nsalt = 's'\nartifacts = 'wasm'\ncontracts = []\nsurplus = '5USDC'\n";
         for path in [write("base.toml", base), write("own.toml", "extends = 'base.toml'\n")] {
-            assert_eq!(DeploymentFile::load(&path).unwrap().surplus.as_deref(), Some("5USDC"));
-            assert!(Deployment::load(&path).unwrap_err().to_string().contains("surplus"));
+            assert_eq!(Deployment::load(&path).unwrap().surplus.as_deref(), Some("5USDC"));
         }
         let number = write("number.toml", "extends = 'base.toml'\nsurplus = 5\n");
-        assert!(
-            DeploymentFile::load(&number).unwrap_err().to_string().contains("surplus is 5, not an amount")
-        );
+        assert!(Deployment::load(&number).unwrap_err().to_string().contains("surplus is 5, not an amount"));
     }
 
     #[test]
     fn every_blank_of_the_file_for_real_networks_is_named() {
-        let refused = DeploymentFile::load(&shipped::path("mainnet.toml")).unwrap_err().to_string();
+        let refused = Deployment::load(&shipped::path("mainnet.toml")).unwrap_err().to_string();
         for blank in ["accounts.guardian", "accounts.feeder5", "bond.validators[0]"] {
             assert!(refused.contains(blank), "{refused}");
         }
@@ -290,7 +247,7 @@ mod tests {
         ];
         assert_eq!(inherited, wiring.into());
 
-        let file = shipped::mainnet().deployment;
+        let file = shipped::mainnet();
         assert_eq!(file.deployer, shipped::ADDRESS);
         let known = |name: &str| {
             assert!(name == shipped::ADDRESS || file.has_contract(name) || name.contains(' '), "{name}");
@@ -306,7 +263,7 @@ mod tests {
     #[test]
     fn init_replaces_single_fields_through_several_files() {
         let file = shipped::extended("before-launch.toml", "[init.xms]\ncoin = 'ustake'").unwrap();
-        let xms = &file.deployment.contracts[1].init;
+        let xms = &file.contracts[1].init;
         assert_eq!(
             (&xms["coin"], &xms["distribution"][1]["address"]),
             (&json!("ustake"), &json!("${voter}"))
@@ -315,7 +272,7 @@ mod tests {
 
     #[test]
     fn nothing_refers_to_a_contract_that_is_left_out() {
-        let file = shipped::extended("local.toml", "without = ['sale']").unwrap().deployment;
+        let file = shipped::extended("local.toml", "without = ['sale']").unwrap();
         let text = format!("{file:?}");
         assert!(file.sale.is_none() && !text.contains("${sale}") && !text.contains("\"sale\""), "{text}");
     }

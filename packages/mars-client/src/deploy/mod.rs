@@ -45,43 +45,22 @@ use crate::substitution::{substitute, substitute_all};
 use crate::{Error, Kind, Result, wasm};
 
 pub use file::{
-    AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, DeploymentFile, FarmSpec, PoolSpec,
-    PositionSpec, ReserveLimitsSpec, RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
+    AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, FarmSpec, PoolSpec, PositionSpec,
+    ReserveLimitsSpec, RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
 };
 pub use plan::{ApplyOptions, Event, Plan, Step, Transaction, Upload};
 pub use safety::{MIN_FEEDERS, allows_test_keys, is_for_tests};
 pub use setup::provide_messages;
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {crate::list::pools as all_pools, ApplyOptions as Means, provide_messages as provision};
 
 use plan::PlannedContract;
 
 /// Resolves the name of an account.
 pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
 
-impl DeploymentFile {
-    /// Like [`Deployment::plan`], for the whole file.
-    pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        planner::plan(self, chain, network, accounts, false).await
-    }
-
-    /// Like [`Deployment::plan_new_contracts`], for the whole file.
-    pub async fn plan_new_contracts(
-        &self,
-        chain: &Chain,
-        network: &Network,
-        accounts: &Accounts<'_>,
-    ) -> Result<Plan> {
-        planner::plan(self, chain, network, accounts, true).await
-    }
-}
-
 impl Deployment {
     /// Compares the file with the chain, without changing anything.
     pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        DeploymentFile::from(self.clone()).plan(chain, network, accounts).await
+        planner::plan(self, chain, network, accounts, false).await
     }
 
     /// Like [`Deployment::plan`], but plans new contracts if the file has changed since the existing ones
@@ -92,7 +71,7 @@ impl Deployment {
         network: &Network,
         accounts: &Accounts<'_>,
     ) -> Result<Plan> {
-        DeploymentFile::from(self.clone()).plan_new_contracts(chain, network, accounts).await
+        planner::plan(self, chain, network, accounts, true).await
     }
 
     fn load_codes(&self) -> Result<Vec<CompiledCode>> {
@@ -180,7 +159,7 @@ fn usable_codes(codes: Vec<CodeInfoResponse>, deployer: &str) -> BTreeMap<String
     ids
 }
 
-/// The response to a query, or none if the chain or the contract does not have that query.
+/// The response to a query, or none if the chain does not have that query.
 fn unless_unsupported<T>(response: Result<T>) -> Result<Option<T>> {
     match response {
         Err(error) if matches!(error.kind(), Kind::Rejected | Kind::NotFound) => Ok(None),

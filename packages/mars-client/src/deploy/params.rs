@@ -59,7 +59,7 @@ mod tests {
 
     /// The parameters of `contract` in a file that extends the local one with `text`.
     fn params(contract: &str, text: &str) -> Value {
-        let contracts = shipped::extended("local.toml", text).unwrap().deployment.contracts;
+        let contracts = shipped::extended("local.toml", text).unwrap().contracts;
         contracts.iter().find(|spec| spec.name == contract).unwrap().init[FIELD].clone()
     }
 

@@ -160,7 +160,7 @@ impl Plan {
     }
 
     /// A proposal for the changes that only the MarsDAO can make, or none if there are no such changes. The
-    /// codes that it needs are stored by [`Plan::apply_mut`].
+    /// codes that it needs are stored by [`Plan::apply`].
     pub fn proposal(&self) -> Result<Option<Proposal>> {
         let messages = self.proposed.iter().take(MAX_MESSAGES).map(|setup| self.action(setup));
         let messages: Vec<Action> = messages.collect::<Result<_>>()?;
@@ -238,18 +238,8 @@ impl Plan {
     /// Applies the plan: stores the codes in as few transactions as possible, instantiates all contracts in
     /// one transaction and configures them in another. Updates contracts and tokens in `network`, and calls
     /// `save` once the contracts exist, and again once their coins are open.
+    /// Afterwards, [`Plan::proposal`] has the new code ids.
     pub async fn apply(
-        mut self,
-        options: &ApplyOptions<'_>,
-        network: &mut Network,
-        save: &(dyn Fn(&Network) -> Result<()> + Sync),
-    ) -> Result<()> {
-        self.apply_mut(options, network, save).await
-    }
-
-    /// Like [`Plan::apply`], but keeps the plan, so that [`Plan::proposal`] can be called with the new code
-    /// ids.
-    pub async fn apply_mut(
         &mut self,
         options: &ApplyOptions<'_>,
         network: &mut Network,
@@ -286,17 +276,6 @@ impl Plan {
             save(network)?;
         }
         Ok(())
-    }
-
-    /// Former name of [`Plan::apply_mut`].
-    #[doc(hidden)]
-    pub async fn carry_out(
-        &mut self,
-        options: &ApplyOptions<'_>,
-        network: &mut Network,
-        save: &(dyn Fn(&Network) -> Result<()> + Sync),
-    ) -> Result<()> {
-        self.apply_mut(options, network, save).await
     }
 
     fn instantiation(&self, now: u64) -> Result<Transaction> {

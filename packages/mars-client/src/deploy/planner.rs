@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::changes::{Changes, Owners};
 use super::coins::{self, TokenCoin};
 use super::existing::{self, Existing};
-use super::file::{ContractSpec, DeploymentFile};
+use super::file::{ContractSpec, Deployment};
 use super::plan::{Call, NewInstance, Plan, PlannedContract, SetupStep, Upload};
 use super::resolved::{Codes, ResolvedContract};
 use super::setup::SetupPlanner;
@@ -23,24 +23,21 @@ use crate::amount::Amount;
 use crate::backing_settings::Backing;
 use crate::chain::Chain;
 use crate::network::{self, Asset, Network};
+use crate::older::MIGRATED_TOGETHER;
 use crate::{Error, Result, guardian, hyperlane};
 
 const ATTEMPTS: usize = 3;
 
-/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not. An
-/// upgrade from before 0.16.0 needs the other three with them.
-const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", "swap", "governance"];
-
 /// Plans again if a transaction of the deployer appears meanwhile: one that an interrupted run had sent, or that a
 /// lagging node had not seen. Otherwise its steps would be paid for twice.
 pub(super) async fn plan(
-    file: &DeploymentFile,
+    file: &Deployment,
     chain: &Chain,
     network: &Network,
     accounts: &Accounts<'_>,
     new_contracts: bool,
 ) -> Result<Plan> {
-    let deployer = accounts(&file.deployment.deployer)?;
+    let deployer = accounts(&file.deployer)?;
     for _ in 0..ATTEMPTS {
         let before = sequence(chain, &deployer).await?;
         let plan =
@@ -88,7 +85,7 @@ struct Planner<'a> {
     chain: &'a Chain,
     network: &'a Network,
     accounts: &'a Accounts<'a>,
-    file: DeploymentFile,
+    file: Deployment,
     deployer: String,
     /// In the order of the file.
     entries: Vec<Entry>,
@@ -105,13 +102,13 @@ struct Planner<'a> {
 impl<'a> Planner<'a> {
     /// With `new_contracts`, only those at the addresses that follow from this very file count as existing.
     async fn new(
-        file: DeploymentFile,
+        file: Deployment,
         chain: &'a Chain,
         network: &'a Network,
         accounts: &'a Accounts<'a>,
         new_contracts: bool,
     ) -> Result<Self> {
-        let deployment = &file.deployment;
+        let deployment = &file;
         let deployer = accounts(&deployment.deployer)?;
         let stored = chain.codes().await?;
         let checksums: BTreeMap<u64, String> =
@@ -158,7 +155,7 @@ impl<'a> Planner<'a> {
         let reviewed = self.review().await?;
         self.warnings.extend(reviewed);
 
-        let deployment = &self.file.deployment;
+        let deployment = &self.file;
         let (mut uploads, mut named_codes) = (vec![], BTreeMap::new());
         for spec in &deployment.codes {
             let code = deployment.load_code(&spec.name, &spec.wasm)?;
@@ -239,7 +236,7 @@ impl<'a> Planner<'a> {
     }
 
     fn contracts(&self) -> impl Iterator<Item = (&ContractSpec, &Entry)> {
-        self.file.deployment.contracts.iter().zip(&self.entries)
+        self.file.contracts.iter().zip(&self.entries)
     }
 
     fn address(&self, name: &str) -> Option<&str> {
@@ -304,7 +301,7 @@ impl<'a> Planner<'a> {
     }
 
     fn omit_coins(&mut self) {
-        let deployment = &mut self.file.deployment;
+        let deployment = &mut self.file;
         let tokens = deployment.contracts.iter_mut().filter(|spec| spec.coin().is_some());
         for init in tokens.filter_map(|spec| spec.init.as_object_mut()) {
             init.remove(coins::FIELD);

@@ -3,7 +3,7 @@
 use mars_types::treasury::Level;
 use serde_json::Value;
 
-use super::file::{ContractSpec, Deployment, DeploymentFile};
+use super::file::{ContractSpec, Deployment};
 use super::placeholder;
 use crate::amount::{Amount, find_asset};
 use crate::backing_settings::Backing;
@@ -31,15 +31,15 @@ pub fn allows_test_keys(network: &Network) -> bool {
 }
 
 /// Rejects test periods in `new` contracts, unless the network is for tests. Returns warnings.
-pub(super) fn review(file: &DeploymentFile, new: &[&ContractSpec], network: &Network) -> Result<Vec<String>> {
+pub(super) fn review(file: &Deployment, new: &[&ContractSpec], network: &Network) -> Result<Vec<String>> {
     let periods: Vec<String> = new.iter().copied().filter_map(test_period).collect();
     if is_for_tests(network) {
         return Ok(if allows_test_keys(network) { vec![] } else { periods });
     }
     if periods.is_empty() {
         return Ok([
-            weak_prices(&file.deployment, &network.assets),
-            kept_rights(&file.deployment),
+            weak_prices(file, &network.assets),
+            kept_rights(file),
             unsafe_pools(file),
             unlimited_reserve(file),
         ]
@@ -116,9 +116,9 @@ fn kept_rights(file: &Deployment) -> Vec<String> {
     kept.map(|spec| format!("the deployer stays the owner or wasm admin of {}", spec.name)).collect()
 }
 
-fn unsafe_pools(file: &DeploymentFile) -> Vec<String> {
+fn unsafe_pools(file: &Deployment) -> Vec<String> {
     let mut found = vec![];
-    for pool in &file.deployment.pools {
+    for pool in &file.pools {
         if pool.position.is_some() {
             found.push(format!("{} has a treasury position, whose assets exits cannot reach", pool.name()));
         }
@@ -130,8 +130,8 @@ fn unsafe_pools(file: &DeploymentFile) -> Vec<String> {
     found
 }
 
-fn unlimited_reserve(file: &DeploymentFile) -> Vec<String> {
-    let is_unlimited = file.deployment.has_contract("treasury") && file.reserve_limits.is_none();
+fn unlimited_reserve(file: &Deployment) -> Vec<String> {
+    let is_unlimited = file.has_contract("treasury") && file.reserve_limits.is_none();
     Vec::from_iter(
         is_unlimited.then(|| "without reserve_limits, a false price can drain the XMS reserve".into()),
     )
@@ -150,8 +150,8 @@ mod tests {
         .unwrap()
     }
 
-    fn reviewed(file: &DeploymentFile, network: &Network) -> Result<Vec<String>> {
-        review(file, &file.deployment.contracts.iter().collect::<Vec<_>>(), network)
+    fn reviewed(file: &Deployment, network: &Network) -> Result<Vec<String>> {
+        review(file, &file.contracts.iter().collect::<Vec<_>>(), network)
     }
 
     #[test]

@@ -22,7 +22,7 @@ use serde::de::DeserializeOwned;
 
 use super::changes::{Authority, Changes, Owners};
 use super::coins::TokenCoin;
-use super::file::{AssetSpec, DeploymentFile};
+use super::file::{AssetSpec, Deployment};
 use super::plan::Call;
 use crate::amount::{Amount, find_asset};
 use crate::chain::Chain;
@@ -60,31 +60,22 @@ impl SetupPlanner<'_> {
     /// All changes in order, and what the deployer spends on them.
     pub async fn plan(
         mut self,
-        file: &DeploymentFile,
+        file: &Deployment,
         coins: &[TokenCoin],
         resolve: &Resolve<'_>,
     ) -> Result<(Changes, Vec<Amount>)> {
-        let DeploymentFile {
-            deployment: file,
-            surplus,
-            bond,
-            lp_recipient,
-            loss_reserve,
-            reserve_limits,
-            ..
-        } = file;
         let postponed = self.first_sources(&file.sources, resolve).await?;
         self.treasury_assets(&file.assets).await?;
         self.non_circulating(&file.non_circulating).await?;
         self.reserve(file.reserve.as_deref(), file.dao()).await?;
-        self.reserve_limits(reserve_limits.as_ref()).await?;
-        self.surplus(surplus.as_deref()).await?;
+        self.reserve_limits(file.reserve_limits.as_ref()).await?;
+        self.surplus(file.surplus.as_deref()).await?;
         let mints = self.mint(file.mint.as_deref()).await?;
         // In one transaction, so that nobody can turn XMS into stake before the DAO has. After the mint, which may
         // have to back coins of USDM.
         self.open_coins(coins)?;
-        self.bond(bond.as_ref(), coins).await?;
-        let lp_recipient = lp_recipient.as_deref().map(resolve).transpose()?;
+        self.bond(file.bond.as_ref(), coins).await?;
+        let lp_recipient = file.lp_recipient.as_deref().map(resolve).transpose()?;
         let pools = self.pools(&file.pools, lp_recipient.as_deref()).await?;
         for sources in postponed {
             self.source(&sources, resolve, &pools)?;
@@ -95,7 +86,7 @@ impl SetupPlanner<'_> {
         self.launch(file, &pools).await?;
         self.boosted(&file.boosted).await?;
         self.collateral(&file.collateral).await?;
-        self.loss_reserve(loss_reserve.as_deref()).await?;
+        self.loss_reserve(file.loss_reserve.as_deref()).await?;
         self.gateway(file, resolve).await?;
         if let Some(dao) = &file.hand_over {
             let config: Option<governance::ConfigResponse> =

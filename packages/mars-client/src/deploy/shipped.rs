@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::{Deployment, DeploymentFile};
+use super::Deployment;
 
 pub const ADDRESS: &str = "mars1q6e7c2lzc5fc6xp9fc98lws9gjaxrdkanftlfe";
 
@@ -16,14 +16,14 @@ pub fn local() -> Deployment {
 }
 
 /// A file that extends the shipped one called `name` with `text`.
-pub fn extended(name: &str, text: &str) -> crate::Result<DeploymentFile> {
+pub fn extended(name: &str, text: &str) -> crate::Result<Deployment> {
     let file = tempfile::NamedTempFile::new().unwrap();
     fs::write(&file, format!("extends = {:?}\n{text}", path(name))).unwrap();
-    DeploymentFile::load(file.path())
+    Deployment::load(file.path())
 }
 
 /// The file for real networks, with [`ADDRESS`] for every account.
-pub fn mainnet() -> DeploymentFile {
+pub fn mainnet() -> Deployment {
     let names = ["deployer", "guardian", "feeder1", "feeder2", "feeder3", "feeder4", "feeder5"];
     let accounts = names.map(|name| format!("{name} = '{ADDRESS}'\n")).concat();
     extended("mainnet.toml", &format!("bond = {{ amount = '1XMS' }}\n[accounts]\n{accounts}")).unwrap()

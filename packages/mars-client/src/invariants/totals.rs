@@ -17,10 +17,8 @@ use crate::chain::Chain;
 use crate::list::PAGE;
 
 pub async fn of_token(chain: &Chain, token: &str) -> Result<Audit> {
-    let coins: Option<CoinsResponse> = chain.smart_if_known(token, &json!({"coins": {}})).await?;
-    let backed = coins
-        .filter(|coins| coins.open)
-        .map(|coins| Invariant::at_most("coins_are_backed", coins.outside, coins.locked));
+    let CoinsResponse { open, outside, locked, .. } = chain.smart(token, &json!({"coins": {}})).await?;
+    let backed = open.then(|| Invariant::at_most("coins_are_backed", outside, locked));
     let after = |last: Option<&String>| Cw20QueryMsg::AllAccounts { start_after: last.cloned(), limit: PAGE };
     let holders =
         chain.list_up_to(token, after, |page: AllAccountsResponse| page.accounts, MANY_HOLDERS).await?;

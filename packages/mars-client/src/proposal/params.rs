@@ -1,9 +1,7 @@
 //! The parameter changes of a proposal file.
 
-use std::collections::BTreeMap;
-
 use cosmwasm_std::CosmosMsg;
-use mars_types::governance::{QueryMsg, TimelockResponse};
+use mars_types::governance::TimelockResponse;
 use mars_types::{Contract, delegator};
 use serde_json::{Value, json};
 
@@ -11,7 +9,7 @@ use super::{Action, Names, Proposal, Units};
 use crate::chain::Chain;
 use crate::decode::Form;
 use crate::network::Asset;
-use crate::{Error, Result, decode};
+use crate::{Error, Result, older};
 
 /// The parameters that a contract has now.
 pub async fn current_params(chain: &Chain, contract: &str) -> Result<Value> {
@@ -38,8 +36,7 @@ pub(super) fn edited(
 }
 
 impl Proposal {
-    /// The messages for the DAO on a chain, and their timelock. A DAO from before 0.16.0 knows neither that query
-    /// nor `patch_params`, so it gets `update_params`.
+    /// The messages for the DAO on a chain, and their timelock.
     pub async fn for_dao(
         &self,
         chain: &Chain,
@@ -48,14 +45,8 @@ impl Proposal {
     ) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>)> {
         let units = self.units(chain, names, assets).await?;
         let messages = self.encode(&units)?;
-        let query = QueryMsg::Timelock { messages: messages.clone() };
-        match chain.smart_if_known(&names("governance")?, &query).await {
-            Ok(Some(timelock)) => Ok((messages, Some(timelock))),
-            Ok(None) => Ok((self.clone().without_patches(chain, &units).await?.encode(&units)?, None)),
-            // Simulating the messages gives a more useful error.
-            Err(Error::Rejected(_)) => Ok((messages, None)),
-            Err(error) => Err(error),
-        }
+        let timelock = older::timelock(chain, &names("governance")?, &messages).await?;
+        Ok((messages, timelock))
     }
 
     /// Asks the delegators in the messages what they stake. One that does not answer only takes base units.
@@ -71,24 +62,6 @@ impl Proposal {
             }
         }
         Ok(units)
-    }
-
-    async fn without_patches(mut self, chain: &Chain, units: &Units<'_>) -> Result<Self> {
-        let mut earlier = BTreeMap::new();
-        for action in &mut self.messages {
-            let Action::PatchParams { contract, params, baseline } = action else { continue };
-            let address = (units.names)(contract)?;
-            let before = match earlier.remove(&address) {
-                Some(params) => params,
-                None => current_params(chain, &address).await?,
-            };
-            let after = decode::patched(&before, &edited(units, contract, params, baseline.as_deref())?)
-                .map_err(|error| Error::Usage(format!("the parameters of {contract}: {error}")))?;
-            let msg = json!({"update_params": {"params": after}});
-            *action = Action::Execute { contract: contract.clone(), msg, funds: None };
-            earlier.insert(address, after);
-        }
-        Ok(self)
     }
 }
 

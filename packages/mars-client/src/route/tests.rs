@@ -41,7 +41,9 @@ fn chosen(
 ) -> String {
     let pause = |id| PauseEntry { switch: Switch::Swap(id), state: Default::default(), paused: true };
     let pauses: Vec<_> = paused.into_iter().map(pause).collect();
-    let Some(route) = around_pauses(pools, &pauses, offer, ask, goal) else { return "none".into() };
+    let Some(route) = candidates(pools, &pauses, offer, ask, goal).into_iter().next() else {
+        return "none".into();
+    };
     let hops = route.hops.iter().map(|hop| format!("{}>{} ", hop.pool, hop.ask).replace("native:", ""));
     format!("{}{}", hops.collect::<String>(), route.amount)
 }

@@ -17,8 +17,7 @@ pub struct Ledger {
     /// The lists have everything that happened before this time, in Unix seconds.
     pub time: u64,
     pub payments: Vec<PaymentResponse>,
-    /// None if the contract is too old to list them.
-    pub refunds: Option<Vec<RefundResponse>>,
+    pub refunds: Vec<RefundResponse>,
 }
 
 pub struct Entry<'a> {
@@ -51,17 +50,13 @@ impl Ledger {
             start_after: last.map(|last| last.refund),
             limit: PAGE,
         };
-        let probe = QueryMsg::Refunds { merchant, start_after: None, limit: Some(1) };
-        let refunds = match chain.smart_if_known::<RefundsResponse>(contract, &probe).await? {
-            Some(_) => Some(chain.list(contract, after, |page: RefundsResponse| page.refunds).await?),
-            None => None,
-        };
+        let refunds = chain.list(contract, after, |page: RefundsResponse| page.refunds).await?;
         Ok(Self { chain_id, time, payments, refunds })
     }
 
     /// Payments and refunds, oldest first.
     pub fn entries(&self) -> Vec<Entry<'_>> {
-        let refunds = self.refunds.as_deref().unwrap_or_default();
+        let refunds = &self.refunds;
         let first_refunds: HashMap<_, _> = refunds.iter().rev().map(|each| (each.payment, each)).collect();
         let mut entries = Vec::new();
         for payment in &self.payments {

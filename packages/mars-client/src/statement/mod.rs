@@ -65,8 +65,6 @@ pub struct Statement {
 pub enum Status {
     /// The chain has no block after the period.
     Open,
-    /// The contract does not date refunds, so a later one would count in this period.
-    Provisional,
     /// The statement never changes.
     Closed,
 }
@@ -155,8 +153,6 @@ impl Statement {
         }
         let status = if zone.rules.to_datetime(timestamp(ledger.time)?).date() <= to {
             Status::Open
-        } else if ledger.refunds.is_none() {
-            Status::Provisional
         } else {
             Status::Closed
         };

@@ -14,7 +14,7 @@ fn statement(case: &Value) -> Statement {
         chain_id: "mars-test-1".into(),
         time: field(case, "now"),
         payments: vectors("payments"),
-        refunds: field::<bool>(case, "lists_refunds").then(|| vectors("refunds")),
+        refunds: vectors("refunds"),
     };
     let request = Request {
         merchant: 1,

@@ -14,22 +14,10 @@ use crate::network::{self, Network};
 use crate::route::Goal;
 use crate::{Error, Result};
 
-/// The releases that added the orders to exit, and to buy USDM.
-const EXITS_SINCE: [u32; 3] = [0, 18, 0];
-const BUYS_SINCE: [u32; 3] = [0, 19, 0];
 /// The most that an order gives up for the treasury's sure price.
 const MAX_SURE_DISCOUNT: Decimal = Decimal::permille(5);
 
-/// Whether the network's gateway can buy USDM in a pool.
-pub async fn gateway_buys(chain: &Chain, network: &Network) -> Result<bool> {
-    is_at_least(chain, network, BUYS_SINCE).await
-}
-
-async fn is_at_least(chain: &Chain, network: &Network, release: [u32; 3]) -> Result<bool> {
-    Ok(!chain.predates(&network.contract("gateway")?.address, release).await?)
-}
-
-/// Compares a mint of USDM with its purchase, or an exit with a sale, as far as the network's gateway has these orders.
+/// Compares a mint of USDM with its purchase, or an exit with a sale.
 /// With `only`, it quotes that way alone. The treasury's way comes first if it forfeits nothing, and trails by at most
 /// `slippage` and 0.5%.
 pub async fn compare_orders(
@@ -45,14 +33,13 @@ pub async fn compare_orders(
     // The treasury comes first, and so wins a tie: no other trader can move its price.
     let ways = if output == usdm {
         check_coin(&pays.asset)?;
-        [Some(Way::Mint), gateway_buys(chain, network).await?.then_some(Way::Swap)]
+        [Way::Mint, Way::Swap]
     } else if paid.asset == usdm {
-        [is_at_least(chain, network, EXITS_SINCE).await?.then_some(Way::Exit), Some(Way::Swap)]
+        [Way::Exit, Way::Swap]
     } else {
         return Err(Error::Usage(format!("the gateway trades only USDM, not {pays} for {}", wanted.symbol)));
     };
-    let ways: Vec<Way> =
-        ways.into_iter().flatten().filter(|way| only.is_none_or(|only| *way == only)).collect();
+    let ways: Vec<Way> = ways.into_iter().filter(|way| only.is_none_or(|only| *way == only)).collect();
 
     let direct = trade(chain, network, pays, wanted).await?;
     let delivered = |Quote { offer, .. }: &Quote| {
@@ -117,7 +104,7 @@ pub async fn compare_gateway_payments(
     // A front-runner can take a swap's whole margin, so it is capped. That alone must not make it beat the mint.
     let margin = slippage.min(MAX_UNASKED_SLIPPAGE);
     let can_mint = mint.as_ref().is_some_and(|mint| mint.receipt.is_some());
-    if (can_mint && margin < slippage) || !gateway_buys(chain, network).await? {
+    if can_mint && margin < slippage {
         swap = None;
     } else if let Some(least) = swap.as_ref().and_then(SwapQuote::deal) {
         let sent = Goal::Sell(plus_slippage(least.pays.amount, margin).u128());

@@ -208,15 +208,6 @@ impl Comparison {
         self.within(&Limits { way, max_loss: Some(max_loss), ..Limits::of(Purpose::Trade) })
     }
 
-    /// A trade's default limit on the loss of the first quote. It is 1% for a swap while the treasury refuses, because
-    /// waiting is cheaper, and while [the exit is in doubt](Self::is_exit_in_doubt).
-    pub fn loss_limit(&self) -> i64 {
-        self.quotes
-            .first()
-            .and_then(|best| Limits::of(Purpose::Trade).on_loss(self, best))
-            .unwrap_or(MAX_LOSS)
-    }
-
     /// Whether an exit may be worth more than it seems, because one of its assets has no current price.
     pub fn is_exit_in_doubt(&self) -> bool {
         let mut exits = self.on_this_chain().candidates(Some(Way::Exit));

@@ -20,9 +20,7 @@ use cosmwasm_std::{Addr, Uint128};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
-pub use self::gateway::{
-    compare_gateway_payments, compare_orders, gateway_buys, order_action, payment_action,
-};
+pub use self::gateway::{compare_gateway_payments, compare_orders, order_action, payment_action};
 pub use self::limit::{Declined, Limits, MAX_LOSS, Purpose, WARN_LOSS};
 pub use self::offer::{Coverage, Deal, Offer};
 pub use self::order::Order;

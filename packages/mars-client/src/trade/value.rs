@@ -128,11 +128,6 @@ impl Quote {
         self.warnings = found.into_iter().flatten().collect();
     }
 
-    /// For an exit that gives up a part of its basket: drops the warning that blames the treasury for the loss.
-    pub fn mark_partial(&mut self) {
-        self.warnings.retain(|warning| *warning != Warning::XmsWithheld);
-    }
-
     /// The greater of the distance from the oracle and the price impact, in basis points: the oracle's price may be
     /// stale. The impact does not count against a swap that beats the treasury.
     pub fn loss(&self) -> i64 {

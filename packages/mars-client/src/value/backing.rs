@@ -53,8 +53,7 @@ impl Reserves {
     pub async fn query(chain: &Chain, network: &Network, supply: Uint128) -> Result<Self> {
         let treasury = &network.contract("treasury")?.address;
         let AssetsResponse { assets } = chain.smart(treasury, &QueryMsg::Assets {}).await?;
-        let positions = chain.smart_if_known::<PositionsResponse>(treasury, &QueryMsg::Positions {}).await?;
-        let positions = positions.map_or(vec![], |response| response.positions);
+        let PositionsResponse { positions, .. } = chain.smart(treasury, &QueryMsg::Positions {}).await?;
         let held: Vec<_> = held(&assets, &positions).map(|(entry, _)| entry.asset.clone()).collect();
         let prices = Prices::query(chain, network, &held).await?;
         let owed = supply.saturating_sub(pooled(&token(network, "usdm")?, &positions));

@@ -43,10 +43,9 @@ async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has("fixed-income") {
         return Ok(vec![]);
     }
-    // Before 0.16.0, `collect` also pays out what lenders may need, so the surplus waits for the upgrade.
-    let reserve: Option<fixed_income::ReserveResponse> =
-        view.ask_if_known("fixed-income", &fixed_income::QueryMsg::Reserve {}).await?;
-    if reserve.is_none_or(|reserve| reserve.surplus.u128() < MIN_OWED) {
+    let fixed_income::ReserveResponse { surplus, .. } =
+        view.ask("fixed-income", &fixed_income::QueryMsg::Reserve {}).await?;
+    if surplus.u128() < MIN_OWED {
         return Ok(vec![]);
     }
     let collect = fixed_income::ExecuteMsg::Collect {};

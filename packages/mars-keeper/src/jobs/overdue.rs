@@ -5,7 +5,7 @@ use cosmwasm_std::Uint128;
 use mars_client::{Result, debts, list, pauses};
 use mars_types::fixed_income::{
     AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
-    SALE_AFTER, SALE_TIME,
+    SALE_AFTER,
 };
 
 use super::{Call, View};
@@ -18,11 +18,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has(CONTRACT) {
         return Ok(vec![]);
     }
-    // A contract from before 0.16.0 has neither this query nor any of these calls.
-    let Some(ReserveResponse { reserve, .. }) = view.ask_if_known(CONTRACT, &QueryMsg::Reserve {}).await?
-    else {
-        return Ok(vec![]);
-    };
+    let ReserveResponse { reserve, .. } = view.ask(CONTRACT, &QueryMsg::Reserve {}).await?;
     let (contract, mut calls) = (view.address(CONTRACT)?, vec![]);
     let dates = list::dates(view.chain, contract).await?.dates;
     if let Some(short) = dates.iter().find(|date| !date.lost.is_zero())
@@ -45,7 +41,7 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
     let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
-        // The contract allows it after an auction, and before 0.22.0. But if the coin has failed, foreclosure costs
+        // The contract allows it after an auction. But if the coin has failed, foreclosure costs
         // lenders the loss reserve, so the choice is theirs.
         if pauses::is_asset_paused(view.chain, view.network, asset()).await? {
             return Ok(None);
@@ -68,11 +64,9 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     Call::new(CONTRACT, &ExecuteMsg::Auction { date, asset: asset(), borrower: borrower() }, why).map(Some)
 }
 
-/// Calls early enough to keep the auction clock running. Only contracts before 0.17.0 let it reach `SALE_TIME`; in
-/// later ones, foreclosure ends the auction first.
+/// Calls early enough to keep the auction clock running.
 fn needs_a_call(auction: &AuctionReceipt, now: u64) -> bool {
-    auction.elapsed < SALE_TIME
-        && auction.last_call.is_none_or(|last| now.saturating_sub(last) >= AUCTION_STEP * 3 / 4)
+    auction.last_call.is_none_or(|last| now.saturating_sub(last) >= AUCTION_STEP * 3 / 4)
 }
 
 #[cfg(test)]
@@ -80,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_auction_is_started_and_then_called_every_45_minutes_until_it_ends() {
+    fn an_auction_is_started_and_then_called_every_45_minutes() {
         let due = |last_call, elapsed| {
             needs_a_call(
                 &AuctionReceipt { last_call, elapsed, max_bid: Uint128::one(), lot: Uint128::one() },
@@ -88,6 +82,5 @@ mod tests {
             )
         };
         assert_eq!([due(None, 0), due(Some(7_301), 5), due(Some(7_300), 5)], [true, false, true]);
-        assert!(!due(Some(0), SALE_TIME));
     }
 }

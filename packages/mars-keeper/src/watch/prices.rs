@@ -4,7 +4,7 @@ use cosmwasm_std::Addr;
 use mars_client::Result;
 use mars_types::Asset;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg as LoanQuery};
-use mars_types::oracle::{FeedsResponse, InspectResponse, PriceResponse, QueryMsg, SourceEntry};
+use mars_types::oracle::{FeedsResponse, PriceResponse, QueryMsg, SourceEntry};
 use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
 
 use super::or_unanswered;
@@ -74,7 +74,8 @@ async fn needed(view: View<'_>) -> Result<Vec<Asset>> {
 
 impl State {
     async fn query(view: View<'_>, asset: &Asset, sources: &[SourceEntry]) -> Result<Self> {
-        let response = price(view, asset).await?;
+        let response: PriceResponse =
+            view.ask("oracle", &QueryMsg::Price { asset: asset.clone().into() }).await?;
         let missing = response.refusal.as_ref().map(ToString::to_string);
         let mut state = Self { name: view.symbol(asset), missing, is_held: false, feeders: None };
         let source = sources.iter().find(|entry| entry.asset == *asset);
@@ -83,7 +84,7 @@ impl State {
                 view.ask("oracle", &QueryMsg::Feeds { asset: asset.clone().into() }).await?;
             let counted = reports.feeds.iter().filter(|report| report.fresh).count();
             state.feeders = Some(Feeders { listed: listed.len(), counted, needed: rules.min_fresh.into() });
-            state.is_held = response.held.is_some() || lags(view, &response).await?;
+            state.is_held = response.held.is_some();
         }
         Ok(state)
     }
@@ -111,21 +112,6 @@ impl State {
             .map(|(kind, text)| Alert::new(kind, &self.name, text))
             .collect()
     }
-}
-
-async fn price(view: View<'_>, asset: &Asset) -> Result<PriceResponse> {
-    view.ask("oracle", &QueryMsg::Price { asset: asset.clone().into() }).await
-}
-
-/// Whether the median differs from the reports. An oracle before 0.17.0 does not say so itself.
-async fn lags(view: View<'_>, before: &PriceResponse) -> Result<bool> {
-    let inspected: InspectResponse =
-        view.ask("oracle", &QueryMsg::Inspect { asset: before.asset.clone().into() }).await?;
-    let side = |limited: &PriceResponse| {
-        Some(limited.price?.median.cmp(&inspected.price?.median)).filter(|side| side.is_ne())
-    };
-    // A report between two queries also makes them differ.
-    Ok(side(before).is_some() && side(before) == side(&price(view, &before.asset).await?))
 }
 
 #[cfg(test)]

@@ -6,8 +6,7 @@ use mars_client::amount::decimal_text;
 use mars_client::moment::utc;
 use mars_client::queue::{Standstill, Waiting};
 use mars_types::treasury::{
-    CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, ReserveLimitsResponse,
-    SolvencyResponse,
+    CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
 };
 
 use crate::alerts::Alert;
@@ -70,8 +69,7 @@ pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 /// A trader who lowers XMS slowly never trips the guard, but has to redeem a lot to gain from it.
 pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
     let EpochResponse { day_budget, .. } = view.ask("treasury", &QueryMsg::Epoch {}).await?;
-    let reserve: Option<ReserveLimitsResponse> =
-        view.ask_if_known("treasury", &QueryMsg::ReserveLimits {}).await?;
+    let reserve = mars_client::older::reserve_limits(view.chain, view.address("treasury")?).await?;
     // The daily budget leaves this limit out while XMS has no price, as when a thief has paused its pool.
     let per_day = reserve.and_then(|response| response.limits).map(|limits| (limits.per_day, "XMS"));
     let alert = [(day_budget, "USDM")].into_iter().chain(per_day).find_map(|(bucket, symbol)| {

@@ -32,6 +32,11 @@ impl Parameter {
             .find(|parameter| parameter.fields.iter().any(|suffix| path.ends_with(&format!(".{suffix}"))))
     }
 
+    /// Whether the contract accepts it only because stored proposals have it.
+    pub fn is_unused(&self) -> bool {
+        self.label.ends_with("(unused)")
+    }
+
     /// The label with the field name, like `Minimum bonus (least)`.
     pub fn title(&self, field: &str) -> String {
         format!("{} ({field})", self.label)

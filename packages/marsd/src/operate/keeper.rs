@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use mars_client::moment;
 use mars_client::wasm::checksum;
 use mars_keeper::config::{EXAMPLE, WatchConfig};
-use mars_keeper::{Finding, Job, Keeper as Running, Keys, Planned, Settings, Watcher, example};
+use mars_keeper::{Config, Finding, Job, Keeper as Running, Keys, Planned, Watcher, example};
 use serde_json::{Value, json};
 use tokio::signal::unix::SignalKind;
 
@@ -157,28 +157,24 @@ fn alert_folder(context: &Context, arguments: &[String]) -> Result<PathBuf, Fail
 }
 
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
-    let mut settings = Settings::load(path)?;
-    if settings.config.chain.nodes.is_empty() {
-        settings.config.chain.nodes.extend(context.globals.node.clone());
+    let mut config = Config::load(path)?;
+    if config.chain.nodes.is_empty() {
+        config.chain.nodes.extend(context.globals.node.clone());
     }
-    with_settings(context, settings, Box::new(|text| say(text)))
+    with_config(context, config, Box::new(|text| say(text)))
 }
 
-/// Opens the keys that the settings name, and creates the keeper.
-pub fn with_settings(
-    context: &Context,
-    settings: Settings,
-    log: Box<dyn Fn(&str)>,
-) -> Result<Running, Failure> {
+/// Opens the keys that the file names, and creates the keeper.
+pub fn with_config(context: &Context, config: Config, log: Box<dyn Fn(&str)>) -> Result<Running, Failure> {
     let network = context.network()?.clone();
     let mut keys = Keys::new();
-    for name in settings.config.keys() {
+    for name in config.keys() {
         let key = context.key(name)?;
         let address = key.public.address(context.prefix())?;
         test_accounts::require_unpublished(&network, name, address.as_ref())?;
         keys.insert(name.into(), (context.open(&key)?, context.lock(&network.chain_id, &address)));
     }
-    Ok(Running::with_settings(settings, network, &keys, log)?)
+    Ok(Running::new(config, network, &keys, log)?)
 }
 
 fn calls(context: &Context, calls: &[Planned], denom: &str) -> Output {

@@ -9,7 +9,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::Command;
 
-use mars_keeper::Settings;
+use mars_keeper::Config;
 use mars_types::Contract;
 use serde_json::{Value, json};
 
@@ -68,8 +68,8 @@ impl Launch {
         text(&output.stdout) + &text(&output.stderr)
     }
 
-    fn keeper(&self, role: &str) -> Settings {
-        Settings::load(Path::new(&self.path(&format!("keepers/{role}.toml")))).unwrap()
+    fn keeper(&self, role: &str) -> Config {
+        Config::load(Path::new(&self.path(&format!("keepers/{role}.toml")))).unwrap()
     }
 
     fn refuses(&self, gentxs: &[&str], reason: &str) {
@@ -141,8 +141,8 @@ fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
         ])
     );
     assert_eq!(launch.read("genesis.json")["app_state"]["bank"]["balances"][4]["address"], guardian);
-    assert_eq!(launch.keeper("guard").guard_on_behalf_of.unwrap().as_ref(), guardian);
-    let bids = ["feeder", "keeper", "peg"].map(|role| launch.keeper(role).config.chain.max_gas_price);
+    assert_eq!(launch.keeper("guard").guard.unwrap().on_behalf_of.unwrap().as_ref(), guardian);
+    let bids = ["feeder", "keeper", "peg"].map(|role| launch.keeper(role).chain.max_gas_price);
     assert_eq!(bids, ["0.08uxms", "8uxms", "8uxms"].map(|price| price.parse().unwrap()));
 
     assert!(launch.configure_node(&[]).contains("run marschaind init first"));
@@ -174,9 +174,9 @@ fn only_a_keeper_with_a_key_of_its_own_holds_the_peg() {
     let files = roles.map(|role| launch.path(&format!("keepers/{role}.toml")));
     assert_eq!(launch.collect(&GENTXS, Home::result)["keepers"], json!(files));
     let keepers = roles.map(|role| launch.keeper(role));
-    assert_eq!(keepers.each_ref().map(|keeper| keeper.config.chain.key.as_str()), roles);
+    assert_eq!(keepers.each_ref().map(|keeper| keeper.chain.key.as_str()), roles);
     assert_eq!(keepers.each_ref().map(|keeper| keeper.peg.is_some()), [false, false, false, true]);
-    let ports = BTreeSet::from(keepers.map(|keeper| keeper.config.watch.metrics));
+    let ports = BTreeSet::from(keepers.map(|keeper| keeper.watch.metrics));
     assert_eq!(ports.len(), roles.len(), "they can share a machine");
 }
 
@@ -208,8 +208,8 @@ fn what_the_chain_file_omits_is_a_warning_and_no_guess() {
         assert!(warnings.contains(part), "{warnings}");
     }
     assert!(!fs::read_to_string(launch.path("configure-node")).unwrap().contains("ibc/"));
-    assert_eq!(launch.keeper("feeder").config.chain.max_gas_price, "8uxms".parse().unwrap());
-    assert_eq!(launch.keeper("guard").guard_on_behalf_of, None);
+    assert_eq!(launch.keeper("feeder").chain.max_gas_price, "8uxms".parse().unwrap());
+    assert_eq!(launch.keeper("guard").guard.unwrap().on_behalf_of, None);
 }
 
 #[test]

@@ -216,7 +216,7 @@ fn a_guard_without_its_grant(home: &Home) -> String {
 
 #[test]
 fn an_alert_that_ends_while_the_watcher_is_down_is_resolved() {
-    let (home, _chain) = releases::open("0.16.0");
+    let (home, _chain) = releases::open(releases::LAST);
     run(&home, "tx treasury pause allocate --from guardian");
     let (own, watcher) = watch(&home);
     let key_of = |watcher: &Service, kind: &str| {
@@ -234,14 +234,22 @@ fn an_alert_that_ends_while_the_watcher_is_down_is_resolved() {
     assert_eq!(key_of(&watch_from(&own, &home), "resolved"), key);
 }
 
+/// That oracle keeps its last median for ten minutes.
+#[test]
+fn the_guard_accepts_an_honest_jump_on_the_contracts_of_0_16() {
+    let (home, _chain) = releases::open("0.16.0");
+    feed(&home, "USDC=1 BTC=60000");
+    feed(&home, "USDC=1 BTC=48000");
+    configure(&home, "[guard]\nkey = 'guardian'", "48000");
+    assert_eq!(run(&home, "keeper once guard"), json!([]));
+}
+
 #[test]
 fn a_keeper_keeps_its_limits_and_settings_with_released_contracts() {
-    let (home, _chain) = releases::open("0.16.0");
+    let (home, _chain) = releases::open(releases::LAST);
     let guard = "[guard]\nkey = 'guardian'";
     feed(&home, "USDC=1 BTC=60000");
     feed(&home, "USDC=1 BTC=48000");
-    configure(&home, guard, "48000");
-    assert_eq!(run(&home, "keeper once guard"), json!([]), "an honest jump");
     configure(&home, guard, "down");
     assert!(home.error(5, &words("keeper once guard")).to_string().contains("BTC was not checked"));
     wait(&home, "11m");

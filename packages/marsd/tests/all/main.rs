@@ -19,6 +19,7 @@ mod json;
 mod keeper;
 mod keys;
 mod lists;
+mod manual;
 mod messages;
 mod network;
 mod production;

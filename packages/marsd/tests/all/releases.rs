@@ -1,26 +1,29 @@
-//! This marsd works with the contracts and the files of every release, which are in `tests/stored`.
+//! This marsd opens and upgrades the chains and the files of every release, which are in `tests/stored`.
 
 mod cases;
 mod collection;
 mod mars_chain;
 mod night;
-mod under_way;
 mod upgrade;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use mars_client::older::OLDEST_SUPPORTED;
 use mars_client::wasm::checksum;
 use marsd::tested::Released;
 use serde_json::{Value, json};
 
-use self::cases::{Case, cases};
+use self::cases::{BEFORE_UPGRADE, Case, EVERY_COMMAND, cases, is_before};
+use self::upgrade::migrate_all;
 use crate::bench::{Home, text};
+use crate::protocol::Protocol;
 use crate::start::Running;
+use crate::up::up;
 
-/// The chains of all other releases are tested in [`night`].
-const LAST: &str = "0.21.0";
+/// Most tests of the other releases are in [`night`].
+pub const LAST: &str = "0.22.0";
 
 fn stored(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(path)
@@ -52,16 +55,16 @@ fn open_in(release: &str, folder: &Path) -> (Home, Running) {
     fs::write(path("network.json"), fs::read(folder.join("network.json")).unwrap()).unwrap();
     fs::write(path("keeper.toml"), include_str!("releases/keeper.toml")).unwrap();
     fs::write(path("params.toml"), include_str!("releases/params.toml")).unwrap();
+    fs::write(path("pause.toml"), include_str!("releases/pause.toml")).unwrap();
     let chain = Running::with(&home, &["--step", "1s"]);
     home.result(&["dev", "load", folder.join("chain.dump").to_str().unwrap()]);
     (home, chain)
 }
 
-/// Runs all cases on the chain of a release, and describes those that fail.
-fn failures(release: &str) -> Vec<String> {
-    let (home, chain) = open(release);
+/// Runs a list of commands on the chain of a release, and fails with all that gave another result.
+fn assert_commands(home: &Home, release: &str, list: &'static str) {
     let (mut results, mut failures) = (Vec::<Value>::new(), Vec::new());
-    for case in cases() {
+    for case in cases(list) {
         let mut command = home.command(&["--output", "json"]);
         let output = command.args(case.arguments(&results)).current_dir(home.folder.path()).output().unwrap();
         let code = output.status.code().unwrap();
@@ -81,14 +84,54 @@ fn failures(release: &str) -> Vec<String> {
             ));
         }
     }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+fn assert_usable_before_the_upgrade(release: &str) {
+    let (home, chain) = open(release);
     chain.stop();
-    failures
+    let chain = up(&home, &["--step", "1s"]);
+    home.result(&["tx", "treasury", "exit", "10USDM", "--from", "minter"]);
+    chain.stop();
+
+    let (home, chain) = open(release);
+    let mars = Protocol::new(home);
+    let versions = mars.doctor_check("versions");
+    let is_too_old = is_before(release, OLDEST_SUPPORTED);
+    assert_eq!(versions["ok"], !is_too_old, "{versions}");
+    for part in [&format!("treasury {release}"), "Run marsd deploy"] {
+        assert_eq!(versions["found"].to_string().contains(part), is_too_old, "{versions}");
+    }
+    assert_commands(&mars.home, release, BEFORE_UPGRADE);
+    chain.stop();
+}
+
+fn assert_usable_after_the_upgrade(release: &str) {
+    let (home, chain) = open(release);
+    let mars = Protocol::new(home);
+    migrate_all(&mars, release);
+    mars.run("network update");
+    assert_eq!(mars.doctor_check("versions")["ok"], true);
+    mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
+    assert_commands(&mars.home, release, EVERY_COMMAND);
+    chain.stop();
 }
 
 #[test]
-fn commands_work_on_the_chain_of_the_last_release() {
-    let failures = failures(LAST);
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
+fn every_command_works_on_the_oldest_supported_contracts() {
+    let (home, chain) = open(OLDEST_SUPPORTED);
+    assert_commands(&home, OLDEST_SUPPORTED, EVERY_COMMAND);
+    chain.stop();
+}
+
+#[test]
+fn every_command_works_once_the_last_release_is_upgraded() {
+    assert_usable_after_the_upgrade(LAST);
+}
+
+#[test]
+fn prices_exits_pauses_and_votes_work_on_the_oldest_chain() {
+    assert_usable_before_the_upgrade("0.15.0");
 }
 
 #[test]
@@ -135,7 +178,7 @@ fn every_query_command_has_a_case() {
     let queries: Vec<&str> =
         usages.filter(|usage| usage.starts_with("query ") && !usage.contains("<COMMAND>")).collect();
     assert!(queries.len() > 100, "{queries:?}");
-    let cases = cases();
+    let cases = cases(EVERY_COMMAND);
     for usage in queries {
         let is_name = |word: &&str| word.starts_with(|first: char| first.is_ascii_lowercase());
         let name: Vec<&str> = usage.split(' ').take_while(is_name).collect();

@@ -51,14 +51,6 @@ pub struct Table {
     pub unit: Unit,
 }
 
-/// The entries of [`Table::parse`], for a table that needs no setting but its decimal mark.
-///
-/// # Errors
-/// As for [`Table::parse`].
-pub fn parse(text: &str, prefix: &str, mark: Option<Mark>) -> Result<Vec<Entry>, ListProblems> {
-    Ok(Table::parse(text, prefix, &Layout { mark, ..Layout::default() })?.entries)
-}
-
 impl Table {
     /// Reads a table of addresses with this prefix.
     ///

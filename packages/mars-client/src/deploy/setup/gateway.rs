@@ -1,18 +1,16 @@
 //! Tells the gateway through which contract its orders pay invoices.
 
-use mars_types::gateway::{ExecuteMsg, PaymentsResponse, QueryMsg};
+use mars_types::gateway::{ExecuteMsg, PaymentsResponse};
 use serde_json::Value;
 
 use super::{Resolve, SetupPlanner};
-use crate::Result;
 use crate::deploy::file::Deployment;
 use crate::deploy::substitute;
+use crate::{Result, older};
 
 const GATEWAY: &str = "gateway";
 const PAYMENTS: &str = "payments";
 const DETAIL: &str = "let orders pay invoices";
-/// Code from before 0.18.0 does not contain the name of this message.
-const MESSAGE: &[u8] = b"set_payments";
 
 impl SetupPlanner<'_> {
     pub(super) async fn gateway(&mut self, file: &Deployment, resolve: &Resolve<'_>) -> Result<()> {
@@ -20,14 +18,11 @@ impl SetupPlanner<'_> {
         let (Some(spec), Ok(contract)) = (spec, self.address(PAYMENTS)) else {
             return Ok(());
         };
-        if !file.load_code(GATEWAY, &spec.wasm)?.wasm.windows(MESSAGE.len()).any(|bytes| bytes == MESSAGE) {
-            return Ok(());
-        }
         let is_ready = if self.new.contains(GATEWAY) {
             let owner = spec.init.get("owner").and_then(Value::as_str).unwrap_or_default();
             substitute(owner, resolve)? == self.deployer
         } else {
-            match self.chain.smart_if_known(&self.address(GATEWAY)?, &QueryMsg::Payments {}).await? {
+            match older::payments(self.chain, &self.address(GATEWAY)?).await? {
                 Some(PaymentsResponse { contract: Some(set) }) if set.as_str() == contract => return Ok(()),
                 Some(_) => true,
                 None => self.owner_migrates(GATEWAY),

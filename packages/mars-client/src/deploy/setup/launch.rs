@@ -122,7 +122,7 @@ impl SetupPlanner<'_> {
             let detail = format!("reward liquidity in {}", names.join(", "));
             self.decide(INCENTIVES, "set up", detail, &incentives::ExecuteMsg::SetPools { pools: farms })?;
         }
-        // Swaps before 0.20.0 do not report which pools earn rewards, but the same transaction sets the farm.
+        // One transaction sets the farm and the pools that earn rewards, so the farm stands for both.
         let incentives = self.address(INCENTIVES)?;
         let config: Option<swap::ConfigResponse> = self.query("swap", &swap::QueryMsg::Config {}).await?;
         if config.and_then(|config| config.farm).is_some_and(|farm| farm.as_str() == incentives) {
@@ -142,7 +142,7 @@ impl SetupPlanner<'_> {
             return Ok(());
         };
         let opener = self.address(name)?;
-        // With a swap before 0.20.0, only a simulation tells whether it is reserved already.
+        // A pool that is reserved already refuses the deployer.
         if !is_new {
             let amounts = vec![Uint128::new(1_000_000); spec.assets.len()];
             let (min_lp, deadline, sender) = (None, None, Some(self.deployer.into()));

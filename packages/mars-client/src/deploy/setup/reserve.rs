@@ -9,7 +9,7 @@ use mars_types::treasury::{
 use super::SetupPlanner;
 use crate::amount::{Amount, find_asset};
 use crate::deploy::file::ReserveLimitsSpec;
-use crate::{Error, Result};
+use crate::{Error, Result, older};
 
 impl SetupPlanner<'_> {
     /// Tops the reserve up to `amount`, but does not replace XMS that it has paid out.
@@ -65,8 +65,7 @@ impl SetupPlanner<'_> {
         if self.new.contains("treasury") {
             return self.decide("treasury", "set up", detail, &message);
         }
-        let query = treasury::QueryMsg::ReserveLimits {};
-        match self.chain.smart_if_known(&self.address("treasury")?, &query).await? {
+        match older::reserve_limits(self.chain, &self.address("treasury")?).await? {
             Some(ReserveLimitsResponse { limits: Some(set) }) => {
                 if (set.per_day.capacity, set.per_usdm) == (per_day.value, per_usdm) {
                     return Ok(());
@@ -76,7 +75,7 @@ impl SetupPlanner<'_> {
                 self.decide("treasury", "change", detail, &message)
             }
             None if !self.owner_migrates("treasury") => {
-                self.changes.wait("treasury", &detail, "it runs version 0.19.0 or later");
+                self.changes.wait("treasury", &detail, "it runs the file's code");
                 Ok(())
             }
             _ => self.decide("treasury", "set up", detail, &message),

@@ -2,18 +2,15 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_client::{Error, Result};
+use mars_client::{Error, Result, older};
 use mars_types::Bps;
-use mars_types::oracle::{
-    FeedEntry, FeederRules, FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry,
-};
+use mars_types::oracle::{FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry};
 use mars_types::treasury::{AssetEntry, EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};
 
 use super::assets::Guarded;
 use crate::guard::{FedAsset, Observation};
 use crate::jobs::View;
 use crate::markets::OwnPrice;
-use crate::prices::is_beyond;
 
 /// Also returns why assets are left out.
 pub async fn observe(
@@ -36,17 +33,17 @@ pub async fn observe(
         // An absurd report can make the treasury's valuation overflow, which must not blind the guard.
         Err(Error::Rejected(_)) => {
             let usdm: TokenInfoResponse = view.ask("usdm", &Cw20QueryMsg::TokenInfo {}).await?;
-            (usdm.total_supply, Some(EXIT_FEE))
+            (usdm.total_supply, EXIT_FEE)
         }
         terms => terms?,
     };
     Ok((Observation { assets, user_owned, exit_fee }, errors))
 }
 
-async fn exit_terms(view: View<'_>) -> Result<(Uint128, Option<Bps>)> {
+async fn exit_terms(view: View<'_>) -> Result<(Uint128, Bps)> {
     let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
-    let window: Option<ExitWindowResponse> = view.ask_if_known("treasury", &QueryMsg::ExitWindow {}).await?;
-    Ok((solvency.user_owned, window.map(|window| window.fee)))
+    let window: ExitWindowResponse = view.ask("treasury", &QueryMsg::ExitWindow {}).await?;
+    Ok((solvency.user_owned, window.fee))
 }
 
 async fn fed_asset(
@@ -67,7 +64,7 @@ async fn fed_asset(
     }
     if verdicts.iter().any(|verdict| verdict.refusal.is_some()) && !source.switch.paused(view.now) {
         let reports: FeedsResponse = view.ask("oracle", &OracleQuery::Feeds { asset: asset() }).await?;
-        own = own.filter(|own| !is_pending(*own, &reports.feeds, rules, view.now));
+        own = own.filter(|own| !older::is_price_pending(Decimal::raw(*own), &reports.feeds, rules, view.now));
     }
     Ok(price.map(|price| FedAsset {
         name: view.symbol(&entry.asset),
@@ -75,38 +72,4 @@ async fn fed_asset(
         price,
         own: own.map(Decimal::raw),
     }))
-}
-
-/// Whether most feeders report this price, and the oracle has yet to count them. Before 0.17.0, it keeps its last
-/// median for ten minutes after an honest jump.
-fn is_pending(price: u128, reports: &[FeedEntry], rules: &FeederRules, now: u64) -> bool {
-    let pending = reports.iter().filter(|report| {
-        !report.fresh
-            && now.saturating_sub(report.time) <= rules.max_age
-            && !is_beyond(report.price.atomics().u128(), price, rules.deviation.u128() / 2)
-    });
-    pending.count() >= usize::from(rules.min_fresh).max(reports.len() / 2 + 1)
-}
-
-#[cfg(test)]
-mod tests {
-    use cosmwasm_std::Addr;
-
-    use super::*;
-
-    #[test]
-    fn only_current_reports_of_the_true_price_excuse_an_old_median() {
-        let pending = |prices: &[u128], now| {
-            let report = |price: &u128| FeedEntry {
-                feeder: Addr::unchecked("f"),
-                price: Decimal::raw(*price),
-                time: 0,
-                fresh: false,
-            };
-            is_pending(1_030, &prices.iter().map(report).collect::<Vec<_>>(), &FeederRules::default(), now)
-        };
-        assert!(pending(&[1_029, 1_030, 1_031, 5, 5], 120));
-        assert!(!pending(&[1_030; 5], 121), "an outage");
-        assert!(!pending(&[1_030, 1_030, 1_030, 5, 5, 5, 5], 0), "a false majority");
-    }
 }

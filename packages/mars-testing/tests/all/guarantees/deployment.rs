@@ -8,7 +8,7 @@ use std::path::Path;
 use cosmwasm_std::{Addr, Api, Coin, instantiate2_address};
 use cw_multi_test::Executor;
 use cw20::Cw20ExecuteMsg;
-use mars_client::deploy::{Deployment, DeploymentFile, SourceSpec};
+use mars_client::deploy::{Deployment, SourceSpec};
 use mars_client::moment;
 use mars_testing::Actor::{Feeder, Guardian, Owner};
 use mars_testing::{Contract, Mars, OnBench, Token, hop, message};
@@ -23,25 +23,23 @@ use crate::ONE;
 
 pub const VALIDATOR: &str = "first";
 
-pub fn deploy(file: &DeploymentFile) -> Mars {
-    let deployment = &file.deployment;
-    // The default deployment supplies funded accounts. The file's contracts replace its own.
+pub fn deploy(file: &Deployment) -> Mars {
+    // The default file supplies funded accounts. The file's contracts replace its own.
     let mut mars = Mars::deploy();
     mars.deploy_validators("uxms");
-    let addresses = instantiate(&mut mars, deployment);
-    let add = deployment.non_circulating.iter().map(|name| addresses[name].to_string()).collect();
+    let addresses = instantiate(&mut mars, file);
+    let add = file.non_circulating.iter().map(|name| addresses[name].to_string()).collect();
     mars.tell_treasury(Owner, &treasury::ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).unwrap();
-    for spec in &deployment.sources {
+    for spec in &file.sources {
         if let Some(price) = spec.opening {
             set_source(&mut mars, &spec.asset, SourceUnchecked::Fixed { price });
-        } else if spec.pools.is_none()
-            && deployment.sources.iter().filter(|it| it.asset == spec.asset).count() == 1
+        } else if spec.pools.is_none() && file.sources.iter().filter(|it| it.asset == spec.asset).count() == 1
         {
-            let source = source(&mars, deployment, spec);
+            let source = source(&mars, file, spec);
             set_source(&mut mars, &spec.asset, source);
         }
     }
-    fund_treasury(&mut mars, deployment);
+    fund_treasury(&mut mars, file);
     if let Some(limits) = &file.reserve_limits {
         let (per_day, per_usdm) = (units(&limits.per_day).into(), limits.per_usdm);
         mars.tell_treasury(Owner, &treasury::ExecuteMsg::SetReserveLimits { per_day, per_usdm }).unwrap();
@@ -51,9 +49,9 @@ pub fn deploy(file: &DeploymentFile) -> Mars {
     }
     stake_bond(&mut mars, units(&file.bond.as_ref().unwrap().amount));
     open_pools(&mut mars, file, &addresses);
-    set_lasting_sources(&mut mars, deployment);
+    set_lasting_sources(&mut mars, file);
     open_loans(&mut mars, file);
-    for spec in deployment.contracts.iter().filter(|spec| spec.init.get("owner").is_some()) {
+    for spec in file.contracts.iter().filter(|spec| spec.init.get("owner").is_some()) {
         hand_over(&mut mars, &addresses[&spec.name]);
     }
     mars
@@ -99,7 +97,7 @@ pub fn start_income(mars: &mut Mars, file: &Deployment) {
 }
 
 /// The file, with its blanks filled in.
-pub fn load() -> DeploymentFile {
+pub fn load() -> Deployment {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy");
     let mut accounts = [Owner, Guardian].into_iter().chain((0..FEEDERS).map(Feeder));
     let fill = |line: &str| match line.split_once(" = ") {
@@ -114,7 +112,7 @@ pub fn load() -> DeploymentFile {
     assert_eq!(accounts.next(), None, "the file has fewer than {FEEDERS} feeders");
     let copy = tempfile::NamedTempFile::new().unwrap();
     fs::write(&copy, text).unwrap();
-    DeploymentFile::load(copy.path()).unwrap()
+    Deployment::load(copy.path()).unwrap()
 }
 
 /// Returns the contracts' addresses by name.
@@ -203,10 +201,10 @@ fn stake_bond(mars: &mut Mars, amount: u128) {
     mars.tell_delegator(Owner, &bond, &stake).unwrap();
 }
 
-fn open_pools(mars: &mut Mars, file: &DeploymentFile, addresses: &BTreeMap<String, Addr>) {
+fn open_pools(mars: &mut Mars, file: &Deployment, addresses: &BTreeMap<String, Addr>) {
     let usdc = json!({"register_native": {"denom": Token::Usdc.denom(), "decimals": Token::Usdc.decimals()}});
     mars.transact(Owner, vec![mars.call(&mars.swap, &usdc)]).unwrap();
-    for spec in &file.deployment.pools {
+    for spec in &file.pools {
         let assets: Vec<Asset> = spec.assets.iter().map(|symbol| asset(mars, symbol)).collect();
         let pool = match spec.amplification {
             Some(amplification) => mars.create_stable(amplification, &assets),
@@ -226,8 +224,8 @@ fn open_pools(mars: &mut Mars, file: &DeploymentFile, addresses: &BTreeMap<Strin
     }
 }
 
-fn open_loans(mars: &mut Mars, file: &DeploymentFile) {
-    for spec in &file.deployment.collateral {
+fn open_loans(mars: &mut Mars, file: &Deployment) {
+    for spec in &file.collateral {
         let (asset, cap) = (asset(mars, &spec.asset).into(), units(&spec.cap).into());
         mars.tell_fixed_income(Owner, &fixed_income::ExecuteMsg::ListCollateral { asset, cap }).unwrap();
     }

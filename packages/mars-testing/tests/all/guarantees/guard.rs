@@ -95,7 +95,7 @@ fn asset_dangers(world: &World) -> Vec<Danger> {
         }
     }
     // Without positions, users own the whole supply.
-    let (user_owned, exit_fee) = (world.mars.usdm_supply().into(), Some(world.params.exit_fee()));
+    let (user_owned, exit_fee) = (world.mars.usdm_supply().into(), world.params.exit_fee());
     dangers.extend(guard::dangers(&Observation { assets, user_owned, exit_fee }));
     dangers
 }

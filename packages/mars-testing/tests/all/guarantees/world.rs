@@ -4,7 +4,7 @@ use std::fmt::{Arguments, Debug};
 
 use cosmwasm_std::{Addr, CosmosMsg, Decimal, Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
-use mars_client::deploy::DeploymentFile;
+use mars_client::deploy::Deployment;
 use mars_testing::{Mars, Snapshot, Token, Who};
 use mars_types::{Asset, Bps, fixed_income, governance, treasury};
 use serde::Serialize;
@@ -88,7 +88,7 @@ impl Simulator for World {
 
 impl World {
     /// Deploys the file. Only these laws are checked.
-    pub fn new(file: &DeploymentFile, laws: Vec<Law>, log: Log) -> Self {
+    pub fn new(file: &Deployment, laws: Vec<Law>, log: Log) -> Self {
         let mut mars = deployment::deploy(file);
         launch::distribute_xms(&mut mars);
         let dao: governance::ConfigResponse = mars.ask_governance(&governance::QueryMsg::Config {});

@@ -9,14 +9,14 @@ use mars_client::invoice::SignedInvoice;
 use mars_client::network::Asset;
 use mars_client::trade::{Purpose, Quote, compare_gateway_payments, payment_action, trusted};
 use mars_types::Simulation;
-use mars_types::gateway::Order;
+use mars_types::gateway::{self, Order};
 use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
 use serde_json::json;
 
 use super::quote;
 use super::show::memo;
 use crate::context::assets::amount_text;
-use crate::context::names::PAYMENTS;
+use crate::context::names::{GATEWAY, PAYMENTS};
 use crate::context::{Context, ask};
 use crate::contracts::payments::details::with_details;
 use crate::contracts::payments::shop_name;
@@ -91,7 +91,9 @@ impl PayMemo {
 
     /// The link's invoice, if this network's gateway can pay it.
     async fn invoice(&self, context: &Context, chain: &Chain) -> Result<SignedInvoice, Failure> {
-        let (payments, network) = (quote::payments(context, chain).await?.contract, context.network()?);
+        let gateway::PaymentsResponse { contract: payments } =
+            ask(context, chain, GATEWAY, &gateway::QueryMsg::Payments {}).await?;
+        let network = context.network()?;
         let signed = SignedInvoice::parse(&self.link).map_err(|error| Failure::usage(error.to_string()))?;
         if signed.chain_id != network.chain_id || signed.contract != network.contract(PAYMENTS)?.address {
             return Err(Failure::usage("the link is for another network"));

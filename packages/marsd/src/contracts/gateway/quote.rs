@@ -5,12 +5,10 @@ use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
-use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, gateway_buys, trusted};
-use mars_types::gateway::{PaymentsResponse, QueryMsg};
+use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, trusted};
 
+use crate::context::Context;
 use crate::context::assets::amount_of_asset;
-use crate::context::names::GATEWAY;
-use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::price::show::amounts;
 use crate::failure::Failure;
@@ -44,19 +42,18 @@ enum WayArg {
     Swap,
 }
 
-pub fn usdm(context: &Context) -> Result<Asset, Failure> {
-    context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))
+impl From<WayArg> for Way {
+    fn from(way: WayArg) -> Self {
+        match way {
+            WayArg::Mint => Self::Mint,
+            WayArg::Exit => Self::Exit,
+            WayArg::Swap => Self::Swap,
+        }
+    }
 }
 
-/// The gateway's payments contract. Fails if the gateway is from before the orders that exit or pay.
-pub async fn payments(context: &Context, chain: &Chain) -> Result<PaymentsResponse, Failure> {
-    ask(context, chain, GATEWAY, &QueryMsg::Payments {}).await.map_err(|failure| match failure {
-        Failure::Outdated { refused, .. } => Failure::Outdated {
-            message: "the gateway of this network is older than 0.18.0, and can only mint and sell".into(),
-            refused,
-        },
-        other => other,
-    })
+pub fn usdm(context: &Context) -> Result<Asset, Failure> {
+    context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))
 }
 
 impl QuoteArgs {
@@ -71,7 +68,7 @@ impl QuoteArgs {
         context.subject.trades(&pays.asset, &asset);
         let buys = asset.base == usdm(context)?.base;
         let mut limits = self.price.limits(if buys { Purpose::Purchase } else { Purpose::Sale });
-        limits.way = self.way(context, chain, buys).await?;
+        limits.way = self.way.map(Way::from);
         limits.min_out = self
             .min_out
             .as_deref()
@@ -89,24 +86,6 @@ impl QuoteArgs {
                 .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
         }
         Ok(Quoted { pays, gets, quote, min_out })
-    }
-
-    /// The way that the user named. Fails if the gateway is too old for it.
-    async fn way(&self, context: &Context, chain: &Chain, buys: bool) -> Result<Option<Way>, Failure> {
-        match self.way {
-            None => Ok(None),
-            Some(WayArg::Mint) => Ok(Some(Way::Mint)),
-            // Programs of 0.18.0 pass it in both directions, to keep out of the pools.
-            Some(WayArg::Exit) if buys => Ok(Some(Way::Mint)),
-            Some(WayArg::Exit) => payments(context, chain).await.map(|_| Some(Way::Exit)),
-            Some(WayArg::Swap) if buys && !gateway_buys(chain, context.network()?).await? => {
-                Err(Failure::Guarded {
-                    message: "the gateway of this network is older than 0.19.0, and cannot buy USDM".into(),
-                    hint: "transfer the coin to your account on this chain, and use marsd tx trade".into(),
-                })
-            }
-            Some(WayArg::Swap) => Ok(Some(Way::Swap)),
-        }
     }
 }
 

@@ -224,7 +224,7 @@ pub struct Propose {
     /// Proposal file, TOML or JSON; marsd tx gov template prints a template
     pub file: PathBuf,
     /// Propose it even if its messages currently fail
-    #[arg(long, alias = "though-failing")]
+    #[arg(long)]
     pub allow_failing: bool,
     #[command(flatten)]
     pub sources: SourceArgs,

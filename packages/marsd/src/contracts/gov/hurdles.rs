@@ -5,12 +5,13 @@ use std::time::Duration;
 use cosmwasm_std::{CosmosMsg, Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::chain::Chain;
+use mars_client::older;
 use mars_types::governance::{ConfigResponse, Params, QueryMsg, TimelockResponse, WeightResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::voting::VotingPowerResponse;
 use tokio::time::sleep;
 
-use super::quorums::{self, ONE_MAJORITY_SINCE};
+use super::quorums;
 use super::show::timelock_text;
 use crate::context::names::{DAO, STAKING};
 use crate::context::{Context, ask};
@@ -50,7 +51,7 @@ impl Hurdles {
         let quorum = total_supply.checked_mul_ceil(Decimal::bps(share)).unwrap_or(Uint128::MAX);
         let dao = &context.network()?.contract(DAO)?.address;
         let needs_staker_majority = params.needs_staker_majority(weight.heavy)
-            && (weight.heavy || !chain.predates(dao, ONE_MAJORITY_SINCE).await?);
+            && (weight.heavy || older::tallies_light_proposals(chain, dao).await?);
         let timelock = timelock.filter(|_| !messages.is_empty());
         Ok(Self { weight, quorum, timelock, needs_staker_majority, params })
     }

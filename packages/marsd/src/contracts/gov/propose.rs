@@ -5,7 +5,7 @@ use std::path::Path;
 use cosmwasm_std::CosmosMsg;
 use mars_client::chain::Chain;
 use mars_client::proposal::{Action, Proposal, Simulated};
-use mars_client::{Error, message};
+use mars_client::{Error, message, older};
 use mars_types::Contract;
 use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, TimelockResponse};
 use serde_json::json;
@@ -130,7 +130,6 @@ pub fn names(context: &Context) -> impl Fn(&str) -> mars_client::Result<String> 
     }
 }
 
-/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not.
 async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(), Failure> {
     let migrates = |name: &str| {
         file.messages.iter().any(|action| {
@@ -140,7 +139,7 @@ async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(
     if let Ok(loans) = context.network()?.contract(FIXED_INCOME)
         && migrates(ORACLE)
         && !migrates(FIXED_INCOME)
-        && context.chain()?.predates(&loans.address, [0, 17, 0]).await?
+        && older::loans_rely_on_their_oracle(&context.chain()?, &loans.address).await?
     {
         context.say(
             "warning: migrate fixed-income in the same proposal as the oracle; \

@@ -9,9 +9,6 @@ use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
 
-/// An earlier DAO asks for the stakers' majority only in heavy proposals, whatever its quorums.
-pub const ONE_MAJORITY_SINCE: [u32; 3] = [0, 22, 0];
-
 pub const QUORUMS_DIFFER: &str =
     "the MarsDAO's quorums differ, so a light proposal can pass against the stakers";
 

@@ -1,9 +1,8 @@
 //! Says why a proposal has its status, and what happens next.
 
 use mars_client::chain::Chain;
-use mars_types::governance::{
-    CirculatingVotesResponse, ProposalResponse, QueryMsg, Status, Tally, TimelockResponse,
-};
+use mars_client::older;
+use mars_types::governance::{ProposalResponse, QueryMsg, Status, Tally, TimelockResponse};
 
 use super::schedule::Step;
 use crate::context::names::DAO;
@@ -25,17 +24,14 @@ impl Standing {
     pub async fn query(context: &Context, chain: &Chain, id: u64) -> Result<Self, Failure> {
         let proposal: ProposalResponse =
             ask(context, chain, DAO, &QueryMsg::Proposal { proposal: id }).await?;
-        // A DAO from before 0.16.0 knows neither of these queries.
-        let circulating: Option<CirculatingVotesResponse> =
-            ask(context, chain, DAO, &QueryMsg::CirculatingVotes { proposal: id }).await.ok();
+        let dao = &context.network()?.contract(DAO)?.address;
+        let circulating = older::circulating_votes(chain, dao, id).await?;
         let unqueued = matches!(proposal.status, Status::Pending | Status::Active | Status::Succeeded);
         let timelock = match unqueued && !proposal.messages.is_empty() {
-            true => ask(context, chain, DAO, &QueryMsg::Timelock { messages: proposal.messages.clone() })
-                .await
-                .ok(),
+            true => older::timelock(chain, dao, &proposal.messages).await?,
             false => None,
         };
-        Ok(Self { proposal, circulating: circulating.and_then(|response| response.tally), timelock })
+        Ok(Self { proposal, circulating, timelock })
     }
 
     /// The earliest time at which an open proposal can be executed.

@@ -164,13 +164,19 @@ pub fn blank(kind: Kind) -> Outcome {
 }
 
 async fn with_params(context: &Context, contract: &str) -> Outcome {
-    let params = &current_params(&context.chain()?, &context.network()?.contract(contract)?.address).await?;
+    let mut params =
+        current_params(&context.chain()?, &context.network()?.contract(contract)?.address).await?;
+    let describe = |name: &str| Parameter::find(contract, &format!("params.{name}"));
+    if let Some(fields) = params.as_object_mut() {
+        fields.retain(|name, _| !describe(name).is_some_and(Parameter::is_unused));
+    }
+    let params = &params;
     let mut text = format!(
         "# Edit the parameters that should change. Only values that differ from the baseline are proposed.\n\
          # Current parameters of {contract}:\n"
     );
     for (name, value) in leaves(context, contract, params) {
-        let comment = match Parameter::find(contract, &format!("params.{name}")) {
+        let comment = match describe(&name) {
             Some(parameter) => parameter.explain(&name, Some(value.as_str())),
             None => format!("{name}: {value}"),
         };

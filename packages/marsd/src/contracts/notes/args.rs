@@ -122,8 +122,8 @@ pub enum Notes {
     /// Foreclose a loan that is 30 days late or whose auction has run for 168 hours, setting aside
     /// collateral for the lenders
     ///
-    /// Unless its auction has ended, the loan waits while its collateral's price is paused, and from
-    /// contracts 0.22.0 while the treasury has paused the collateral. Do not foreclose a coin that has
+    /// Unless its auction has ended, the loan waits while its collateral's price is paused, and
+    /// while the treasury has paused the collateral. Do not foreclose a coin that has
     /// failed: the loss reserve would pay nothing.
     Foreclose {
         #[command(flatten)]

@@ -78,11 +78,8 @@ async fn in_kind(
     let held: AccountResponse =
         ask(context, chain, FIXED_INCOME, &QueryMsg::Account { date, address: account.into() }).await?;
     let contract = &context.network()?.contract(FIXED_INCOME)?.address;
-    // A contract from before 0.16.0 does not know this query, and forecloses nothing.
     let query = QueryMsg::Foreclosed { date, address: account.into() };
-    let Some(ForeclosedResponse { foreclosed }) = chain.smart_if_known(contract, &query).await? else {
-        return Ok((vec![], vec![]));
-    };
+    let ForeclosedResponse { foreclosed } = ask(context, chain, FIXED_INCOME, &query).await?;
     // Claiming USDM turns pool shares into notes, which have received no collateral yet.
     let pool: DateResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
     let share = |amount: Uint128, part, whole| amount.checked_multiply_ratio(part, whole).unwrap_or_default();

@@ -13,7 +13,7 @@ use crate::output::event::show_income;
 use crate::submit::execute;
 use crate::submit::flags::TxArgs;
 
-/// Follows the collateral's symbol. The contract forecloses such collateral after an auction, and before 0.22.0.
+/// Follows the collateral's symbol. The contract forecloses such collateral after an auction.
 pub const IS_PAUSED: &str = "is paused in the treasury; if the coin has failed, foreclosure leaves every lender without the loss reserve";
 
 pub async fn run(context: &Context, loan: &Loan, tx: &TxArgs) -> Outcome {

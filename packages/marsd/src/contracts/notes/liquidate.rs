@@ -7,9 +7,9 @@ use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
 use super::args::{Call, Loan};
 use super::show::liquidate_receipt;
 use super::tx::{send_usdm, simulate, tolerated};
-use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::event::show_income;
 use crate::output::figures::usd;
@@ -73,7 +73,6 @@ async fn warn_of_loss(context: &Context, asset: &Asset, receipt: &LiquidateRecei
     Ok(())
 }
 
-/// A contract from before 0.16.0 does not know the query, and has no such auctions.
 async fn is_auctioned(
     context: &Context,
     date: u64,
@@ -81,7 +80,6 @@ async fn is_auctioned(
     borrower: &str,
 ) -> Result<bool, Failure> {
     let query = QueryMsg::SimulateAuction { date, asset: asset.clone(), borrower: borrower.into() };
-    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
-    let auction = context.chain()?.smart_if_known::<Simulation<AuctionReceipt>>(contract, &query).await?;
-    Ok(auction.is_some_and(|auction| auction.receipt.is_some()))
+    let auction: Simulation<AuctionReceipt> = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
+    Ok(auction.receipt.is_some())
 }

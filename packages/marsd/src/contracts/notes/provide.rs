@@ -1,9 +1,8 @@
 //! Adds liquidity to a maturity's pool, with a limit on the sender's own notes that go with it.
 
 use cosmwasm_std::Uint128;
-use mars_client::message;
 use mars_types::events;
-use mars_types::fixed_income::{AccountResponse, Cw20HookMsg, ExecuteMsg, ProvideReceipt, QueryMsg};
+use mars_types::fixed_income::{Cw20HookMsg, ProvideReceipt, QueryMsg};
 
 use super::args::{Call, PoolLimits};
 use super::bad_debt;
@@ -11,9 +10,9 @@ use super::date::NoteDate;
 use super::limits::{Side, Trade};
 use super::show::provide_receipt;
 use super::tx::{simulate, tolerated};
+use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
-use crate::context::{Context, ask};
 use crate::failure::Outcome;
 use crate::output::event::show_income;
 use crate::output::{Output, json_of};
@@ -48,21 +47,8 @@ pub async fn run(
         (receipt.units.saturating_sub(margin(receipt.units)), call.deadline(context).await?);
 
     let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
-    let send = |hook: Cw20HookMsg| send_token(context, tx, token, contract, usdm, &hook);
-    let mut messages = vec![];
-    if chain.predates(contract, [0, 17, 0]).await? {
-        messages.push(send(Cw20HookMsg::Provide { date, buy, min_units, deadline })?);
-        // That message has no maximum. Transferring the other notes to oneself fails if any of them were taken.
-        let query = QueryMsg::Account { date, address: sender.clone() };
-        let held: AccountResponse = ask(context, &chain, FIXED_INCOME, &query).await?;
-        let notes = held.notes.saturating_sub(max_notes);
-        if !notes.is_zero() {
-            let check = ExecuteMsg::Transfer { date, notes, to: sender.clone() };
-            messages.push(message::execute(&sender, contract, &check, vec![])?);
-        }
-    } else {
-        messages.push(send(Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline })?);
-    }
+    let hook = Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline };
+    let messages = vec![send_token(context, tx, token, contract, usdm, &hook)?];
     let mut json = json_of(&receipt)?;
     if let Some(fields) = json.as_object_mut() {
         fields.insert("max_notes".into(), json_of(&max_notes)?);

@@ -3,8 +3,8 @@ use mars_client::chain::Chain;
 use mars_client::list;
 use mars_client::trade::trusted;
 use mars_types::fixed_income::{
-    AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
-    LendReceipt, Loan, QueryMsg, ReserveResponse, SALE_TIME, Size,
+    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt, Loan,
+    QueryMsg, ReserveResponse, Size,
 };
 use mars_types::{Asset, Simulation};
 use serde_json::json;
@@ -169,10 +169,7 @@ impl Notes {
                 let query = QueryMsg::SimulateAuction { date, asset, borrower };
                 let answer: Simulation<AuctionReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
-                let contract = &context.network()?.contract(FIXED_INCOME)?.address;
-                let length =
-                    if chain.predates(contract, [0, 17, 0]).await? { SALE_TIME } else { AUCTION_END };
-                Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt, length)?))
+                Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt)?))
             }
             Self::Contract(query) => query.run(context, chain, FIXED_INCOME).await,
         }

@@ -2,9 +2,9 @@
 
 use cosmwasm_std::Uint128;
 use mars_types::fixed_income::{
-    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
-    LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
-    SellReceipt,
+    AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
+    DatesResponse, LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt,
+    ReserveResponse, RollReceipt, SellReceipt,
 };
 use mars_types::{Asset, RefusalCode};
 
@@ -189,15 +189,10 @@ pub fn reserve(context: &Context, response: &ReserveResponse) -> Result<Table, F
 }
 
 /// `length` is the time at which the auction's clock stops, in seconds.
-pub fn auction(
-    context: &Context,
-    collateral: &Asset,
-    receipt: &AuctionReceipt,
-    length: u64,
-) -> Result<Table, Failure> {
+pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) -> Result<Table, Failure> {
     Ok(fields([
         ("last call", receipt.last_call.map_or("none, so it has not started".into(), utc)),
-        ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, length / 3_600)),
+        ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, AUCTION_END / 3_600)),
         ("max bid", token(context, "usdm", receipt.max_bid)?),
         ("buys", context.show_amount(collateral, receipt.lot)),
     ]))

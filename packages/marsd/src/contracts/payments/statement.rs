@@ -55,7 +55,6 @@ impl Statement {
 fn why_not_closed(status: Status, now: u64) -> Option<String> {
     match status {
         Status::Open => Some(format!("the period is not over at the chain's time, {}", utc(now))),
-        Status::Provisional => Some("refunds have no dates until the MarsDAO upgrades the contract".into()),
         Status::Closed => None,
     }
 }

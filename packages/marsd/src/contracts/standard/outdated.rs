@@ -5,7 +5,7 @@ use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
 use mars_client::network::Network;
 use mars_client::proto::cosmwasm::wasm::v1::MsgExecuteContract;
-use mars_client::{Any, Error, Refused, decode, message, older};
+use mars_client::{Any, Error, Refused, decode, message};
 use mars_types::{Contract, RefusalCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -60,6 +60,6 @@ fn too_new<'a>(network: &'a Network, any: &Any, refused: &Refused) -> Option<(&'
 async fn lacks(chain: &Chain, name: &str, address: &str, kind: &str, call: &Value) -> String {
     let version = chain.contract_version(address).await.ok().flatten();
     let version = version.map_or("an earlier version".into(), |version| format!("version {version}"));
-    let call = older::name_of(call).unwrap_or_default();
+    let call = message::name_of(call).unwrap_or_default();
     format!("the {name} contract of this network is {version}, which has no {kind} {call:?}")
 }

@@ -1,7 +1,8 @@
 //! The limits on the XMS that leaves the reserve.
 
 use mars_client::chain::Chain;
-use mars_types::treasury::{QueryMsg, ReserveLimits, ReserveLimitsResponse};
+use mars_client::older;
+use mars_types::treasury::ReserveLimits;
 
 use crate::context::Context;
 use crate::context::names::TREASURY;
@@ -9,12 +10,9 @@ use crate::failure::Failure;
 use crate::output::table::{Table, fields};
 use crate::output::units::token;
 
-/// A treasury from before 0.19.0 has none.
 pub async fn query(context: &Context, chain: &Chain) -> Result<Option<ReserveLimits>, Failure> {
     let treasury = &context.network()?.contract(TREASURY)?.address;
-    let response: Option<ReserveLimitsResponse> =
-        chain.smart_if_known(treasury, &QueryMsg::ReserveLimits {}).await?;
-    Ok(response.and_then(|response| response.limits))
+    Ok(older::reserve_limits(chain, treasury).await?.and_then(|response| response.limits))
 }
 
 pub fn table(context: &Context, limits: Option<&ReserveLimits>) -> Result<Table, Failure> {

@@ -81,8 +81,7 @@ async fn fall(context: &Context, chain: &Chain) -> Result<Option<String>, Failur
     let query = oracle::QueryMsg::Market { asset: AssetUnchecked::cw20(&network.contract("xms")?.address) };
     let MarketResponse { market, .. } = ask(context, chain, ORACLE, &query).await?;
     let Some(market) = market.filter(redemption_lags) else { return Ok(None) };
-    let is_old = chain.predates(&network.contract(TREASURY)?.address, [0, 18, 0]).await?;
-    let [now, price] = [market.mint, if is_old { market.redeem } else { market.payout_price() }]
+    let [now, price] = [market.mint, market.payout_price()]
         .map(|price| decimal(price.atomics().multiply_ratio(1u128, 10u128.pow(12)), 6));
     Ok(Some(format!(
         "XMS has fallen to {now} USD, but redemptions still value it at {price} USD, and the queue can take \

@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use mars_client::deploy::{DeploymentFile, Event};
+use mars_client::deploy::{Deployment, Event};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::GAS_ADJUSTMENT;
@@ -145,7 +145,7 @@ impl<'a> Setup<'a> {
             built_in.join(if up.before_launch { built_in::BEFORE_LAUNCH } else { built_in::LOCAL })
         });
         // Before --reset deletes anything.
-        DeploymentFile::load(&deployment)?;
+        Deployment::load(&deployment)?;
         let prices = up.prices.clone().unwrap_or_else(|| home.join("prices"));
         if up.prices.is_none() && !prices.exists() {
             fs::write(&prices, built_in::PRICES).map_err(file_error(&prices))?;
@@ -323,7 +323,7 @@ impl<'a> Setup<'a> {
         let log = self.create("feed.log")?;
         // A full disk must not stop the prices.
         let write = move |line: &str| drop(writeln!(&log, "{line}"));
-        keeper::with_settings(context, self.feeder.clone().into(), Box::new(write))
+        keeper::with_config(context, self.feeder.clone(), Box::new(write))
     }
 
     fn create(&self, name: &str) -> Result<File, Failure> {

@@ -7,7 +7,7 @@ use std::thread;
 
 use clap::Args;
 use mars_client::chain::{Chain, Status};
-use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan, Upload, is_for_tests};
+use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan, Upload, is_for_tests};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::{FeeChoice, Signer};
@@ -96,7 +96,7 @@ impl Deploy {
             announce(plan.uploads());
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
-            plan.apply_mut(&apply, &mut network, &|network| network.save(context.network_path())).await?;
+            plan.apply(&apply, &mut network, &|network| network.save(context.network_path())).await?;
         }
         comparison.proposal = self.write_proposal(context, &plan)?;
         Ok((comparison, network))
@@ -132,9 +132,9 @@ impl Deploy {
 
     /// Compares the file with the chain.
     async fn plan(&self, context: &Context, chain: &Chain) -> Result<Planned, Failure> {
-        let file = DeploymentFile::load(&self.file)?;
+        let file = Deployment::load(&self.file)?;
         let network = context.network()?;
-        let deployer = file.deployment.deployer.as_str();
+        let deployer = file.deployer.as_str();
         let from = self.from.as_deref().map(|from| context.address(from)).transpose()?;
         let from = from.as_deref().unwrap_or(deployer);
         if deployer.parse::<AccountId>().is_ok() && !deployer.eq_ignore_ascii_case(from) {

@@ -1,10 +1,10 @@
-//! Checks that the contracts exist and run the code that the network file lists.
+//! Checks that the contracts exist and run the code that the network file lists, in a version that marsd supports.
 
 use mars_client::chain::Chain;
 use mars_client::network::{Contract, Network};
 use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
 use mars_client::proto::cosmwasm::wasm::v1::{ContractInfo, QueryCodesRequest, QueryCodesResponse};
-use mars_client::{Error, Kind};
+use mars_client::{Error, Kind, older};
 
 use super::{Checkup, contracts};
 use crate::operate::releases::{Released, VERSION};
@@ -28,6 +28,31 @@ impl Checkup {
             deployed.extend(found);
         }
         deployed
+    }
+
+    pub(super) async fn versions(&mut self, chain: &Chain, deployed: &[Deployed<'_>]) {
+        const NAME: &str = "versions";
+        if deployed.is_empty() {
+            return;
+        }
+        let mut outdated = vec![];
+        for Deployed { name, listed, .. } in deployed {
+            match older::unsupported_version(chain, &listed.address).await {
+                Ok(version) => outdated.extend(version.map(|version| format!("{name} {version}"))),
+                Err(error) => return self.record(NAME, Err(format!("{name}: {error}"))),
+            }
+        }
+        let supported = format!("{} or later", older::OLDEST_SUPPORTED);
+        if outdated.is_empty() {
+            return self.record(NAME, Ok(supported));
+        }
+        let problem = format!(
+            "marsd needs contracts of {supported}, but found {}. The guarantees and the checks below may not hold. \
+             Run marsd deploy with your deployment file, and pass the proposals that it writes: \
+             docs/operate/upgrade.md#upgrade-the-contracts",
+            outdated.join(", ")
+        );
+        self.record(NAME, Err(problem));
     }
 
     /// Code from another release is reported but is not a problem, because the DAO upgrades contracts.

@@ -15,7 +15,7 @@ use serde_json::json;
 use super::Checkup;
 use super::code::Deployed;
 use crate::context::names::{BRIDGE, DAO, HYPERLANE};
-use crate::contracts::gov::quorums::{ONE_MAJORITY_SINCE, QUORUMS_DIFFER};
+use crate::contracts::gov::quorums::QUORUMS_DIFFER;
 use crate::local::test_accounts;
 use crate::output::figures::{span, utc};
 
@@ -52,7 +52,7 @@ impl Checkup {
                 self.has_test_pace = config.pace == Pace::Test;
                 self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params));
                 if !self.has_test_pace {
-                    self.quorums(chain, address, &config.params).await;
+                    self.quorums(&config.params);
                 }
             }
             Err(error) => self.record("pace", Err(error.to_string())),
@@ -60,24 +60,11 @@ impl Checkup {
         self.guardians(chain, network, deployed, &dao.info.creator, now).await;
     }
 
-    /// The warnings have no figures, or the rehearsal of any change of a quorum would report them as new.
-    async fn quorums(&mut self, chain: &Chain, dao: &str, params: &Params) {
-        const NAME: &str = "quorums";
-        let mut warnings = vec![];
-        if params.quorum != params.heavy_quorum {
-            warnings.push(QUORUMS_DIFFER);
-        }
-        match chain.predates(dao, ONE_MAJORITY_SINCE).await {
-            Ok(false) => {}
-            Ok(true) => warnings.push(
-                "until the MarsDAO is upgraded to 0.22.0, equal quorums do not give light proposals \
-                 the stakers' tally",
-            ),
-            Err(error) => return self.record(NAME, Err(error.to_string())),
-        }
-        match warnings.is_empty() {
-            true => self.record(NAME, Ok("equal, so every proposal needs the stakers' majority".into())),
-            false => self.record_warning(NAME, warnings.join("; ")),
+    /// The warning has no figures, or the rehearsal of any change of a quorum would report it as new.
+    fn quorums(&mut self, params: &Params) {
+        match params.quorum == params.heavy_quorum {
+            true => self.record("quorums", Ok("equal".into())),
+            false => self.record_warning("quorums", QUORUMS_DIFFER.into()),
         }
     }
 

@@ -113,6 +113,7 @@ pub async fn run(context: &Context) -> Outcome {
         if let Some(status) = &status {
             checkup.fees(&chain, network).await;
             let deployed = checkup.contracts(&chain, network).await;
+            checkup.versions(&chain, &deployed).await;
             checkup.checksums(&chain, &deployed).await;
             checkup.protocol(context, &chain, network, &deployed, status.block_time).await;
             checkup.escrows(&chain, network).await;

@@ -7,7 +7,6 @@ use mars_client::reserve_risk::ReserveRisk::NoLimits;
 
 use super::Checkup;
 use crate::context::Context;
-use crate::context::names::TREASURY;
 use crate::contracts::treasury::reserve_limits;
 use crate::failure::Failure;
 
@@ -37,14 +36,6 @@ impl Checkup {
                     found += &format!("; weak: {risk}");
                 }
                 Ok(found)
-            }
-            // Not a problem, which would change the exit code weeks before the DAO can do anything about it.
-            None if chain.predates(&network.contract(TREASURY)?.address, [0, 19, 0]).await? => {
-                let advice = format!("{NoLimits}; upgrade the treasury to set them");
-                if !self.has_test_pace {
-                    self.warn(CHECK, format!("{CHECK}: {advice}"));
-                }
-                Ok(advice)
             }
             None => Err(format!("{NoLimits}; see marsd tx gov template reserve-limits")),
         };

@@ -2,10 +2,9 @@
 
 use mars_client::chain::Chain;
 use mars_client::network::Network;
-use mars_client::pauses;
-use mars_types::Asset;
-use mars_types::oracle::{self, RedemptionPausesResponse};
-use mars_types::pause::{GUARDIAN_EXIT_PAUSE, PauseEntry, PauseSwitch};
+use mars_client::{older, pauses};
+use mars_types::pause::{PauseEntry, PauseSwitch};
+use mars_types::{Asset, Contract};
 use serde_json::{Value, json};
 
 use crate::context::Context;
@@ -54,7 +53,9 @@ impl Switch {
     /// Whether the guardian must wait between two pauses, and so cannot renew one. The stored state does not
     /// tell, because another release may have written it.
     pub async fn has_cooldown(&self, context: &Context) -> Result<bool, Failure> {
-        Ok(self.contract == STAKING || (self.is_inbound() && self.predates(context, [0, 22, 0]).await?))
+        Ok(self.contract == STAKING
+            || (self.is_inbound()
+                && older::has_inbound_cooldown(&context.chain()?, self.address(context)?).await?))
     }
 
     /// Whether it stops transfers that arrive over the bridge.
@@ -62,14 +63,14 @@ impl Switch {
         self.contract == BRIDGE && self.id.get("home").is_some()
     }
 
-    /// Whether it has a pause whose end the guardian can move. Contracts before 0.17.0 do not allow that.
+    /// Whether it has a pause whose end the guardian can move.
     pub async fn is_adjustable(&self, context: &Context) -> Result<bool, Failure> {
-        Ok(self.end().is_some() && !self.predates(context, [0, 17, 0]).await?)
+        Ok(self.end().is_some()
+            && older::has_adjustable_pauses(&context.chain()?, self.address(context)?).await?)
     }
 
-    async fn predates(&self, context: &Context, release: [u32; 3]) -> Result<bool, Failure> {
-        let address = &context.network()?.contract(self.contract)?.address;
-        Ok(context.chain()?.predates(address, release).await?)
+    fn address<'a>(&self, context: &'a Context) -> Result<&'a str, Failure> {
+        Ok(&context.network()?.contract(self.contract)?.address)
     }
 
     /// Its message with this name: `pause` or `unpause`.
@@ -104,32 +105,13 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
         let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
         switches.extend(entries.into_iter().map(switch));
     }
-    // An oracle from before 0.16.0 does not know this query, and its switches share nothing.
-    let oracle = &network.contract(ORACLE)?.address;
-    if let Ok(shared) = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await {
-        share_rest(&mut switches, &shared, context.now().await?);
-    }
-    Ok(switches)
-}
-
-/// In 0.16.0, the switches that stop redemptions share one cooldown, including those that were not paused.
-/// Later oracles report none.
-pub fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u64) {
-    if GUARDIAN_EXIT_PAUSE.shared(now, shared.rests_until).is_ok() {
-        return;
-    }
-    for switch in switches {
-        let name = name(&switch.id);
-        let stops_redemption = match switch.contract {
-            TREASURY => name == "redeem" || name == "settle",
-            ORACLE => shared.assets.iter().any(|asset| asset.key() == name),
-            SWAP => shared.pools.iter().any(|pool| format!("swap:{}", pool.pool) == name),
-            _ => false,
-        };
-        if stops_redemption {
-            switch.state.guardian_rests_until = shared.rests_until;
+    if let Some(cooldown) = older::SharedCooldown::query(chain, network, context.now().await?).await? {
+        for Switch { contract, id, state, .. } in &mut switches {
+            let end = Contract::from_key(contract).and_then(|contract| cooldown.end_for(contract, &name(id)));
+            state.guardian_rests_until = end.unwrap_or(state.guardian_rests_until);
         }
     }
+    Ok(switches)
 }
 
 /// Labels of the campaigns that can still be claimed from.

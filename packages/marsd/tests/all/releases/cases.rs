@@ -1,6 +1,9 @@
-//! Reads `commands.txt`, whose first lines describe its format.
+//! Reads lists of commands, whose format the first lines of `commands.txt` describe.
 
 use serde_json::Value;
+
+pub const EVERY_COMMAND: &str = include_str!("commands.txt");
+pub const BEFORE_UPGRADE: &str = include_str!("before_upgrade.txt");
 
 pub struct Case {
     pub command: &'static str,
@@ -9,9 +12,8 @@ pub struct Case {
     earlier: Vec<(&'static str, &'static str)>,
 }
 
-pub fn cases() -> Vec<Case> {
-    let lines =
-        include_str!("commands.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+pub fn cases(list: &'static str) -> Vec<Case> {
+    let lines = list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     lines.map(parse).collect()
 }
 

@@ -1,24 +1,38 @@
 //! The chains of the releases before the last. Like every module of this name, it runs only at night.
 
 mod long_proposals;
+mod under_way;
 mod upgrade;
 
 use std::{fs, thread};
 
-use super::{LAST, assert_route_is_unchanged, failures, stored};
+use super::{
+    assert_route_is_unchanged, assert_usable_after_the_upgrade, assert_usable_before_the_upgrade, stored,
+};
 
-#[test]
-fn commands_work_on_the_chain_of_every_earlier_release() {
+fn for_every_release(check: fn(&str)) {
     let folders =
         fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
-    let releases: Vec<String> =
-        folders.filter(|name| name != LAST && stored(name).join("chain.dump").exists()).collect();
-    assert!(releases.len() >= 6, "{releases:?}");
-    let failures: Vec<String> = thread::scope(|scope| {
-        let runs: Vec<_> = releases.iter().map(|release| scope.spawn(move || failures(release))).collect();
-        runs.into_iter().flat_map(|run| run.join().unwrap()).collect()
+    let releases: Vec<String> = folders.filter(|name| stored(name).join("chain.dump").exists()).collect();
+    assert!(releases.len() >= 8, "{releases:?}");
+    thread::scope(|scope| {
+        for release in releases {
+            thread::Builder::new()
+                .name(release.clone())
+                .spawn_scoped(scope, move || check(&release))
+                .unwrap();
+        }
     });
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn prices_exits_pauses_and_votes_work_on_every_release() {
+    for_every_release(assert_usable_before_the_upgrade);
+}
+
+#[test]
+fn every_command_works_once_any_release_is_upgraded() {
+    for_every_release(assert_usable_after_the_upgrade);
 }
 
 #[test]
@@ -29,4 +43,9 @@ fn a_hyperlane_route_in_base_units_is_still_described_by_its_files() {
 #[test]
 fn the_hyperlane_route_of_release_0_20_is_still_described_by_its_files() {
     assert_route_is_unchanged("0.20.0");
+}
+
+#[test]
+fn the_hyperlane_route_of_release_0_21_is_still_described_by_its_files() {
+    assert_route_is_unchanged("0.21.0");
 }

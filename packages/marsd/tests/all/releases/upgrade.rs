@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
 
 use super::cases::is_before;
@@ -48,10 +49,14 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
     let line = "reserve_limits = { per_day = '100000XMS', per_usdm = '0.6' }\n";
     let key = if limits == Limits::Added { line } else { "" };
     fs::write(mars.path("deploy/launch.toml"), format!("{key}{file}")).unwrap();
-    let found = if limits == Limits::SetAtLaunch { "100,000 XMS a day" } else { "upgrade the treasury" };
-    assert_limits_check(&mars, true, found);
-    let quorums = || mars.doctor_check("quorums")["found"].to_string();
-    assert_eq!(quorums().contains("until the MarsDAO is upgraded"), is_before(release, "0.22.0"));
+    let assert_limits = |are_set| {
+        assert_limits_check(
+            &mars,
+            are_set,
+            if are_set { "100,000 XMS a day" } else { "template reserve-limits" },
+        )
+    };
+    assert_limits(limits == Limits::SetAtLaunch);
     for id in 1..=proposals {
         mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
         mars.run("tx gov propose upgrade.toml --from deployer");
@@ -67,13 +72,11 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
             mars.run("tx treasury poke --from keeper");
             mars.run(&format!("tx gov {} --from deployer", step.replace("ID", &id.to_string())));
         }
-        let sets_limits = limits != Limits::Omitted;
-        let found = if sets_limits { "100,000 XMS a day" } else { "template reserve-limits" };
-        assert_limits_check(&mars, sets_limits, found);
+        assert_limits(limits != Limits::Omitted);
     }
     assert_nothing_is_left(&mars, "launch");
     assert_eq!(books(), before);
-    assert!(!quorums().contains("upgraded"));
+    assert_eq!(mars.doctor_check("versions")["ok"], true);
 
     let auction = format!("notes auction {late} BTC");
     mars.run(&format!("tx {auction} --borrower trader --from keeper"));
@@ -94,6 +97,38 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
 pub fn assert_limits_check(mars: &Protocol, is_ok: bool, found: &str) {
     let check = mars.doctor_check("reserve limits");
     assert!(check["ok"] == is_ok && check["found"].to_string().contains(found), "{check}");
+}
+
+/// Migrates every contract of the stored local chain. Leaves out the messages that would bring the chain's settings
+/// back to those of the files.
+pub fn migrate_all(mars: &Protocol, release: &str) {
+    use_deployment_of(mars, release);
+    let enact = |mut proposal: Proposal| {
+        proposal.messages.retain(|action| matches!(action, Action::Migrate { .. }));
+        fs::write(mars.path("upgrade.toml"), proposal.to_toml().unwrap()).unwrap();
+        mars.enact("upgrade.toml");
+    };
+    let network = mars.network();
+    let has_route = network.contract("hyperlane").is_ok();
+    if has_route {
+        fs::copy(stored(release).join("hyperlane/deployment.toml"), mars.path("deploy/hyperlane.toml"))
+            .unwrap();
+    }
+    for file in ["local", "local", "bridge"].into_iter().chain(has_route.then_some("hyperlane")) {
+        mars.run(&format!("deploy deploy/{file}.toml --proposal upgrade.toml"));
+        enact(Proposal::load(&mars.path("upgrade.toml")).unwrap());
+    }
+    // No deployment file has the delegators that the DAO creates.
+    if network.contract("delegator-name").is_ok() {
+        let code = &mars.home.network()["mars"]["codes"]["delegator"]["code_id"];
+        mars.template("migrate");
+        let text = fs::read_to_string(mars.path("migrate.toml")).unwrap();
+        let text = text
+            .replace("\"oracle\"", "\"delegator-name\"")
+            .replace("code_id = 1", &format!("code_id = {code}"));
+        fs::write(mars.path("migrate.toml"), text).unwrap();
+        mars.enact("migrate.toml");
+    }
 }
 
 pub fn use_deployment_of(mars: &Protocol, release: &str) {

@@ -32,7 +32,7 @@ pub fn open(laws: Vec<Law>, log: Log) -> World {
     world.scene.guard.revoked_until = u64::MAX;
 
     let mars = &mut world.mars;
-    deployment::start_income(mars, &file.deployment);
+    deployment::start_income(mars, &file);
     mars.give(Owner, mars.collector.clone(), Usdc, FEES);
     for who in [Owner, BORROWER] {
         mars.give_usdm(Minter, who, 500 * THOUSAND);

@@ -59,8 +59,9 @@ impl Candidate {
                 });
             }
         }
-        // A DAO from before 0.16.0 has only one timelock.
-        let timelock = replica.ask(DAO, &QueryMsg::Timelock { messages: self.messages.clone() }).await.ok();
+        let timelock =
+            mars_client::older::timelock(client, &context.network()?.contract(DAO)?.address, &self.messages)
+                .await?;
         let hurdles = Hurdles::query(context, client, &self.messages, timelock).await?;
         Ok(Schedule { earliest: now.saturating_add(hurdles.duration()), is_heavy: hurdles.weight.heavy })
     }

@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use cw20::Cw20ExecuteMsg;
 use mars_client::decode::{Example, Form};
-use mars_client::older::name_of;
+use mars_client::message::name_of;
 use mars_node::Event;
 use mars_node::dev::Recorder;
 use mars_types::{AssetUnchecked, Contract};

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{CosmosMsg, Uint128};
-use mars_client::older::name_of;
+use mars_client::message::name_of;
 use mars_client::pools;
 use mars_node::Snapshot;
 use mars_types::{AssetUnchecked, Contract, RefusalCode};

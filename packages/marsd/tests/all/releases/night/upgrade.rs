@@ -1,4 +1,6 @@
-//! The MarsDAO upgrades the chains of earlier releases, as `docs/operate/upgrade-older.md` describes.
+//! The MarsDAO upgrades the chains of earlier releases, as `docs/operate/upgrade.md` describes.
+
+use std::fs;
 
 use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
@@ -39,10 +41,14 @@ fn production_of_release_0_20_upgrades_with_its_loans_and_auction() {
     upgrade_production("0.20.0", "XMS=0.25", Limits::SetAtLaunch, 2);
 }
 
+#[test]
+fn production_of_release_0_21_upgrades_with_its_loans_and_auction() {
+    upgrade_production("0.21.0", "XMS=0.25", Limits::SetAtLaunch, 2);
+}
+
 fn upgrade(release: &str) {
     let (home, chain) = open(release);
     let mars = Protocol::new(home);
-    mars.assert_provide_is_limited(LATE);
 
     // BTC has had no price for weeks. Release 0.15.0 has no auctions to start.
     let auction = format!("notes auction {LATE} BTC");
@@ -60,14 +66,23 @@ fn upgrade(release: &str) {
     let refused = mars.home.error(6, &["tx", "unpause-all", "--from", "guardian"]);
     assert!(refused["message"].as_str().unwrap().contains("older than 0.17.0"), "{refused}");
     let pauses = pause_ends(&mars);
-    let queued = mars.queue("params.toml");
+    // The MarsDAO of 0.15.0 cannot patch parameters.
+    let mut params = mars.run("query staking config")["params"].clone();
+    params["unbonding"] = (8 * DAY).into();
+    let call = json!({"execute": {"contract": "staking", "msg": {"update_params": {"params": params}}}});
+    fs::write(
+        mars.path("params.json"),
+        json!({"title": "t", "description": "d", "messages": [call]}).to_string(),
+    )
+    .unwrap();
+    let queued = mars.queue("params.json");
     let eta = || mars.run(&format!("query gov proposal {queued}"))["eta"].as_u64().unwrap();
     let promised = eta();
 
     mars.template("migrate");
     let alone = mars.text("tx gov propose migrate.toml --from voter --allow-failing --dry-run");
     assert!(alone.contains("migrate fixed-income in the same proposal"), "{alone}");
-    migrate_all(&mars, release);
+    deploy_all(&mars, release);
 
     assert_eq!((pause_ends(&mars), eta()), (pauses, promised));
     mars.run(&format!("tx gov execute {queued} --from keeper"));
@@ -108,7 +123,7 @@ fn pause_ends(mars: &Protocol) -> Vec<u64> {
 }
 
 /// Deploys the release's own files with today's contracts, and passes the proposals that this writes.
-fn migrate_all(mars: &Protocol, release: &str) {
+fn deploy_all(mars: &Protocol, release: &str) {
     use_deployment_of(mars, release);
     for (round, file) in ["local", "local", "bridge"].into_iter().enumerate() {
         mars.run(&format!("deploy deploy/{file}.toml --proposal upgrade.toml"));

@@ -2,15 +2,14 @@
 
 use std::fs;
 
-use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
 
-use super::open;
-use super::upgrade::{LATE, use_deployment_of};
 use crate::bench::text;
 use crate::production::bad_days::{as_dao, assert_says};
 use crate::protocol::Protocol;
 use crate::rehearsal::call;
+use crate::releases::open;
+use crate::releases::upgrade::{LATE, migrate_all};
 
 const RELEASE: &str = "0.21.0";
 const PRICES: &str = "USDC=1 BUSD=1 BTC=60000 XMS=0.25";
@@ -29,7 +28,7 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     mars.run("tx treasury pause BTC --from guardian");
     let foreclose = format!("tx notes foreclose {LATE} BTC --borrower trader --from keeper");
     // A keeper and a claim wait even where the contract would not. Without a section for it, a keeper only forecloses.
-    let settings = include_str!("keeper.toml").split("[guard]").next().unwrap();
+    let settings = include_str!("../keeper.toml").split("[guard]").next().unwrap();
     fs::write(mars.path("keeper.toml"), settings).unwrap();
     assert_eq!(mars.run("keeper once liquidate"), json!([]));
     let claim = mars.text(&format!("tx notes claim {LATE} --from minter --dry-run"));
@@ -47,7 +46,7 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     };
     let before = state();
 
-    migrate(&mars);
+    migrate_all(&mars, RELEASE);
 
     assert_eq!(state(), before);
     close_an_epoch(&mars);
@@ -56,18 +55,6 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     the_loan_waits_for_its_collateral(&mars, &foreclose);
     the_inbound_pause_is_renewed(&mars);
     chain.stop();
-}
-
-/// Leaves out the messages that would bring the chain's settings back to those of the files.
-fn migrate(mars: &Protocol) {
-    use_deployment_of(mars, RELEASE);
-    for file in ["local", "local", "bridge"] {
-        mars.run(&format!("deploy deploy/{file}.toml --proposal upgrade.toml"));
-        let mut proposal = Proposal::load(&mars.path("upgrade.toml")).unwrap();
-        proposal.messages.retain(|action| matches!(action, Action::Migrate { .. }));
-        fs::write(mars.path("upgrade.toml"), proposal.to_toml().unwrap()).unwrap();
-        mars.enact("upgrade.toml");
-    }
 }
 
 fn close_an_epoch(mars: &Protocol) {
