@@ -31,7 +31,7 @@ impl Deployment {
             // Errors name the line.
             document::parse(WHAT, path, &text)?
         } else {
-            serde_json::from_value(Value::Object(fields))
+            serde_path_to_error::deserialize(Value::Object(fields))
                 .map_err(|error| text::file_error(WHAT, path, &error))?
         };
         deployment.artifacts = folder.join(&deployment.artifacts);
@@ -218,7 +218,9 @@ mod tests {
             assert_eq!(Deployment::load(&path).unwrap().surplus.as_deref(), Some("5USDC"));
         }
         let number = write("number.toml", "extends = 'base.toml'\nsurplus = 5\n");
-        assert!(Deployment::load(&number).unwrap_err().to_string().contains("surplus is 5, not an amount"));
+        assert!(
+            Deployment::load(&number).unwrap_err().to_string().contains("surplus: invalid type: integer `5`")
+        );
     }
 
     #[test]
