@@ -43,7 +43,8 @@ async fn the_example_sells_usdm_at_the_best_price() -> Result<(), Box<dyn std::e
     let fee = FeeChoice::AtPrice("0.03umars".parse()?);
     let options = TxOptions { gas: Gas::Exactly(3_000_000), fee, note: String::new() };
     signer.send(&prepared.messages, &options, HANG, &|_| ()).await?;
-    // An exit, which pays its fee of 0.05%.
-    assert_eq!(balance() - before, 999_500_000);
+    let paid = balance() - before;
+    assert_eq!(paid, ways.best()?.offer.gets[0].amount.u128());
+    assert!(paid >= 999_500_000, "an exit would pay more than {paid}");
     Ok(())
 }
