@@ -192,7 +192,7 @@ export class Live {
   }
 
   /** No answer counts before the node has said which chain it runs, and what time it is there. */
-  private async identified(): Promise<void> {
+  async identified(): Promise<void> {
     if (this.block === undefined) await this.status.refetch({ cancelRefetch: false });
     if (this.connection === "wrong chain") throw new Error(t("Wrong chain"));
     if (this.block === undefined) throw new Error(t("Node unreachable"));

@@ -7,7 +7,11 @@ const EVERY = 600_000;
 /** The names of the contracts that are too old for this app. */
 export function useOlderContracts(): Answered<string[]> {
   const { live, network } = useApp();
-  const read = async () => (await olderContracts(live, network)).map(({ name }) => name);
+  async function read() {
+    // Among a page's first queries, one for each contract would delay its first figure.
+    await live.identified();
+    return (await olderContracts(live, network)).map(({ name }) => name);
+  }
   return useLoad(["older contracts"], read, { every: EVERY });
 }
 
