@@ -175,7 +175,8 @@ function row(contract, { fields, label, effect, range }) {
 function section([contract, parameters]) {
   const title =
     contract === "*" ? "Guardian" : contract.charAt(0).toUpperCase() + contract.slice(1).replace("-", " ");
-  const rows = parameters.map((parameter) => row(contract, parameter));
+  const used = parameters.filter(({ label }) => !label.endsWith("(unused)"));
+  const rows = used.map((parameter) => row(contract, parameter));
   const table = ["| Parameter | Effect | Unit | Range |", "|---|---|---|---|", ...rows].join("\n");
   return `${[`## ${title}`, NOTES[contract], table].filter(Boolean).join("\n\n")}\n`;
 }

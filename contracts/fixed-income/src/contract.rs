@@ -19,7 +19,7 @@ use crate::{
 const NAME: &str = "mars:fixed-income";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Supported cw20 hooks, listed in error messages.
-const HOOKS: &str = "lend, provide, provide_up_to, repay, liquidate, fund, borrow";
+const HOOKS: &str = "lend, provide_up_to, repay, liquidate, fund, borrow";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
@@ -145,11 +145,6 @@ fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) ->
             let recipient =
                 validate_recipient_and_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
             lend::execute(deps, env, payment, date, notes, recipient)
-        }
-        Cw20HookMsg::Provide { date, buy, min_units, deadline } => {
-            assert_deadline(env, deadline)?;
-            let limits = provide::Limits { max_notes: Uint128::MAX, min_units };
-            provide::execute(deps, env, payment, date, buy, limits)
         }
         Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline } => {
             assert_deadline(env, deadline)?;

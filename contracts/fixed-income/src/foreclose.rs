@@ -52,12 +52,14 @@ fn compute_foreclosure(deps: Deps, env: &Env, key: &LoanKey) -> Result<Foreclosu
     let debt = borrower.loan.debt;
     assert_nonzero(debt.into())?;
     let outcome = match prices::for_liquidation(deps, &key.asset) {
-        Ok(price) => at_oracle_price(deps, env, &ledger, &borrower, price)?,
+        Ok(price) => at_oracle_price(deps, &ledger, &borrower, price)?,
         Err(no_price) => {
             let auction = auction::load_if_accepting_bids(deps, key, &borrower).ok_or(no_price)?;
             at_auction_end(&borrower, auction)?
         }
     };
+    // Lenders would get a failed coin, and no loss would be booked for the reserve to cover.
+    prices::assert_unpaused_in_treasury(deps, env, &CONFIG.load(deps.storage)?.treasury, &key.asset)?;
     let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
     borrower.clear(&mut ledger, debt)?;
     borrower.unlock(&mut ledger, outcome.taken)?;
@@ -65,11 +67,9 @@ fn compute_foreclosure(deps: Deps, env: &Env, key: &LoanKey) -> Result<Foreclosu
 }
 
 /// Nobody pays for the collateral, so nothing tests the price. It must therefore have settled: a lagging
-/// price or a false rise would let the borrower shed the debt for too little. Nor may the treasury distrust
-/// it: lenders would get a failed coin, and no loss would be booked for the reserve to cover.
+/// price or a false rise would let the borrower shed the debt for too little.
 fn at_oracle_price(
     deps: Deps,
-    env: &Env,
     ledger: &Ledger,
     borrower: &Borrower,
     LiquidationPrice { high18, is_limited }: LiquidationPrice,
@@ -82,7 +82,6 @@ fn at_oracle_price(
     if is_limited {
         return Err(ContractError::PriceLimited { asset: ledger.asset.clone() });
     }
-    prices::assert_unpaused_in_treasury(deps, env, &CONFIG.load(deps.storage)?.treasury, &ledger.asset)?;
     let (loan, decimals) = (borrower.loan, ledger.collateral.decimals);
     let cleared = loan.debt.min(value_ceil(loan.collateral, high18, decimals)?);
     let taken = loan.collateral.min(units_of_value_floor(loan.debt, high18, decimals)?);

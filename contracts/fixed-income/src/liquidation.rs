@@ -9,7 +9,7 @@ use mars_types::fixed_income::{DAY, LATE_BONUS_PER_DAY};
 
 use crate::borrower::{Borrower, Ledger};
 use crate::error::ContractError;
-use crate::prices;
+use crate::{overdue, prices};
 
 /// Terms on which a loan can be liquidated now.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -63,7 +63,10 @@ impl Offer {
         let mut bonus = params.bonus.u128();
         if is_sound {
             // A pause, an outage or a halt can make any loan late, so lateness alone costs little at first.
-            bonus = bonus.min(mul_div_floor(LATE_BONUS_PER_DAY, borrower.seconds_late.into(), DAY.into())?);
+            // The borrower cannot roll the loan over during a trading pause, so that time earns no bonus.
+            let since_pause = borrower.market.now.saturating_sub(overdue::trading_pause_end(deps.storage)?);
+            let seconds = borrower.seconds_late.min(since_pause);
+            bonus = bonus.min(mul_div_floor(LATE_BONUS_PER_DAY, seconds.into(), DAY.into())?);
         }
         let usdm18 = prices::of_usdm(deps, due)?;
         if value <= reward_value_floor(due, bonus, usdm18)? {

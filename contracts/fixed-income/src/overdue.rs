@@ -59,7 +59,7 @@ impl Overdue {
 }
 
 /// End time of the latest trading pause, or 0 if trading has never been paused.
-fn trading_pause_end(storage: &dyn Storage) -> Result<u64, ContractError> {
+pub fn trading_pause_end(storage: &dyn Storage) -> Result<u64, ContractError> {
     Ok(match load_switch(storage, &Switch::Trade.to_string())?.pause {
         Some(pause) => pause.until.unwrap_or(u64::MAX),
         None => TRADE_RESUMED.may_load(storage)?.unwrap_or_default(),

@@ -67,7 +67,7 @@ pub fn execute(
     // Require a staker majority only if a staking contract is registered. Without one, the proposal
     // could never pass.
     let is_staking = |source: &Addr| power::is_staking_source(deps.as_ref(), source);
-    if params.needs_staker_majority(heavy) && power::sources(deps.storage, &[])?.iter().any(is_staking) {
+    if power::sources(deps.storage, &[])?.iter().any(is_staking) {
         let tallies = Tallies { all: Votes::default(), circulating: Some(Votes::default()) };
         TALLIES.save(deps.storage, id, &tallies)?;
     }

@@ -1,6 +1,7 @@
 //! The result of evaluating a price source.
 
 use cosmwasm_std::Decimal;
+use mars_control::ControlError;
 use mars_types::oracle::{ActionKind, Held, Leg, Market};
 use mars_types::{Asset, Price};
 
@@ -31,6 +32,16 @@ impl Assessment {
 
     pub fn failed(failure: ContractError) -> Self {
         Self { failures: vec![failure], ..Self::default() }
+    }
+
+    /// Callers see only the first failure, and a pause must reset the treasury's recovery timers.
+    pub fn with_pause_first(mut self) -> Self {
+        let is_pause = |failure: &_| matches!(failure, ContractError::Control(ControlError::Paused { .. }));
+        if let Some(at) = self.failures.iter().position(is_pause) {
+            let pause = self.failures.remove(at);
+            self.failures.insert(0, pause);
+        }
+        self
     }
 
     /// Returns the price before rate limiting.

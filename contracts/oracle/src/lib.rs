@@ -37,5 +37,6 @@ pub mod redemption;
 pub mod source;
 pub mod speed;
 pub mod state;
+mod tokens;
 
 pub use error::ContractError;

@@ -105,10 +105,10 @@ pub fn assess(
     }
     match best {
         Some(pool_price) => pool_price.into_assessment(asset, rules, depth),
-        None => {
-            let failure = ContractError::PoolShallow { asset: asset.clone(), depth, min: rules.min_depth };
-            Ok(Assessment::failed(failure))
-        }
+        None => Ok(Assessment::failed(match observed.pools.iter().find(|observation| observation.paused) {
+            Some(paused) => pause_of(deps, registered.swap, paused.pool)?,
+            None => ContractError::PoolShallow { asset: asset.clone(), depth, min: rules.min_depth },
+        })),
     }
 }
 
@@ -172,9 +172,7 @@ fn pool_price(
         failures.push(ContractError::PoolStale { pool: observation.pool });
     }
     if observation.paused {
-        let switch = Switch::Swap(observation.pool).to_string();
-        let state = mars_control::query_switch(&deps.querier, swap, &switch)?;
-        failures.push(ControlError::paused(&switch, &state).into());
+        failures.push(pause_of(deps, swap, observation.pool)?);
     }
     let mut band = quote_price.band;
     let quoted_in_usdm = *quote == Asset::Cw20(USDM.load(deps.storage)?);
@@ -208,6 +206,12 @@ fn pool_price(
         depth,
         effective_depth: usd_value(quote_reserve)?.min(depth),
     }))
+}
+
+/// The failure that reports a paused pool.
+fn pause_of(deps: Deps, swap: &Addr, pool: u32) -> Result<ContractError, ContractError> {
+    let switch = Switch::Swap(pool).to_string();
+    Ok(ControlError::paused(&switch, &mars_control::query_switch(&deps.querier, swap, &switch)?).into())
 }
 
 impl PoolPrice {

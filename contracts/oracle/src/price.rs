@@ -6,17 +6,50 @@ use mars_types::{Asset, Bps, Price, PriceBand};
 
 use crate::assessment::Assessment;
 use crate::error::ContractError;
-use crate::feeders;
 use crate::pools::{self, Registered};
 use crate::state::{POOLED, SOURCES};
+use crate::{feeders, tokens};
+
+/// An asset with its price source, if it has one.
+pub struct Listing {
+    pub asset: Asset,
+    pub source: Option<Source>,
+}
+
+impl Listing {
+    fn load(deps: Deps, asset: Asset) -> Result<Self, ContractError> {
+        Ok(Self { source: SOURCES.may_load(deps.storage, &asset.key())?, asset })
+    }
+
+    /// What answers a query about `asset`. The coins of USDM and XMS stand for their tokens. That does not hold for
+    /// the quote asset of a pool, where USDM's coin would escape the rules for pools that are quoted in USDM.
+    pub fn for_query(deps: Deps, asset: &Asset) -> Result<Self, ContractError> {
+        let own = Self::load(deps, asset.clone())?;
+        match (asset, &own.source) {
+            (Asset::Native(denom), None) => {
+                tokens::of_coin(deps, denom)?.map_or(Ok(own), |token| Self::load(deps, token))
+            }
+            _ => Ok(own),
+        }
+    }
+}
 
 /// Evaluates an asset's price. `chain` is the remaining recursion depth for resolving quote assets (R54).
 pub fn assess(deps: Deps, env: &Env, asset: &Asset, chain: usize) -> Result<Assessment, ContractError> {
+    assess_listing(deps, env, &Listing::load(deps, asset.clone())?, chain)
+}
+
+pub fn assess_listing(
+    deps: Deps,
+    env: &Env,
+    Listing { asset, source }: &Listing,
+    chain: usize,
+) -> Result<Assessment, ContractError> {
     let key = asset.key();
-    let Some(source) = SOURCES.may_load(deps.storage, &key)? else {
+    let Some(source) = source else {
         return Ok(Assessment::failed(ContractError::NotListed { asset: asset.clone() }));
     };
-    let mut assessment = assess_source(deps, env, asset, &source, chain)?;
+    let mut assessment = assess_source(deps, env, asset, source, chain)?.with_pause_first();
     if let Err(paused) = mars_control::assert_not_paused(deps.storage, env, &key) {
         assessment.failures.insert(0, paused.into());
         // Exits keep using this price, so reports must not move it.
@@ -108,7 +141,8 @@ fn check_source_deviation(
 
 /// Market data for the supply cap and redemptions. Without a pool, it is derived from the price band (R80).
 pub fn market(deps: Deps, env: &Env, asset: &Asset) -> Result<Market, ContractError> {
-    let assessment = assess(deps, env, asset, MAX_CHAIN)?;
+    let listing = Listing::for_query(deps, asset)?;
+    let (assessment, asset) = (assess_listing(deps, env, &listing, MAX_CHAIN)?, &listing.asset);
     let (pooled, anchor) = (assessment.market, assessment.lagging_anchor());
     let Price { band, .. } = assessment.price_for(ActionKind::Mint, asset)?.at_least(anchor);
     let market = match pooled {

@@ -6,7 +6,9 @@ use mars_types::oracle::{
 };
 use mars_types::{Asset, AssetUnchecked, ListError};
 
+use crate::assessment::Assessment;
 use crate::error::ContractError;
+use crate::price::Listing;
 use crate::state::{FEEDS, SOURCES, USDM};
 use crate::{pools, price};
 
@@ -19,7 +21,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
 
 pub fn price(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<PriceResponse, ContractError> {
     let asset = asset.check(deps.api)?;
-    let assessment = price::assess(deps, env, &asset, MAX_CHAIN);
+    let assessment = assess(deps, env, &asset);
     let held = assessment.as_ref().ok().and_then(|assessment| assessment.held());
     let anchor = assessment.as_ref().ok().and_then(|assessment| assessment.lagging_anchor());
     let (price, refusal) = split_result(assessment.and_then(|it| it.price_for(ActionKind::Mint, &asset)));
@@ -43,7 +45,7 @@ pub fn prices(
 
 pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectResponse, ContractError> {
     let asset = asset.check(deps.api)?;
-    let assessment = price::assess(deps, env, &asset, MAX_CHAIN)?;
+    let assessment = assess(deps, env, &asset)?;
     let verdict = |action: ActionKind| {
         let failure = assessment.failures.iter().find(|failure| failure.rules_out(action));
         let missing = || assessment.failures.first().filter(|_| assessment.price.is_none());
@@ -89,8 +91,9 @@ pub fn sources(
 
 pub fn feeds(deps: Deps, now: u64, asset: AssetUnchecked) -> Result<FeedsResponse, ContractError> {
     let asset = asset.check(deps.api)?;
+    let Listing { asset, source } = Listing::for_query(deps, &asset)?;
     let key = asset.key();
-    let Some(source) = SOURCES.may_load(deps.storage, &key)? else {
+    let Some(source) = source else {
         return Err(ContractError::NotListed { asset });
     };
     let Some((feeders, rules)) = source.feeders() else {
@@ -103,6 +106,10 @@ pub fn feeds(deps: Deps, now: u64, asset: AssetUnchecked) -> Result<FeedsRespons
         Some(FeedEntry { feeder, price: quote.price, time: quote.time, fresh: fresh.contains(&quote) })
     });
     Ok(FeedsResponse { feeds: feeds.collect(), last_median: feed.median })
+}
+
+fn assess(deps: Deps, env: &Env, asset: &Asset) -> Result<Assessment, ContractError> {
+    price::assess_listing(deps, env, &Listing::for_query(deps, asset)?, MAX_CHAIN)
 }
 
 /// Splits a result into the value and error fields of a response.

@@ -1,29 +1,12 @@
 //! Finds the prices and pools that redemptions depend on.
 
-use cosmwasm_std::{Addr, Deps};
-use cw20::MinterResponse;
+use cosmwasm_std::Deps;
 use mars_types::oracle::{RedemptionPausesResponse, SwapPool};
-use mars_types::{token, treasury, Asset};
-use serde::Deserialize;
 
 use crate::error::ContractError;
 use crate::pools::{self, Registered};
-use crate::state::{SOURCES, USDM};
-
-/// The XMS token of the treasury, which is the USDM minter. `None` if the treasury is not deployed yet.
-pub fn find_xms(deps: Deps) -> Result<Option<Asset>, ContractError> {
-    #[derive(Deserialize)]
-    struct Config {
-        xms: Addr,
-    }
-    let usdm = USDM.load(deps.storage)?;
-    let minter = deps.querier.query_wasm_smart::<Option<MinterResponse>>(usdm, &token::QueryMsg::Minter {});
-    let Ok(Some(MinterResponse { minter, .. })) = minter else {
-        return Ok(None);
-    };
-    let config = deps.querier.query_wasm_smart::<Config>(&minter, &treasury::QueryMsg::Config {});
-    Ok(config.ok().map(|config| Asset::Cw20(config.xms)))
-}
+use crate::state::SOURCES;
+use crate::tokens::find_xms;
 
 /// Returns all assets and pools that the XMS price depends on, directly or through quote assets.
 pub fn query_pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {

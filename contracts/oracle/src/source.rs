@@ -7,8 +7,8 @@ use mars_types::{events, Asset, AssetUnchecked, ListError};
 
 use crate::error::ContractError;
 use crate::pools::{self, Registered};
-use crate::redemption::find_xms;
 use crate::state::{Feed, FEEDS, POOLED, SOURCES, USDM};
+use crate::tokens::find_xms;
 use crate::{price, speed};
 
 /// Sets the source of an asset. Reports are kept only if feeders and their rules do not change, so that an

@@ -7,7 +7,7 @@ use mars_types::sale::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, Quer
 use mars_types::{checked_address, Asset, InvalidInput};
 
 use crate::state::{Config, CONFIG};
-use crate::{claim, finish, payout, query};
+use crate::{claim, finish, pause, payout, query};
 
 const NAME: &str = "mars:sale";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -25,6 +25,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
         xms: checked_address(deps.api, "xms", &msg.xms)?,
         vesting: checked_address(deps.api, "vesting", &msg.vesting)?,
         staking: checked_address(deps.api, "staking", &msg.staking)?,
+        treasury: Some(checked_address(deps.api, "treasury", &msg.treasury)?),
         decimals: terms.decimals,
         supply: terms.supply,
         price: terms.price,
@@ -65,7 +66,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::FundStakers {} => payout::fund_stakers(deps),
         ExecuteMsg::Collect {} => payout::collect(deps),
         ExecuteMsg::Recover {} => payout::recover(deps),
-        ExecuteMsg::Cancel {} => mars_raise::cancel(deps, env, &sender),
+        ExecuteMsg::Cancel {} => pause::cancel(deps, env, &sender),
         ExecuteMsg::Reschedule { start } => mars_raise::reschedule(deps, env, &sender, start),
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
         ExecuteMsg::UpdateOwnership(action) => {

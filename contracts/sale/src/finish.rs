@@ -7,6 +7,7 @@ use mars_types::sale::{Outcome, MAX_BONUS_BPS, SALE_PLAN};
 use mars_types::vesting::{Cw20HookMsg, Schedule};
 use mars_types::{events, token, Simulation};
 
+use crate::pause;
 use crate::state::{Config, Payouts, CONFIG, OUTCOME, PAYOUTS};
 
 /// Finalizes the sale and moves the buyers' XMS to the vesting contract. The result does not depend on the
@@ -47,6 +48,7 @@ fn quote_outcome(deps: Deps, env: &Env) -> Result<(Raise, Outcome), ContractErro
             limit: format!("from {end}"),
         });
     }
+    pause::assert_asset_unpaused(deps, env)?;
     let config = CONFIG.load(deps.storage)?;
     // An unfunded sale has sold nothing.
     let supply = held(deps.storage)?;

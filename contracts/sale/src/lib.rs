@@ -10,6 +10,7 @@
 pub mod claim;
 pub mod contract;
 pub mod finish;
-pub mod payout;
+mod pause;
+mod payout;
 pub mod query;
 pub mod state;

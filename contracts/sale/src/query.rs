@@ -8,7 +8,7 @@ use mars_types::{Asset, Invariant, InvariantsResponse};
 use crate::state::{Config, CONFIG, OUTCOME, PAYOUTS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
-    let Config { xms, vesting, staking, decimals, supply, price, account_cap, release } =
+    let Config { xms, vesting, staking, treasury, decimals, supply, price, account_cap, release } =
         CONFIG.load(deps.storage)?;
     let window = WINDOW.load(deps.storage)?;
     let (asset, start) = (window.asset, window.start);
@@ -17,6 +17,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         xms,
         vesting,
         staking,
+        treasury,
         guardian: mars_control::guardian(deps.storage)?,
         terms: Terms { asset, decimals, start, duration, supply, price, account_cap, release },
     })

@@ -9,6 +9,8 @@ pub struct Config {
     pub xms: Addr,
     pub vesting: Addr,
     pub staking: Addr,
+    /// None in a sale that was created before version 0.23.0.
+    pub treasury: Option<Addr>,
     /// Decimals of the payment asset.
     pub decimals: u8,
     /// XMS for sale, in uxms.

@@ -104,7 +104,10 @@ fn quote_deposit(
     let Provision { pool, amounts, min_lp } = *provision;
     let now = env.block.time.seconds();
     let mut shares = state::shares(deps.storage, pool)?;
-    assert_not_paused(deps.storage, env, &Switch::Provide(pool).to_string())?;
+    // A one-sided deposit and a withdrawal amount to a swap.
+    for switch in [Switch::Provide(pool), Switch::Swap(pool)] {
+        assert_not_paused(deps.storage, env, &switch.to_string())?;
+    }
     let terms = state::terms(deps.storage, pool)?;
     if amounts.len() != terms.assets.len() {
         return Err(InvalidInput::new("amounts", amounts.len(), terms.assets.len()).into());

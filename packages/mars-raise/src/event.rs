@@ -85,6 +85,11 @@ pub fn reschedule(deps: DepsMut, env: &Env, sender: &Addr, start: u64) -> Result
 /// Cancels the raise, so that all deposits are refundable.
 pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     pause_role(deps.storage, env, sender)?;
+    cancel_without_role(deps, sender)
+}
+
+/// Like [`cancel`], for a caller that has found another reason to allow it.
+pub fn cancel_without_role(deps: DepsMut, sender: &Addr) -> Result<Response, ContractError> {
     let raise = RAISE.load(deps.storage)?;
     raise.assert_open("open")?;
     RAISE.save(deps.storage, &Raise { status: Status::Cancelled, ..raise })?;

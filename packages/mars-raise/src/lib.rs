@@ -15,6 +15,8 @@ mod xms;
 pub use claim::{Due, Portion, due, settle};
 pub use deposit::{Payment, Rules, deposit};
 pub use error::ContractError;
-pub use event::{DEPOSITS, Deposit, RAISE, Raise, WINDOW, Window, cancel, reschedule, start};
+pub use event::{
+    DEPOSITS, Deposit, RAISE, Raise, WINDOW, Window, cancel, cancel_without_role, reschedule, start,
+};
 pub use query::{account, accounts, deposits, non_circulating};
 pub use xms::{fund, held, release};

@@ -31,6 +31,7 @@ impl Mars {
             xms: self.xms.to_string(),
             vesting: self.vesting.to_string(),
             staking: self.staking.to_string(),
+            treasury: self.treasury.to_string(),
             terms,
         };
         self.try_install(Contract::Sale, &msg)

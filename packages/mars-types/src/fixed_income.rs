@@ -47,6 +47,7 @@ pub const AUCTION_STEP: u64 = 3_600;
 /// Seconds that a loan must be late, or past maturity in a recovery, to be foreclosed at the oracle price.
 pub const FORECLOSE_AFTER: u64 = 30 * DAY;
 /// Daily growth of the liquidation bonus on a late loan that is within its liquidation threshold, in bp.
+/// It starts again from zero at the end of a trading pause.
 pub const LATE_BONUS_PER_DAY: u128 = 100;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 30;
@@ -156,8 +157,8 @@ pub enum ExecuteMsg {
     /// overdue and its collateral must have no price. Bid with [`Cw20HookMsg::Liquidate`].
     Auction { date: u64, asset: AssetUnchecked, borrower: String },
     /// Anyone: cancels a loan's debt and sets aside the collateral that it buys for that maturity's
-    /// noteholders. With a price, the loan must be 30 days late, or 30 days past maturity in a recovery,
-    /// and the treasury must not have paused the asset. Without one, its auction must have run for 168 hours.
+    /// noteholders. With a price, the loan must be 30 days late, or 30 days past maturity in a recovery.
+    /// Without one, its auction must have run for 168 hours. Fails while the treasury has paused the asset.
     Foreclose { date: u64, asset: AssetUnchecked, borrower: String },
     /// Lender: claims the sender's share of one foreclosed collateral asset. Liquidity providers first send
     /// `Claim` to convert their pool shares into notes. Cannot be paused.
@@ -180,20 +181,6 @@ pub enum Cw20HookMsg {
         /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
-    },
-    /// Anyone: adds liquidity. Buys notes, then deposits the remaining USDM along with notes at the pool's
-    /// current ratio. The initial deposit opens the maturity. This can take all the sender's notes, so
-    /// prefer `provide_up_to`.
-    Provide {
-        /// Maturity, in Unix seconds.
-        date: u64,
-        /// Micro-notes to buy before depositing, in addition to the sender's own. Capped at the pool's
-        /// balance.
-        buy: Uint128,
-        /// Minimum pool shares to receive.
-        min_units: Uint128,
-        /// Execution deadline (inclusive), in Unix seconds.
-        deadline: u64,
     },
     /// Anyone: repays a loan in part or in full. Cannot be paused.
     Repay {
@@ -235,8 +222,9 @@ pub enum Cw20HookMsg {
         deadline: u64,
         recipient: Option<String>,
     },
-    /// Anyone: adds liquidity like `provide`, but fails if that takes more than `max_notes` of the notes that
-    /// the sender already holds.
+    /// Anyone: adds liquidity. Buys notes, then deposits the remaining USDM along with notes at the pool's
+    /// current ratio. Fails if that takes more than `max_notes` of the notes that the sender already holds.
+    /// The initial deposit opens the maturity.
     ProvideUpTo {
         /// Maturity, in Unix seconds.
         date: u64,

@@ -18,6 +18,8 @@ const XMS: u128 = 1_000_000;
 
 /// Maximum XMS bonus for buyers, and separately for stakers, in bp of the amount sold.
 pub const MAX_BONUS_BPS: u128 = 1_000;
+/// Seconds after the end of the sale from which anyone can cancel it, while its payment asset is paused.
+pub const CANCEL_AFTER: u64 = 3 * DAY;
 /// Name of the vesting plan that holds the buyers' XMS.
 pub const SALE_PLAN: &str = "sale";
 
@@ -28,6 +30,8 @@ pub struct InstantiateMsg {
     pub xms: String,
     pub vesting: String,
     pub staking: String,
+    /// While it has paused the payment asset, the sale cannot be finished.
+    pub treasury: String,
     pub terms: TermsUnchecked,
 }
 
@@ -117,7 +121,8 @@ pub enum ExecuteMsg {
     Buy {},
     /// Receives cw20 tokens sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone, after the sale ends: finalizes the amount sold.
+    /// Anyone, after the sale ends: finalizes the amount sold. Fails while the treasury has paused the
+    /// payment asset.
     Finish {},
     /// Buyer, once the sale is finished or cancelled: claims the refund or the purchased XMS. Omit `part` to
     /// claim both.
@@ -131,7 +136,7 @@ pub enum ExecuteMsg {
     Recover {},
 
     /// Owner or guardian, until the sale is finished: cancels it, so that all payments are refundable
-    /// immediately.
+    /// immediately. From three days after its end, anyone can while the treasury has paused the payment asset.
     Cancel {},
     /// Owner, before the first payment: changes the start time (Unix seconds).
     Reschedule { start: u64 },
@@ -197,6 +202,9 @@ pub struct ConfigResponse {
     pub xms: Addr,
     pub vesting: Addr,
     pub staking: Addr,
+    /// Absent from a sale that was created before version 0.23.0, which no pause stops.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub treasury: Option<Addr>,
     pub guardian: Option<Guardian>,
     pub terms: Terms,
 }

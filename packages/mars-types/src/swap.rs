@@ -276,7 +276,7 @@ pub enum Cw20HookMsg {
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Switch {
-    /// Pauses swaps and single-asset withdrawals in the given pool.
+    /// Pauses swaps, deposits and single-asset withdrawals in the given pool.
     Swap(u32),
     /// Pauses liquidity deposits into the given pool.
     Provide(u32),

@@ -47,7 +47,13 @@ fn collateral_and_debt_are_reported_separately() {
 fn a_deposit_reports_the_maturity_that_it_opens_or_the_notes_that_it_buys() {
     let mut world = World::with_market();
     let mut provide = |date, buy: u128| {
-        let hook = Cw20HookMsg::Provide { date, buy: buy.into(), min_units: Uint128::zero(), deadline: NOW };
+        let hook = Cw20HookMsg::ProvideUpTo {
+            date,
+            buy: buy.into(),
+            max_notes: Uint128::MAX,
+            min_units: Uint128::zero(),
+            deadline: NOW,
+        };
         world.send("ada", 1_000 * ONE, &hook).unwrap()
     };
     let opened = provide(next(NOW)[0], 0);

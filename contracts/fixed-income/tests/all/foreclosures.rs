@@ -114,9 +114,9 @@ fn delisted_collateral_is_still_foreclosed() {
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
 }
 
-/// An auction trusts no price.
+/// Otherwise the borrower could hand lenders a failed coin, and no loss would be booked for the reserve to cover.
 #[test]
-fn paused_collateral_without_a_price_is_still_foreclosed_after_its_auction() {
+fn paused_collateral_without_a_price_waits_even_after_its_auction() {
     let mut world = World::with_market();
     world.set_loan("ada", &btc(), 2 * BTC, 60_000 * ONE);
     world.mars.tell_treasury(Owner, &pause_btc()).unwrap();
@@ -124,6 +124,9 @@ fn paused_collateral_without_a_price_is_still_foreclosed_after_its_auction() {
     world.expire_price(Btc);
     world.mars.advance(DAY);
     world.run_auction("ada", 168);
+    refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::Paused, btc(), "owner");
+    let unpause = treasury::ExecuteMsg::Unpause { switch: SwitchUnchecked::Asset(btc().into()) };
+    world.mars.tell_treasury(Owner, &unpause).unwrap();
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), 2 * BTC);
 }
 

@@ -252,3 +252,24 @@ fn the_bonus_stops_growing_at_the_maturitys_parameter() {
         assert_eq!(receipt.taken.u128(), receipt.paid.u128() * 105 / 100 / 600, "after {days} days");
     }
 }
+
+#[test]
+fn a_sound_loans_bonus_grows_only_after_a_trading_pause() {
+    for (price, reopened, bonus) in [(60_000, None, 0), (60_000, Some(DAY), 100), (50_000, None, 500)] {
+        let mut world = with_loan();
+        let (switch, contract) = (Switch::Trade, world.mars.fixed_income.clone());
+        let tell = |world: &mut World, msg: ExecuteMsg| {
+            let call = world.mars.call(&contract, &msg);
+            world.mars.transact(mars_testing::Actor::Owner, vec![call]).unwrap();
+        };
+        tell(&mut world, ExecuteMsg::Pause { switch });
+        world.mars.jump_price(Btc, &price.to_string());
+        world.set_time(MATURITY + 22 * DAY);
+        if let Some(seconds) = reopened {
+            tell(&mut world, ExecuteMsg::Unpause { switch });
+            world.set_time(MATURITY + 22 * DAY + seconds);
+        }
+        let taken = world.liquidate("ada", &btc(), 30_000 * ONE).unwrap().taken.u128();
+        assert_eq!(taken, 3 * BTC * (10_000 + bonus) / price);
+    }
+}

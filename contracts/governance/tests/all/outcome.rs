@@ -51,9 +51,9 @@ fn heavy_messages_need_ten_percent() {
 }
 
 #[test]
-fn a_tie_passes_and_abstentions_count_for_neither() {
-    assert_eq!(decided(light, [30 * MILLION, 30 * MILLION, 50 * MILLION]), Status::Succeeded);
-    assert_eq!(decided(light, [30 * MILLION, 30 * MILLION + 1, 0]), Status::Defeated);
+fn a_tie_among_stakers_is_defeated_and_abstentions_count_for_neither() {
+    assert_eq!(decided(light, [30 * MILLION + 1, 30 * MILLION, 50 * MILLION]), Status::Succeeded);
+    assert_eq!(decided(light, [30 * MILLION, 30 * MILLION, 0]), Status::Defeated);
     assert_eq!(decided(light, [0, 0, 50 * MILLION]), Status::Defeated);
 }
 

@@ -75,7 +75,7 @@ fn texts_and_messages_have_maximum_lengths() {
         (Bill { description: String::new(), ..Bill::text() }, RefusalCode::InvalidInput),
         (Bill { description: "x".repeat(MAX_DESCRIPTION + 1), ..Bill::text() }, RefusalCode::InvalidInput),
         (Bill { dry_run: Some("x".repeat(MAX_DRY_RUN + 1)), ..Bill::text() }, RefusalCode::InvalidInput),
-        (Bill::of(vec![call.clone(); 11]), RefusalCode::TooMany),
+        (Bill::of(vec![call.clone(); 33]), RefusalCode::TooMany),
         (
             Bill::of(vec![
                 mars.call(&staking, &staking::ExecuteMsg::Delegate { to: Some("x".repeat(60_000)) })
@@ -88,7 +88,7 @@ fn texts_and_messages_have_maximum_lengths() {
         assert_eq!(refusal.code, code, "{refusal}");
     }
     let [title, description, dry_run] = [MAX_TITLE, MAX_DESCRIPTION, MAX_DRY_RUN].map(|max| "x".repeat(max));
-    let longest = Bill { title, description, messages: vec![call; 10], dry_run: Some(dry_run) };
+    let longest = Bill { title, description, messages: vec![call; 32], dry_run: Some(dry_run) };
     mars.propose(Minter, longest).unwrap();
 }
 

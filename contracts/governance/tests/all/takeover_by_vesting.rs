@@ -88,19 +88,11 @@ fn set_quorum(mars: &mut Mars, bps: u16) {
 }
 
 #[test]
-fn it_decides_light_proposals_if_their_quorum_is_any_lower() {
-    let mut mars = team_in_vesting();
-    set_quorum(&mut mars, 999);
-    let bill = light(&mars);
-    let id = decide(&mut mars, bill, &[Attacker], &[Trader]);
-    assert_eq!((mars.status(id), mars.circulating_votes(id)), (Status::Succeeded, None));
-}
-
-#[test]
-fn with_equal_quorums_light_proposals_and_polls_need_the_stakers_too() {
-    let mut mars = team_in_vesting();
-    set_quorum(&mut mars, 1_000);
-    for bill in [light(&mars), Bill::of(vec![])] {
+fn light_proposals_and_polls_need_the_stakers_too_whatever_the_quorums() {
+    for (quorum, is_poll) in [(250, false), (250, true), (999, false), (1_000, false), (1_000, true)] {
+        let mut mars = team_in_vesting();
+        set_quorum(&mut mars, quorum);
+        let bill = if is_poll { Bill::of(vec![]) } else { light(&mars) };
         for (supporters, opponents, status) in [
             (&[Attacker][..], &[][..], Status::Defeated),
             (&[Attacker], &[Trader], Status::Defeated),
@@ -112,17 +104,14 @@ fn with_equal_quorums_light_proposals_and_polls_need_the_stakers_too() {
     }
 }
 
+/// The stakers are for it, so only the tally of all votes decides.
 #[test]
-fn an_open_proposal_keeps_its_terms_when_the_quorums_change() {
-    for (before, after, status) in [(250, 1_000, Status::Succeeded), (1_000, 250, Status::Defeated)] {
+fn it_can_block_a_proposal_only_with_more_votes_than_its_supporters() {
+    for (stake, status) in [(3 * MILLION, Status::Succeeded), (3 * MILLION - 1, Status::Defeated)] {
         let mut mars = team_in_vesting();
-        set_quorum(&mut mars, before);
-        let id = mars.propose(Attacker, light(&mars)).unwrap();
-        set_quorum(&mut mars, after);
-        mars.until_vote(id);
-        mars.vote(Attacker, id, Choice::For).unwrap();
-        mars.vote(Trader, id, Choice::Against).unwrap();
-        mars.until_decided(id);
+        mars.stake(Owner, stake).unwrap();
+        let bill = light(&mars);
+        let id = decide(&mut mars, bill, &[Trader, Minter, Owner], &[Attacker]);
         assert_eq!(mars.status(id), status);
     }
 }

@@ -221,3 +221,13 @@ fn sources_that_round_to_zero_can_still_be_inspected() {
     assert_eq!(pools.inspect().price.unwrap().median, price("0"));
     assert_eq!(code(pools.market()), RefusalCode::InvalidPrice);
 }
+
+#[test]
+fn silent_feeders_do_not_hide_the_pause_of_a_pool() {
+    let mut pools = Pools::new(vec![flat(1, uatom(), uusdc(), "0.5", 100_000)]);
+    pools.change(|pools| pools[0].paused = true);
+    for source in in_both_orders(pools.twap(vec![1]), pools.oracle.source(3, Default::default())) {
+        pools.oracle.set_source(uatom(), source);
+        assert_eq!(code(pools.market()), RefusalCode::Paused);
+    }
+}

@@ -8,6 +8,7 @@
 
 mod access;
 mod bands;
+mod coins;
 mod colluding_feeders;
 mod drift_attack;
 mod false_depth;

@@ -477,3 +477,20 @@ fn paused_pools_provide_no_price() {
     assert_eq!(pools.stopped(), [Mint, Redeem, Liquidate]);
     assert_eq!(pools.inspect().price.unwrap().median, price("0.5"));
 }
+
+#[test]
+fn a_shallow_pool_does_not_hide_its_pause() {
+    let mut pools = Pools::new(vec![flat(1, uatom(), uusdc(), "0.5", 1_000)]);
+    assert_eq!(code(pools.market()), RefusalCode::PoolShallow);
+    pools.change(|pools| pools[0].paused = true);
+    assert_eq!(code(pools.market()), RefusalCode::Paused);
+}
+
+#[test]
+fn a_quote_asset_without_a_price_does_not_hide_the_pause_of_its_pool() {
+    let mut pools = Pools::new(vec![flat(1, uatom(), uusdc(), "0.5", 100_000)]);
+    pools.oracle.owner_does(ExecuteMsg::RemoveSource { asset: uusdc() }).unwrap();
+    assert_eq!(code(pools.market()), RefusalCode::PoolShallow);
+    pools.change(|pools| pools[0].paused = true);
+    assert_eq!(code(pools.market()), RefusalCode::Paused);
+}

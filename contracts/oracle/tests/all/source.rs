@@ -181,3 +181,9 @@ fn a_native_coin_and_a_token_with_the_same_name_do_not_collide() {
     assert_eq!(median(AssetUnchecked::native(token.clone())), price("1"));
     assert_eq!(median(AssetUnchecked::cw20(token)), price("2"));
 }
+
+#[test]
+fn feeder_rules_need_no_memory() {
+    let rules = cosmwasm_std::from_json::<FeederRules>(r#"{"max_age":120,"deviation":200,"min_fresh":3}"#);
+    assert_eq!(rules.unwrap(), FeederRules::default());
+}

@@ -29,5 +29,6 @@ mod lifecycle;
 mod many_addresses;
 mod only_buyer;
 mod outcome;
+mod paused_coin;
 mod payouts;
 mod properties;

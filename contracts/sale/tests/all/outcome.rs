@@ -33,6 +33,7 @@ fn cost_of_the_full_supply() {
         let terms = TermsUnchecked::preset(AssetUnchecked::native("uusdc"), decimals, 0);
         let mars = Mars::deploy();
         let config = Config {
+            treasury: None,
             xms: mars.xms.clone(),
             vesting: mars.vesting.clone(),
             staking: mars.staking.clone(),

@@ -26,9 +26,12 @@ fn a_paused_pool_cannot_be_used_for_swaps() {
     // Nor can any route through it.
     refuses(mars.swap(Trader, &usdc, ONE, &[hop(USDM_USDC, &usdm), hop(XMS_USDC, &xms)]).map(|_| ()));
     refuses(mars.withdraw_one(Owner, XMS_USDC, ONE, &usdc).map(|_| ()));
+    // A deposit and a withdrawal amount to a swap.
+    for amounts in [[0, ONE], [4 * ONE, ONE]] {
+        refuses(mars.provide(Trader, XMS_USDC, &amounts).map(|_| ()));
+    }
     // Everything else works.
     mars.swap(Trader, &usdc, ONE, &[hop(USDM_USDC, &usdm)]).unwrap();
-    mars.provide(Trader, XMS_USDC, &[4 * ONE, ONE]).unwrap();
     mars.withdraw(Owner, XMS_USDC, ONE).unwrap();
     mars.tell_swap(Owner, &ExecuteMsg::Unpause { switch: Switch::Swap(XMS_USDC) }).unwrap();
     mars.swap(Trader, &xms, ONE, &[hop(XMS_USDC, &usdc)]).unwrap();

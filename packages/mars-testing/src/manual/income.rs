@@ -159,14 +159,17 @@ pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
         Msg::Roll { from: far, to: near, asset: asset(), notes: (1_100 * ONE).into(), min_out, deadline };
     Samples::of(mars, Contract::FixedIncome)
         .sent(&usdm, 2 * ONE, &Hook::Lend { date: far, notes, deadline, recipient: None })
-        .sent(&usdm, 2 * ONE, &Hook::Provide { date: far, buy: notes, min_units: none, deadline })
-        .sent(&usdm, 100 * ONE, &Hook::Provide { date: new, buy: none, min_units: none, deadline })
-        .variant("first")
         .sent(
             &usdm,
             2 * ONE,
             &Hook::ProvideUpTo { date: far, buy: notes, max_notes: none, min_units: none, deadline },
         )
+        .sent(
+            &usdm,
+            100 * ONE,
+            &Hook::ProvideUpTo { date: new, buy: none, max_notes: none, min_units: none, deadline },
+        )
+        .variant("first")
         .sent(
             &usdm,
             2 * ONE,

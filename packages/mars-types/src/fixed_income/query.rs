@@ -50,7 +50,7 @@ pub enum QueryMsg {
     /// Simulates `Lend` at the current block.
     #[returns(crate::refusal::Simulation<LendReceipt>)]
     SimulateLend { date: u64, size: Size },
-    /// Simulates `Provide` with `usdm` uusdm. If `buy` is omitted, buys the minimum number of notes required.
+    /// Simulates `ProvideUpTo` with `usdm` uusdm. If `buy` is omitted, buys the minimum number of notes required.
     #[returns(crate::refusal::Simulation<ProvideReceipt>)]
     SimulateProvide { date: u64, address: String, usdm: Uint128, buy: Option<Uint128> },
     /// Simulates `Repay` at the current block.

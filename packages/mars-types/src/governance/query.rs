@@ -210,8 +210,7 @@ pub struct WeightResponse {
 #[derive(Copy)]
 pub struct CirculatingVotesResponse {
     /// Votes cast with staked XMS. The proposal passes only if more of them are for it than against it. None
-    /// if this rule does not apply: the proposal needs less than the heavy quorum, is light and from before
-    /// version 0.22.0, or is from before 0.16.0.
+    /// if no staking contract was registered, or for some proposals from before version 0.23.0.
     pub tally: Option<Tally>,
 }
 

@@ -20,7 +20,8 @@ pub enum QueryMsg {
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
     /// An asset's price, or the reason it is unavailable. A missing price is not a query error. After a
-    /// sudden move in the reports, the band widens to include the speed-limited price.
+    /// sudden move in the reports, the band widens to include the speed-limited price. In this and the other
+    /// queries, the bank coins of USDM and XMS stand for their tokens.
     #[returns(PriceResponse)]
     Price { asset: AssetUnchecked },
     /// Prices of several assets in request order, optionally with XMS market data.

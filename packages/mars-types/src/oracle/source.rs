@@ -40,15 +40,20 @@ pub struct FeederRules {
     pub max_age: u64,
     /// Maximum deviation from the median of all unexpired reports: 10 to 1,000 bp.
     pub deviation: Bps,
-    /// Ignored.
+    /// Has no effect, and can be omitted. Responses keep it, because deployed clients read it.
+    #[serde(default = "default_memory")]
     pub memory: u64,
     /// Minimum number of fresh reports: from 3 to the number of feeders.
     pub min_fresh: u8,
 }
 
+fn default_memory() -> u64 {
+    600
+}
+
 impl Default for FeederRules {
     fn default() -> Self {
-        Self { max_age: 120, deviation: Bps(200), memory: 600, min_fresh: MIN_FRESH }
+        Self { max_age: 120, deviation: Bps(200), memory: default_memory(), min_fresh: MIN_FRESH }
     }
 }
 

@@ -4,6 +4,7 @@ mod cases;
 mod collection;
 mod mars_chain;
 mod night;
+mod under_way;
 mod upgrade;
 
 use std::fs;
@@ -90,7 +91,7 @@ fn assert_commands(home: &Home, release: &str, list: &'static str) {
 fn assert_usable_before_the_upgrade(release: &str) {
     let (home, chain) = open(release);
     chain.stop();
-    let chain = up(&home, &["--step", "1s"]);
+    let chain = up(&home, &[]);
     home.result(&["tx", "treasury", "exit", "10USDM", "--from", "minter"]);
     chain.stop();
 

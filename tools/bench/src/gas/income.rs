@@ -62,9 +62,10 @@ impl Economy {
         let cap = Uint128::new(2 * MILLION);
         self.owner("fixed-income", &fixed_income::ExecuteMsg::ListCollateral { asset: btc(), cap }).await;
         let none = Uint128::zero();
-        let hook = fixed_income::Cw20HookMsg::Provide {
+        let hook = fixed_income::Cw20HookMsg::ProvideUpTo {
             date: self.date(),
             buy: none,
+            max_notes: Uint128::MAX,
             min_units: none,
             deadline: LATER,
         };
@@ -142,7 +143,13 @@ impl Economy {
             self.later(date - self.now()),
             vec![Step::Send("minter", repay(Some(borrower.clone())))],
         ];
-        let provide = Hook::Provide { date, buy: (100 * ONE).into(), min_units: Uint128::one(), deadline };
+        let provide = Hook::ProvideUpTo {
+            date,
+            buy: (100 * ONE).into(),
+            max_notes: Uint128::MAX,
+            min_units: Uint128::one(),
+            deadline,
+        };
         let withdraw = Notes::Withdraw { date, units: THOUSAND.into(), recipient: None };
         let sell = Notes::Sell {
             date,

@@ -89,8 +89,8 @@ impl Economy {
             duration: 14 * DAY,
             ..sale::TermsUnchecked::preset(usdc(), 6, self.now() + 60)
         };
-        let staking = at(self, "staking");
-        let msg = sale::InstantiateMsg { owner, guardian, xms, vesting, staking, terms };
+        let (staking, treasury) = (at(self, "staking"), at(self, "treasury"));
+        let msg = sale::InstantiateMsg { owner, guardian, xms, vesting, staking, treasury, terms };
         self.0.instantiate("sale", code(Contract::Sale), &msg).await;
         self.set_up_launch().await;
         self.take_part().await;

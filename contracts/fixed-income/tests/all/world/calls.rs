@@ -53,8 +53,13 @@ impl World {
         buy: u128,
     ) -> Result<ProvideReceipt, Refusal> {
         let address = self.account(who).into_string();
-        let hook =
-            Cw20HookMsg::Provide { date, buy: buy.into(), min_units: Uint128::zero(), deadline: NO_DEADLINE };
+        let hook = Cw20HookMsg::ProvideUpTo {
+            date,
+            buy: buy.into(),
+            max_notes: Uint128::MAX,
+            min_units: Uint128::zero(),
+            deadline: NO_DEADLINE,
+        };
         let simulation =
             QueryMsg::SimulateProvide { date, address, usdm: usdm.into(), buy: Some(buy.into()) };
         self.simulate_and_execute(&simulation, |world| world.send(who, usdm, &hook))

@@ -174,7 +174,7 @@ fn issuance() -> Vec<Row> {
             .given(events_are_in_gold)
             .zero_and_unpaid("terms.deposits", TooSmall)
             .fake_token(NotListed)
-            .paused_by(&[PROVIDE])
+            .paused_by(&[PROVIDE, SWAP])
             .recovery_before(FakeToken),
         backing("fund_surplus").unpaid(WrongFunds),
         backing("receive: fund_surplus").given(events_are_in_gold).unpaid(TooSmall).fake_token(NotListed),
@@ -235,7 +235,7 @@ fn spending(name: &'static str) -> Row {
 fn liquidity() -> Vec<Row> {
     let priced =
         |name, amount| row(name).late("deadline").zero(amount, TooSmall).stopped_by(&[PRICES], NoPrice);
-    let allocate = |name| priced(name, "amount").paused_by(&[ALLOCATE, PROVIDE]);
+    let allocate = |name| priced(name, "amount").paused_by(&[ALLOCATE, PROVIDE, SWAP]);
     vec![
         allocate("allocate").recovery_before(Late("deadline")),
         allocate("allocate: XMS position")
@@ -247,7 +247,7 @@ fn liquidity() -> Vec<Row> {
             .late("deadline")
             .minimum("min_lp")
             .zero("amounts", TooSmall)
-            .paused_by(&[PROVIDE]),
+            .paused_by(&[PROVIDE, SWAP]),
         priced("remove", "lp"),
         priced("remove: XMS position", "lp").given(xms_position_is_open).stopped_by(&[XMS_PRICE], NoPrice),
         row("remove: XMS position").given(xms_position_is_empty).with("lp", "0").always(TooSmall),
@@ -290,7 +290,7 @@ fn treasury_control() -> Vec<Row> {
 
 fn swap() -> Vec<Row> {
     let trade = |name| row(name).late("deadline").paused_by(&[SWAP]);
-    let provide = |name| row(name).late("deadline").minimum("min_lp").paused_by(&[PROVIDE]);
+    let provide = |name| row(name).late("deadline").minimum("min_lp").paused_by(&[PROVIDE, SWAP]);
     vec![
         trade("swap").minimum("min_out").unpaid(WrongFunds),
         trade("receive: swap").minimum("min_out").unpaid(TooSmall).fake_token(NotInPool),
@@ -439,7 +439,7 @@ fn genesis() -> Vec<Row> {
         hook("receive: deposit").given(events_are_in_gold),
         backing("launch")
             .given(events_are_over)
-            .paused_by(&[PROVIDE])
+            .paused_by(&[PROVIDE, SWAP])
             .stopped_by(&[XMS_PRICE], NoPrice)
             .in_recovery(Recovery),
         row("claim").given(events_are_closed),
@@ -455,7 +455,7 @@ fn sale() -> Vec<Row> {
         row("receive: fund").unpaid(WrongFunds).fake_token(WrongToken),
         row("buy").given(events_are_funded).unpaid(WrongFunds),
         hook("receive: buy").given(events_are_in_gold),
-        row("finish").given(events_are_over),
+        row("finish").given(events_are_over).paused_by(&[ASSET]),
         row("claim").given(events_are_closed),
         row("claim").given(events_are_cancelled),
         row("fund_stakers").given(events_are_closed),
@@ -479,14 +479,13 @@ fn notes() -> Vec<Row> {
     vec![
         buy("receive: lend").zero("notes", TooSmall),
         // A provider who buys no notes must have some.
-        buy("receive: provide").minimum("min_units").zero("buy", Balance),
         buy("receive: provide_up_to").minimum("min_units").zero("buy", Balance),
         secured("receive: provide_up_to")
             .with("buy", "0")
             .with("max_notes", MILLION.to_string())
             .maximum("max_notes", MaxIn)
             .unpaid(TooSmall),
-        note_trade("receive: provide: first")
+        note_trade("receive: provide_up_to: first")
             .given(notes_are_due)
             .minimum("min_units")
             .unpaid(TooSmall)

@@ -104,7 +104,10 @@ pub fn assert_limits_check(mars: &Protocol, is_ok: bool, found: &str) {
 pub fn migrate_all(mars: &Protocol, release: &str) {
     use_deployment_of(mars, release);
     let enact = |mut proposal: Proposal| {
-        proposal.messages.retain(|action| matches!(action, Action::Migrate { .. }));
+        proposal.messages.retain(|action| match action {
+            Action::Execute { msg, .. } => msg["set_payments"].is_object(),
+            other => matches!(other, Action::Migrate { .. }),
+        });
         fs::write(mars.path("upgrade.toml"), proposal.to_toml().unwrap()).unwrap();
         mars.enact("upgrade.toml");
     };
