@@ -1,5 +1,5 @@
 use cosmwasm_std::{
-    entry_point, to_json_binary, Addr, Api, Binary, Coin, Deps, DepsMut, Env, MessageInfo, Response, Uint128,
+    entry_point, to_json_binary, Addr, Api, Binary, Coin, Deps, DepsMut, Env, MessageInfo, Response,
 };
 use cw20::Cw20ReceiveMsg;
 use mars_control::{assert_deadline, assert_token, nonpayable, parse_hook, ControlError, Received};

@@ -23,6 +23,7 @@ fn with_coins() -> (Mars, [(AssetUnchecked, AssetUnchecked); 2]) {
     let source = SourceUnchecked::Twap { swap, pools, rules };
     mars.tell_oracle(Owner, &ExecuteMsg::SetSource { asset: pairs[0].1.clone(), source }).unwrap();
     mars.advance_fresh(3_600);
+    mars.advance_fresh(5);
     (mars, pairs)
 }
 
