@@ -46,8 +46,9 @@ pub enum MomentError {
 /// Parses `500ms`, `30s`, `2m`, `1h`, `1d`, `2w`, `8 days`, or several parts like `1h30m`, up to [`MAX_DURATION`].
 pub fn duration(text: &str) -> Result<Duration, MomentError> {
     let invalid = || MomentError::Duration { text: text.into() };
-    // jiff would read the thousands separator of `1,000s` or `1.000s` as a decimal mark.
-    if text.contains([',', '.']) {
+    // jiff would read the thousands separator of `1,000s` or `1.000s` as a decimal mark, and the time of day
+    // `18:00:00` as 18 hours.
+    if text.contains([',', '.', ':']) {
         return Err(invalid());
     }
     let span =
@@ -220,6 +221,8 @@ mod tests {
             "1,000s",
             "1.000 hours",
             "30m1h",
+            "18:00:00",
+            "2d 18:00:00",
             "1h ago",
             "99999999999999999999d",
         ] {
