@@ -434,7 +434,7 @@ impl Chain {
     }
 
     /// Like [`Chain::smart`], but returns none if the contract has no such entry.
-    pub(crate) async fn smart_if_found<T: DeserializeOwned>(
+    pub async fn smart_if_found<T: DeserializeOwned>(
         &self,
         contract: &str,
         query: &impl Serialize,

@@ -1,32 +1,43 @@
-//! The contracts that have a guardian. There are more of them than one proposal can change.
+//! The contracts that have a guardian.
 
+use cosmwasm_std::WasmMsg;
 use mars_types::GuardianUnchecked;
-use mars_types::governance::MAX_MESSAGES;
+use mars_types::governance::{QueryMsg, WeightResponse};
 use serde::Deserialize;
 use serde_json::json;
 
 use crate::Result;
 use crate::chain::Chain;
 
-/// Where a hostile guardian can veto, or keep stopping the protocol. One proposal replaces it in all of them.
-pub const ESSENTIAL: [&str; MAX_MESSAGES] = [
-    "governance",
-    "treasury",
-    "oracle",
-    "swap",
-    "fixed-income",
-    "bridge",
-    "staking",
-    "payments",
-    "incentives",
-    "collector",
-];
-/// Hyperlane is for chains with coins, which need no bridge, so it takes that place in the first proposal.
-const OTHERS: [&str; 5] = ["hyperlane", "membership", "airdrop", "genesis", "sale"];
-
-/// Their names in a network file, the most important first.
+/// Their names in a network file. Those in which a hostile guardian can veto, or keep stopping the protocol, come
+/// first.
 pub fn contracts() -> impl Iterator<Item = &'static str> {
-    ESSENTIAL.into_iter().chain(OTHERS)
+    [
+        "governance",
+        "treasury",
+        "oracle",
+        "swap",
+        "fixed-income",
+        "bridge",
+        "staking",
+        "payments",
+        "incentives",
+        "collector",
+        "hyperlane",
+        "membership",
+        "airdrop",
+        "genesis",
+        "sale",
+    ]
+    .into_iter()
+}
+
+/// Whether the DAO can replace this contract's guardian beyond a veto, which it can once it has registered the
+/// contract. A single message without that privilege lets the old guardian veto the whole proposal.
+pub async fn is_replaced_beyond_veto(chain: &Chain, dao: &str, contract: &str) -> Result<bool> {
+    let msg = json!({"set_guardian": {}}).to_string().into_bytes().into();
+    let messages = vec![WasmMsg::Execute { contract_addr: contract.into(), msg, funds: vec![] }.into()];
+    Ok(chain.smart::<WeightResponse>(dao, &QueryMsg::Weight { messages }).await?.beyond_veto)
 }
 
 /// The guardian of the contract at this address.

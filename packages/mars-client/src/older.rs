@@ -1,15 +1,19 @@
-//! Contracts from before [`OLDEST_SUPPORTED`]. The clients do not support them, apart from what a DAO needs during the
-//! weeks of an upgrade: deployment, proposals, prices, exits and pauses. All that those must know about them is here.
+//! All that the clients know about earlier versions of the contracts, as questions about one contract.
+//!
+//! From [`OLDEST_SUPPORTED`] on, everything works, and the clients make up for the safeguards that a contract lacks
+//! until it is migrated. Older contracts get only what a DAO needs during the weeks of an upgrade: deployment,
+//! proposals, prices, exits and pauses.
 
 use cosmwasm_std::{CosmosMsg, Decimal};
-use mars_types::governance::{CirculatingVotesResponse, Tally, TimelockResponse};
+use mars_types::governance::{CirculatingVotesResponse, MAX_MESSAGES, Params, Tally, TimelockResponse};
 use mars_types::oracle::{FeedEntry, FeederRules, RedemptionPausesResponse};
 use mars_types::pause::GUARDIAN_EXIT_PAUSE;
 use mars_types::token::CoinsResponse;
 use mars_types::treasury::ReserveLimitsResponse;
-use mars_types::{Contract, gateway, governance, oracle, token, treasury};
+use mars_types::{Contract, gateway, governance, oracle, sale, token, treasury};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 
 use crate::chain::Chain;
 use crate::network::Network;
@@ -32,9 +36,57 @@ pub async fn loans_rely_on_their_oracle(chain: &Chain, loans: &str) -> Result<bo
     predates(chain, loans, "0.17.0").await
 }
 
-/// Whether equal quorums give a light proposal the stakers' tally.
-pub async fn tallies_light_proposals(chain: &Chain, dao: &str) -> Result<bool> {
-    Ok(!predates(chain, dao, "0.22.0").await?)
+/// Whether a light proposal can pass against the stakers while this DAO's quorums differ.
+pub async fn needs_equal_quorums(chain: &Chain, dao: &str) -> Result<bool> {
+    predates(chain, dao, "0.23.0").await
+}
+
+/// Whether a new light proposal needs the stakers' majority, as a heavy one does.
+pub async fn tallies_light_proposals(chain: &Chain, dao: &str, params: &Params) -> Result<bool> {
+    Ok(!needs_equal_quorums(chain, dao).await?
+        || (params.quorum == params.heavy_quorum && !predates(chain, dao, "0.22.0").await?))
+}
+
+/// How many messages a proposal to this DAO can have.
+pub async fn max_messages(chain: &Chain, dao: &str) -> Result<usize> {
+    Ok(if predates(chain, dao, "0.23.0").await? { 10 } else { MAX_MESSAGES })
+}
+
+/// Whether a pool takes deposits while its swaps are paused. A one-sided deposit and a withdrawal amount to a swap,
+/// so such a pool needs both pauses.
+pub async fn paused_pools_take_deposits(chain: &Chain, swap: &str) -> Result<bool> {
+    predates(chain, swap, "0.23.0").await
+}
+
+/// Whether these loans foreclose collateral that the treasury has paused, after an auction. If the coin has failed,
+/// that costs the lenders the loss reserve.
+pub async fn forecloses_paused_collateral(chain: &Chain, loans: &str) -> Result<bool> {
+    predates(chain, loans, "0.23.0").await
+}
+
+/// Whether a sale can be finished while the treasury has paused its coin. One that was created before 0.23.0 does not
+/// know the treasury, even after a migration.
+pub fn sale_ignores_pauses(config: &sale::ConfigResponse) -> bool {
+    config.treasury.is_none()
+}
+
+/// Names the treasury in a sale's instantiate message, unless it has one. Deployment files and sales from before
+/// 0.23.0 do not.
+pub(crate) fn add_treasury_to_sale(init: &mut Value, treasury: Value) {
+    if let Some(fields) = init.as_object_mut() {
+        fields.entry("treasury").or_insert(treasury);
+    }
+}
+
+/// Adds `memory` to the feeders' rules of a price source. An oracle before 0.23.0 requires it, and later ones default
+/// to the same value, so the message suits whichever runs when a proposal is executed.
+pub(crate) fn add_feeder_memory(source: &mut Value) {
+    if let Some(Value::Object(rules)) = source.pointer_mut("/feeders/rules") {
+        rules.entry("memory").or_insert(FeederRules::default().memory.into());
+    }
+    if let Some(Value::Array(parts)) = source.pointer_mut("/guarded/sources") {
+        parts.iter_mut().for_each(add_feeder_memory);
+    }
 }
 
 /// None from a DAO before 0.16.0, which has only one timelock. Also none if the DAO rejects the messages, because
@@ -151,6 +203,7 @@ fn is_before(version: &str, release: &str) -> bool {
 mod tests {
     use cosmwasm_std::Addr;
     use mars_types::Asset;
+    use serde_json::json;
 
     use super::*;
 
@@ -158,6 +211,20 @@ mod tests {
     fn versions_are_compared_by_their_numbers() {
         let versions = ["0.3.0", "0.21.9", "0.22.0", "0.22.0-rc.1", "0.100.0", "1.0.0"];
         assert_eq!(versions.map(|it| is_before(it, "0.22.0")), [true, true, false, false, false, false]);
+    }
+
+    #[test]
+    fn feeders_get_a_memory_unless_they_have_one() {
+        let feeders = |rules: Value| json!({"feeders": {"feeders": [], "rules": rules}});
+        let guarded = |part: Value| json!({"guarded": {"sources": [{"twap": {"rules": {}}}, part]}});
+        let completed = |mut source: Value| {
+            add_feeder_memory(&mut source);
+            source
+        };
+        let [none, default, own] = [json!({}), json!({"memory": 600}), json!({"memory": 60})].map(feeders);
+        assert_eq!(completed(none.clone()), default);
+        assert_eq!(completed(guarded(none)), guarded(default));
+        assert_eq!(completed(own.clone()), own);
     }
 
     #[test]

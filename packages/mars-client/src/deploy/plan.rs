@@ -7,7 +7,7 @@ use std::thread;
 use std::time::Duration;
 
 use cosmrs::Any;
-use mars_types::governance::MAX_MESSAGES;
+use mars_types::governance::MAX_DESCRIPTION;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -36,6 +36,8 @@ pub struct Plan {
     pub(super) setup: Vec<SetupStep>,
     /// Changes that only the DAO can make.
     pub(super) proposed: Vec<SetupStep>,
+    /// How many of them, from the first, make up the next proposal.
+    pub(super) next_proposal: usize,
     /// Differences that are not changed.
     pub(super) kept: Vec<Step>,
     /// The deployer's spending, excluding fees.
@@ -162,23 +164,25 @@ impl Plan {
     /// A proposal for the changes that only the MarsDAO can make, or none if there are no such changes. The
     /// codes that it needs are stored by [`Plan::apply`].
     pub fn proposal(&self) -> Result<Option<Proposal>> {
-        let messages = self.proposed.iter().take(MAX_MESSAGES).map(|setup| self.action(setup));
+        let messages = self.proposed.iter().take(self.next_proposal).map(|setup| self.action(setup));
         let messages: Vec<Action> = messages.collect::<Result<_>>()?;
         if messages.is_empty() {
             return Ok(None);
         }
         let mut lines: Vec<String> =
             vec!["These changes make the protocol match its deployment file:".into(), String::new()];
-        lines.extend(self.proposed.iter().take(MAX_MESSAGES).map(|setup| {
+        lines.extend(self.proposed.iter().take(self.next_proposal).map(|setup| {
             let Step { subject, detail, .. } = &setup.step;
             format!("- {subject}: {detail}")
         }));
-        let rest = self.proposed.len().saturating_sub(MAX_MESSAGES);
+        let rest = self.proposed.len().saturating_sub(self.next_proposal);
         if rest > 0 {
             lines.push(format!("\n{rest} more changes need another proposal."));
         }
         let title = "Apply changes of the deployment file".into();
-        Ok(Some(Proposal { title, description: lines.join("\n"), messages }))
+        let mut description = lines.join("\n");
+        description.truncate(description.floor_char_boundary(MAX_DESCRIPTION));
+        Ok(Some(Proposal { title, description, messages }))
     }
 
     /// Whether the deployer has nothing to do. The chain can still differ from the file, see [`Plan::left`].

@@ -5,7 +5,6 @@ use std::path::Path;
 
 use cosmwasm_std::Uint128;
 use mars_types::Contract;
-use mars_types::governance::MAX_MESSAGES;
 use serde_json::Value;
 
 use super::changes::{Changes, Owners};
@@ -24,7 +23,7 @@ use crate::backing_settings::Backing;
 use crate::chain::Chain;
 use crate::network::{self, Asset, Network};
 use crate::older::MIGRATED_TOGETHER;
-use crate::{Error, Result, guardian, hyperlane};
+use crate::{Error, Result, guardian, hyperlane, older};
 
 const ATTEMPTS: usize = 3;
 
@@ -168,11 +167,16 @@ impl<'a> Planner<'a> {
         let resolve = |name: &str| self.resolve(name);
         // A file that only adds contracts, such as the bridge's, does not list the DAO.
         let listed_dao = || Some(self.network.contract(deployment.dao()).ok()?.address.as_str());
-        let mut owners = Owners::new(&self.deployer, self.address(deployment.dao()).or_else(listed_dao));
+        let dao = self.address(deployment.dao()).or_else(listed_dao);
+        let mut owners = Owners::new(&self.deployer, dao);
         let (mut changes, mut instances) = (Changes::default(), vec![]);
         for (spec, Entry { planned, code, existing }) in self.contracts() {
             let admin = spec.admin.as_deref().map(|admin| substitute(admin, &resolve)).transpose()?;
-            let msg = substitute_all(&spec.init, &resolve)?;
+            let mut init = spec.init.clone();
+            if spec.kind() == Some(Contract::Sale) {
+                older::add_treasury_to_sale(&mut init, "${treasury}".into());
+            }
+            let msg = substitute_all(&init, &resolve)?;
             if let Some(existing) = existing {
                 owners.query(self.chain, &spec.name, &existing.address).await?;
                 let file =
@@ -211,7 +215,10 @@ impl<'a> Planner<'a> {
         };
         let (Changes { setup, mut proposed, kept }, spending) =
             planner.plan(&self.file, &coins, &resolve).await?;
-        sort_by_urgency(&mut proposed);
+        let next_proposal = match dao.filter(|_| !proposed.is_empty()) {
+            Some(dao) => self.arrange_proposals(dao, &mut proposed).await?,
+            None => proposed.len(),
+        };
         let risks = safety::unsafe_backing(deployment, self.backing().await?, &known.assets)?;
         self.warnings.extend(risks);
         let Self { deployer, codes, former, omitted, warnings, .. } = self;
@@ -222,6 +229,7 @@ impl<'a> Planner<'a> {
             instances,
             setup,
             proposed,
+            next_proposal,
             kept,
             spending,
             former,
@@ -321,7 +329,41 @@ impl<'a> Planner<'a> {
             self.contracts().filter(|(_, entry)| entry.existing.is_none()).map(|(spec, _)| spec).collect();
         let mut warnings = requirements::check(self.chain, &self.deployer, &new).await?;
         warnings.extend(safety::review(&self.file, &new, self.network)?);
+        self.require_reserve_limits().await?;
         Ok(warnings)
+    }
+
+    /// Outside test networks, the treasury must get limits from the file, or have them already.
+    async fn require_reserve_limits(&self) -> Result<()> {
+        let Some(treasury) = self.entries.iter().find(|entry| entry.planned.name == "treasury") else {
+            return Ok(());
+        };
+        if self.file.reserve_limits.is_some() || safety::is_for_tests(self.network) {
+            return Ok(());
+        }
+        if let Some(Existing { address, .. }) = &treasury.existing
+            && older::reserve_limits(self.chain, address).await?.is_some_and(|it| it.limits.is_some())
+        {
+            return Ok(());
+        }
+        Err(Error::Config(
+            "without reserve_limits, a false price can drain the XMS reserve; add them to the deployment file, as \
+             in deploy/mainnet.toml"
+                .into(),
+        ))
+    }
+
+    /// Sorts the DAO's changes by urgency, and returns how many of them make up the next proposal.
+    async fn arrange_proposals(&self, dao: &str, proposed: &mut [SetupStep]) -> Result<usize> {
+        let mut beyond_veto = vec![];
+        for SetupStep { step, .. } in proposed.iter().filter(|setup| sets_guardian(setup)) {
+            if let Some(address) = self.address(&step.subject)
+                && guardian::is_replaced_beyond_veto(self.chain, dao, address).await?
+            {
+                beyond_veto.push(step.subject.clone());
+            }
+        }
+        Ok(sort_by_urgency(proposed, &beyond_veto).min(older::max_messages(self.chain, dao).await?))
     }
 
     /// The coin of a Hyperlane contract is permanent, and clients refuse any but USDM's.
@@ -358,25 +400,41 @@ impl<'a> Planner<'a> {
     }
 }
 
-/// Orders the changes, of which the first ten become a proposal. A new guardian gets that proposal to itself if it
-/// can fill it, because the old one could veto any other message. The contracts that migrate together never part,
-/// and the reserve's limits follow them, so that no proposal widens a redemption budget before the limits apply.
-fn sort_by_urgency(proposed: &mut [SetupStep]) {
-    let guardian_rank = |SetupStep { step, call }: &SetupStep| match call {
-        Call::Execute(msg) if msg.get("set_guardian").is_some() => {
-            guardian::contracts().position(|name| name == step.subject)
-        }
-        _ => None,
+/// The kinds of changes, the most urgent first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Urgency {
+    /// Gets a proposal to itself, because the old guardian could veto any other message.
+    GuardianBeyondVeto,
+    /// In a contract that the DAO has not registered.
+    Guardian,
+    /// The contracts that migrate together never part, and the reserve's limits follow them, so that no proposal
+    /// widens a redemption budget before the limits apply.
+    Joint,
+    Other,
+}
+
+fn sets_guardian(setup: &SetupStep) -> bool {
+    matches!(&setup.call, Call::Execute(msg) if msg.get("set_guardian").is_some())
+}
+
+/// Orders the changes, and returns how many of the first may share a proposal. `beyond_veto` names the contracts whose
+/// guardian cannot veto its replacement.
+fn sort_by_urgency(proposed: &mut [SetupStep], beyond_veto: &[String]) -> usize {
+    let urgency = |setup: &SetupStep| match &setup.call {
+        _ if sets_guardian(setup) && beyond_veto.contains(&setup.step.subject) => Urgency::GuardianBeyondVeto,
+        _ if sets_guardian(setup) => Urgency::Guardian,
+        Call::Migrate(_) if MIGRATED_TOGETHER.contains(&setup.step.subject.as_str()) => Urgency::Joint,
+        Call::Execute(msg) if msg.get("set_reserve_limits").is_some() => Urgency::Joint,
+        _ => Urgency::Other,
     };
-    let fills_proposal = proposed.iter().filter_map(guardian_rank).count() >= MAX_MESSAGES;
     proposed.sort_by_key(|setup| {
-        let is_joint = match &setup.call {
-            Call::Migrate(_) => MIGRATED_TOGETHER.contains(&setup.step.subject.as_str()),
-            Call::Execute(msg) => msg.get("set_reserve_limits").is_some(),
-            _ => false,
-        };
-        (guardian_rank(setup).filter(|_| fills_proposal).unwrap_or(usize::MAX), !is_joint)
+        let rank = guardian::contracts().position(|name| name == setup.step.subject);
+        (urgency(setup), rank.filter(|_| sets_guardian(setup)).unwrap_or(usize::MAX))
     });
+    match proposed.first().map(urgency) {
+        Some(first) if first < Urgency::Joint => proposed.iter().filter(|it| urgency(it) == first).count(),
+        _ => proposed.len(),
+    }
 }
 
 /// What `${NAME}` stands for if it does not depend on the deployment: a denom or an account.
@@ -400,4 +458,40 @@ async fn replaced(
         }
     }
     Ok(former)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::deploy::plan::Step;
+
+    /// The subjects of the next proposal, if the DAO has registered all contracts but Hyperlane's.
+    fn next(changes: &[(&str, &str)]) -> Vec<String> {
+        let change = |&(subject, name): &(&str, &str)| SetupStep {
+            step: Step { action: "propose", subject: subject.into(), detail: String::new() },
+            call: match name {
+                "migrate" => Call::Migrate(String::new()),
+                _ => Call::Execute(json!({name: {}})),
+            },
+        };
+        let mut proposed: Vec<_> = changes.iter().map(change).collect();
+        let count = sort_by_urgency(&mut proposed, &["sale".into(), "governance".into()]);
+        proposed.into_iter().take(count).map(|setup| setup.step.subject).collect()
+    }
+
+    #[test]
+    fn a_new_guardian_shares_its_proposal_with_nothing_that_allows_a_veto() {
+        let changes = [
+            ("staking", "update_params"),
+            ("oracle", "migrate"),
+            ("hyperlane", "set_guardian"),
+            ("sale", "set_guardian"),
+            ("governance", "set_guardian"),
+        ];
+        assert_eq!(next(&changes), ["governance", "sale"]);
+        assert_eq!(next(&changes[..3]), ["hyperlane"]);
+        assert_eq!(next(&changes[..2]), ["oracle", "staking"]);
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use mars_types::Contract;
 use serde_json::{Value, json};
 
 use super::changes::{Authority, Changes, Owners};
@@ -10,7 +11,7 @@ use super::file::ContractSpec;
 use super::plan::Call;
 use super::{coins, difference};
 use crate::chain::Chain;
-use crate::{Kind, Result};
+use crate::{Kind, Result, older};
 
 /// A contract of the file, with names replaced by addresses.
 pub(super) struct ResolvedContract<'a> {
@@ -68,6 +69,10 @@ impl ResolvedContract<'_> {
         // The coin has been compared already. A migration may have named it.
         if let (Some(denom), Some(init)) = (self.spec.coin(), init.as_object_mut()) {
             init.insert(coins::FIELD.into(), denom.into());
+        }
+        // A sale that was created without a treasury cannot get one.
+        if let (Some(Contract::Sale), Some(treasury)) = (self.spec.kind(), self.msg.get("treasury")) {
+            older::add_treasury_to_sale(&mut init, treasury.clone());
         }
         for found in difference::of_message(self.msg, &init, config.as_ref()) {
             changes.decide(

@@ -37,13 +37,7 @@ pub(super) fn review(file: &Deployment, new: &[&ContractSpec], network: &Network
         return Ok(if allows_test_keys(network) { vec![] } else { periods });
     }
     if periods.is_empty() {
-        return Ok([
-            weak_prices(file, &network.assets),
-            kept_rights(file),
-            unsafe_pools(file),
-            unlimited_reserve(file),
-        ]
-        .concat());
+        return Ok([weak_prices(file, &network.assets), kept_rights(file), unsafe_pools(file)].concat());
     }
     Err(Error::Config(format!(
         "the deployment file has settings for tests: {}. Start from deploy/mainnet.toml; or, if nothing on {} has \
@@ -130,13 +124,6 @@ fn unsafe_pools(file: &Deployment) -> Vec<String> {
     found
 }
 
-fn unlimited_reserve(file: &Deployment) -> Vec<String> {
-    let is_unlimited = file.has_contract("treasury") && file.reserve_limits.is_none();
-    Vec::from_iter(
-        is_unlimited.then(|| "without reserve_limits, a false price can drain the XMS reserve".into()),
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -181,7 +168,6 @@ mod tests {
             "admin of treasury",
             "USDM/USDC has a treasury position",
             "the seed of XMS/USDC",
-            "without reserve_limits",
         ] {
             assert!(warnings.contains(part), "{warnings}");
         }

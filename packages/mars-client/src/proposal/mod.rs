@@ -9,7 +9,7 @@ use std::path::Path;
 
 use cosmwasm_std::{BankMsg, Binary, CosmosMsg, WasmMsg, to_json_binary};
 use cw20::Cw20ExecuteMsg;
-use mars_types::{AssetUnchecked, governance, treasury};
+use mars_types::{AssetUnchecked, Contract, governance, treasury};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -21,7 +21,7 @@ use crate::amount::{Amount, AmountError};
 use crate::decode::{self, Form};
 use crate::network::Asset;
 use crate::substitution::substitute_all;
-use crate::{Error, Result, document, hyperlane, text};
+use crate::{Error, Result, document, hyperlane, older, text};
 
 /// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key, and
 /// numbers can have units, like `"100000XMS"`, `"7d"` and `"0.5%"`.
@@ -122,6 +122,11 @@ impl Action {
                     && names(hyperlane::KEY).is_ok_and(|address| address == contract_addr)
                 {
                     hyperlane::terms::encode(terms)?;
+                }
+                if let Some(source) = msg.pointer_mut("/set_source/source")
+                    && units.contract(contract) == Some(Contract::Oracle)
+                {
+                    older::add_feeder_memory(source);
                 }
                 let funds = funds.as_deref().map_or(Ok(vec![]), |text| coins(text, assets))?;
                 WasmMsg::Execute { contract_addr, msg: json(&msg)?, funds }.into()
