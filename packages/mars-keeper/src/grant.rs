@@ -2,13 +2,14 @@
 
 use mars_client::moment::utc;
 use mars_client::{Error, Kind, Result};
-use mars_types::Guardian;
 use mars_types::hyperlane::Switch;
 use mars_types::treasury::SwitchUnchecked;
+use mars_types::{Guardian, swap};
 use serde::Deserialize;
 use serde_json::json;
 
 use crate::account::Account;
+use crate::jobs::guard::pools;
 use crate::jobs::{Call, View};
 use crate::shared::Shared;
 use crate::{gauges, routes};
@@ -22,8 +23,8 @@ struct Roles {
     guardian: Option<Guardian>,
 }
 
-/// Says until when the account may pause the treasury and its routes, as the guardian or with its grant. The inner
-/// error means that it cannot, or soon will not.
+/// Says until when the account may pause the treasury, its routes and the XMS pools, as the guardian or with its
+/// grant. The inner error means that it cannot, or soon will not.
 pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<Result<String, String>> {
     let (sender, own, metrics) = (guard.sender(), guard.address.as_ref(), &shared.watcher.metrics);
     let lost = |why| {
@@ -35,8 +36,12 @@ pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<R
         .routes
         .first()
         .map(|route| (routes::CONTRACT, "the Hyperlane contract", json!(Switch::Out(route.domain))));
+    let pool = pools::pricing_xms(view)
+        .await?
+        .first()
+        .map(|pool| (pools::CONTRACT, "the swap contract", json!(swap::Switch::Swap(pool.pool))));
     let mut sunset = u64::MAX;
-    for (contract, name, switch) in std::iter::once(treasury).chain(route) {
+    for (contract, name, switch) in std::iter::once(treasury).chain(route).chain(pool) {
         let Roles { guardian } = view.ask(contract, &json!({"config": {}})).await?;
         let guardian = guardian.filter(|known| known.address.as_str() == sender && view.now < known.sunset);
         let Some(guardian) = guardian else { return lost(format!("{sender} is not {name}'s guardian")) };
@@ -47,7 +52,11 @@ pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<R
             // The call has reached the contract, where the switch is paused already.
             Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}
             Err(error) if error.kind() == Kind::Unreachable => return Err(error),
-            Err(error) => return lost(format!("cannot pause for {sender} in {name}: {error}")),
+            Err(error) => {
+                let hint =
+                    if sender == own { String::new() } else { format!("; its grant must cover {contract}") };
+                return lost(format!("cannot pause for {sender} in {name}: {error}{hint}"));
+            }
         }
     }
     let expiry = if sender == own { None } else { view.chain.grant_expiry(sender, own).await? };

@@ -3,14 +3,17 @@
 //! If the oracle overvalues an asset, minting with it is too cheap. If it undervalues the treasury's holdings,
 //! exits pay out too much: minting with any other asset and then exiting is profitable, and the reserve pays
 //! XMS for a shortfall that does not exist. Redemption pays a dollar of XMS for each USDM, so it also overpays
-//! if a coin with a fixed price fails, or if XMS is held down.
+//! if a coin with a fixed price fails, or if XMS is held down. A failed coin also buys the XMS in its pools.
 
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_math::{bps_of_floor, deviates, value_floor};
+use mars_types::oracle::Source;
+use mars_types::pause::{GUARDIAN_LIFT, PauseEntry};
+use mars_types::swap::PoolResponse;
 use mars_types::treasury::{AssetEntry, EXIT_PRICE_MARGIN, Level, Switch};
-use mars_types::{Bps, Price};
+use mars_types::{Asset, Bps, Price};
 
 /// Seconds for which a danger must last. Feeders need a moment to follow the market, or to report after a halt.
 pub const CONFIRMATION: u64 = 60;
@@ -29,6 +32,8 @@ const MAX_HIDDEN: Bps = Bps(100);
 const MIN_PEG: Decimal = Decimal::percent(97);
 /// Redemption is paused when the half-hour average of XMS is below this share of its daily average.
 const MIN_XMS_RATIO: Decimal = Decimal::percent(80);
+/// Seconds before its end at which a pause is renewed: a day before the alert `pause_ending`.
+const RENEWAL: u64 = 3 * 86_400;
 /// The switches that stop redemption. Claims that are already queued obey only `settle`.
 const REDEMPTION: [Switch; 2] = [Switch::Redeem, Switch::Settle];
 
@@ -57,6 +62,35 @@ pub struct FedAsset {
 pub struct Danger {
     pub switch: Switch,
     pub why: String,
+    /// The coin, if the reason is that it has [`failed`].
+    pub failed: Option<Asset>,
+}
+
+impl Danger {
+    fn new(switch: Switch, why: String) -> Self {
+        Self { switch, why, failed: None }
+    }
+}
+
+/// A pool from which the oracle prices XMS.
+#[derive(Clone, Debug)]
+pub struct XmsPool {
+    pub id: u32,
+    /// The assets that buy its XMS.
+    pub coins: Vec<Asset>,
+}
+
+impl From<&PoolResponse> for XmsPool {
+    fn from(pool: &PoolResponse) -> Self {
+        Self { id: pool.pool, coins: pool.assets.iter().skip(1).map(|it| it.asset.clone()).collect() }
+    }
+}
+
+/// A reason to pause the swaps of a pool.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PoolDanger {
+    pub pool: u32,
+    pub why: String,
 }
 
 /// The dangers that wrong or stale prices cause.
@@ -66,8 +100,7 @@ pub fn dangers(observed: &Observation) -> Vec<Danger> {
         let own = own.map(|own| own.atomics().u128());
         let Some(fault) = fault(entry.level, price, own) else { continue };
         if entry.listed {
-            dangers
-                .push(Danger { switch: Switch::Asset(entry.asset.clone()), why: format!("{name}: {fault}") });
+            dangers.push(Danger::new(Switch::Asset(entry.asset.clone()), format!("{name}: {fault}")));
         }
         if let Some(value @ 1..) = own.map(|own| hidden_value(entry, price, own)) {
             hidden = hidden.saturating_add(value);
@@ -81,7 +114,7 @@ pub fn dangers(observed: &Observation) -> Vec<Danger> {
     ] {
         if hidden > bps_of_floor(observed.user_owned.u128(), limit.u128()).unwrap_or(0) {
             let why = format!("{harm}, because the oracle undervalues {}", undervalued.join(" and "));
-            dangers.push(Danger { switch, why });
+            dangers.push(Danger::new(switch, why));
         }
     }
     dangers
@@ -104,7 +137,37 @@ pub fn depegged(name: &str, entry: &AssetEntry, fixed: Decimal, own: Decimal) ->
 pub fn failed(entry: &AssetEntry, is_fixed: bool, why: &str) -> Vec<Danger> {
     let redeem = (is_fixed && !entry.held.is_zero()).then_some(REDEMPTION);
     let mint = entry.listed.then(|| Switch::Asset(entry.asset.clone()));
-    redeem.into_iter().flatten().chain(mint).map(|switch| Danger { switch, why: why.into() }).collect()
+    let danger = |switch| Danger { switch, why: why.into(), failed: Some(entry.asset.clone()) };
+    redeem.into_iter().flatten().chain(mint).map(danger).collect()
+}
+
+/// The ids of the pools of this swap contract in the oracle's source for XMS.
+pub fn xms_pool_ids(source: &Source, swap: &str) -> Vec<u32> {
+    let ids = source.parts().iter().filter_map(|part| match part {
+        Source::Twap { swap: address, pools, .. } if address.as_str() == swap => Some(pools),
+        _ => None,
+    });
+    ids.flatten().copied().collect()
+}
+
+/// The pools that sell XMS for a coin that has [`failed`]. No other danger counts: a paused pool leaves XMS without a
+/// price, and feeders must not be able to cause that.
+pub fn pool_dangers(confirmed: &[Danger], pools: &[XmsPool]) -> Vec<PoolDanger> {
+    let exposed = |XmsPool { id, coins }: &XmsPool| {
+        let cause =
+            confirmed.iter().find(|it| it.failed.as_ref().is_some_and(|coin| coins.contains(coin)))?;
+        Some(PoolDanger { pool: *id, why: format!("{}, and it buys XMS in pool {id}", cause.why) })
+    };
+    pools.iter().filter_map(exposed).collect()
+}
+
+/// Whether to pause a switch that is in danger. One block between two pauses is enough for a theft, so they are
+/// renewed. A pause in its last hour is not, because the guardian may have lifted it.
+pub fn needs_pause<S>(entry: &PauseEntry<S>, now: u64) -> bool {
+    // `now` can be a little older than the entry.
+    let renewable = GUARDIAN_LIFT + 600..=RENEWAL;
+    let end = entry.state.pause.and_then(|pause| pause.until);
+    !entry.paused || end.is_some_and(|end| renewable.contains(&end.saturating_sub(now)))
 }
 
 /// The danger that somebody holds XMS down until the daily average follows, and then buys the reserve cheaply.
@@ -114,10 +177,10 @@ pub fn xms_fall(twap_30m: Decimal, twap_24h: Decimal) -> Vec<Danger> {
     }
     let why =
         format!("XMS averages {twap_30m} USD over half an hour, far below its daily average of {twap_24h}");
-    REDEMPTION.into_iter().map(|switch| Danger { switch, why: why.clone() }).collect()
+    REDEMPTION.into_iter().map(|switch| Danger::new(switch, why.clone())).collect()
 }
 
-/// Remembers for how long each switch has been in danger.
+/// Remembers for how long each switch has been in danger, and each coin has failed.
 #[derive(Clone, Debug, Default)]
 pub struct Guard {
     suspicions: BTreeMap<String, Suspicion>,
@@ -145,31 +208,37 @@ impl Suspicion {
 }
 
 impl Guard {
-    /// Takes all current dangers, and returns the pauses to send.
+    /// Takes all current dangers, and returns the treasury's pauses to send. See [`unpaused`].
     pub fn pauses(&mut self, dangers: Vec<Danger>, paused: &[Switch], now: u64) -> Vec<Danger> {
         unpaused(self.confirmed(dangers, now), paused)
     }
 
-    /// Takes all current dangers, and returns those that have lasted for [`CONFIRMATION`].
-    pub(crate) fn confirmed(&mut self, mut dangers: Vec<Danger>, now: u64) -> Vec<Danger> {
+    /// Takes all current dangers, and returns those that have lasted for [`CONFIRMATION`]. A coin's failure must last
+    /// that long by itself, even if its switches were already in danger for another reason.
+    pub fn confirmed(&mut self, mut dangers: Vec<Danger>, now: u64) -> Vec<Danger> {
         let elapsed = now.saturating_sub(std::mem::replace(&mut self.last_round, now));
-        let seen: Vec<String> = dangers.iter().map(|danger| danger.switch.to_string()).collect();
-        for switch in &seen {
-            self.suspicions.entry(switch.clone()).or_default();
+        let failure = |coin: &Asset| format!("failure of {}", coin.key());
+        let failures = dangers.iter().filter_map(|danger| danger.failed.as_ref().map(failure));
+        let seen: Vec<String> =
+            dangers.iter().map(|danger| danger.switch.to_string()).chain(failures).collect();
+        for subject in &seen {
+            self.suspicions.entry(subject.clone()).or_default();
         }
-        for (switch, suspicion) in &mut self.suspicions {
-            suspicion.update(seen.contains(switch), elapsed);
+        for (subject, suspicion) in &mut self.suspicions {
+            suspicion.update(seen.contains(subject), elapsed);
         }
-        dangers.retain(|it| {
-            self.suspicions.get(&it.switch.to_string()).is_some_and(|it| it.seconds >= CONFIRMATION)
-        });
+        let has_lasted =
+            |subject: String| self.suspicions.get(&subject).is_some_and(|it| it.seconds >= CONFIRMATION);
+        dangers.retain(|danger| has_lasted(danger.switch.to_string()));
+        for danger in &mut dangers {
+            danger.failed.take_if(|coin| !has_lasted(failure(coin)));
+        }
         dangers
     }
 }
 
-/// The first danger of each switch that is not paused. Pausing again would renew a pause, and so undo the
-/// guardian's decision to end it.
-pub(crate) fn unpaused(dangers: Vec<Danger>, paused: &[Switch]) -> Vec<Danger> {
+/// The first danger of each switch, except for the `paused` ones, for which [`needs_pause`] is false.
+pub fn unpaused(dangers: Vec<Danger>, paused: &[Switch]) -> Vec<Danger> {
     let mut found: Vec<Danger> = vec![];
     for danger in dangers {
         if !paused.contains(&danger.switch) && found.iter().all(|other| other.switch != danger.switch) {
@@ -213,7 +282,10 @@ fn hidden_value(entry: &AssetEntry, price: &Price, own: u128) -> u128 {
 
 #[cfg(test)]
 mod tests {
-    use mars_types::{Asset, PriceBand};
+    use cosmwasm_std::Addr;
+    use mars_types::PriceBand;
+    use mars_types::oracle::PoolRules;
+    use mars_types::pause::{GUARDIAN_PAUSE, PauseSwitch};
 
     use super::*;
 
@@ -268,6 +340,75 @@ mod tests {
         assert_eq!(switches(failed(&AssetEntry { listed: false, ..coin }, true, "")), all[..2]);
     }
 
+    fn coin(denom: &str) -> AssetEntry {
+        let (asset, held) = (Asset::Native(denom.into()), Uint128::one());
+        AssetEntry { asset, level: Level::Stable, decimals: 6, cap: held, listed: true, held }
+    }
+
+    /// Pool 1 sells XMS for `a`, and pool 2 for `b`.
+    fn exposed(dangers: &[Danger]) -> Vec<u32> {
+        let pools = [(1, "a"), (2, "b")].map(|(id, denom)| XmsPool { id, coins: vec![coin(denom).asset] });
+        pool_dangers(dangers, &pools).iter().map(|danger| danger.pool).collect()
+    }
+
+    fn fed_wrongly(age: u64) -> Vec<Danger> {
+        let asset = FedAsset {
+            name: "A".into(),
+            entry: coin("a"),
+            price: price(["1"; 3], age),
+            own: Some(usd("0.5")),
+        };
+        dangers(&Observation { assets: vec![asset], user_owned: Uint128::one(), exit_fee: Bps(5) })
+    }
+
+    #[test]
+    fn only_a_failed_coin_closes_its_xms_pools() {
+        assert_eq!(exposed(&depegged("A", &coin("a"), usd("1"), usd("0.9699"))), [1]);
+        assert_eq!(exposed(&failed(&coin("b"), false, "frozen")), [2]);
+        assert!(exposed(&failed(&coin("c"), true, "frozen")).is_empty());
+        for others in [fed_wrongly(0), fed_wrongly(MAX_SILENCE), xms_fall(usd("0.1"), usd("1"))] {
+            assert!(!others.is_empty() && exposed(&others).is_empty(), "{others:?}");
+        }
+    }
+
+    #[test]
+    fn a_failure_needs_its_own_minute_to_close_a_pool() {
+        let mut guard = Guard::default();
+        let mut round = |has_failed: bool, now| {
+            let failure = if has_failed { failed(&coin("a"), false, "frozen") } else { vec![] };
+            exposed(&guard.confirmed([fed_wrongly(0), failure].concat(), now))
+        };
+        let rounds = [(false, 0), (false, 60), (true, 70), (true, 129), (true, 130)];
+        assert_eq!(rounds.map(|(has_failed, now)| round(has_failed, now).len()), [0, 0, 0, 0, 1]);
+    }
+
+    #[test]
+    fn xms_pools_are_those_of_the_networks_swap_contract() {
+        let twap = |swap: &str, pools: &[u32]| Source::Twap {
+            swap: Addr::unchecked(swap),
+            pools: pools.into(),
+            rules: PoolRules::default(),
+        };
+        let sources = vec![twap("other", &[2]), Source::Fixed { price: usd("1") }, twap("ours", &[1, 4])];
+        assert_eq!(xms_pool_ids(&Source::Guarded { sources, bound: Bps(500) }, "ours"), [1, 4]);
+    }
+
+    #[test]
+    fn a_pause_is_renewed_unless_it_is_the_owners_or_was_lifted() {
+        let needs = |state: PauseSwitch, now| {
+            needs_pause(&PauseEntry { switch: (), state, paused: state.paused(now) }, now)
+        };
+        let (open, day_11) = (PauseSwitch::default(), 11 * 86_400);
+        let paused = open.by_guardian(0, GUARDIAN_PAUSE).unwrap();
+        assert!(needs(open, 0));
+        assert!(!needs(paused, day_11 - 1));
+        assert!(needs(paused, day_11));
+        assert!(!needs(open.by_owner(0), day_11));
+        let lifted = paused.lifted_by_guardian(100).unwrap();
+        assert!(!needs(lifted, 90));
+        assert!(needs(lifted, 100 + GUARDIAN_LIFT));
+    }
+
     #[test]
     fn xms_may_fall_by_a_fifth_of_its_daily_average() {
         assert_eq!(xms_fall(usd("0.2"), usd("0.25")), []);
@@ -280,8 +421,7 @@ mod tests {
         let paused_at = |wrong: u64, period: u64| {
             let mut guard = Guard::default();
             (0..360).map(|round| round * ROUND).find(|now| {
-                let danger =
-                    (now % period < wrong).then(|| Danger { switch: Switch::Redeem, why: String::new() });
+                let danger = (now % period < wrong).then(|| Danger::new(Switch::Redeem, String::new()));
                 !guard.pauses(danger.into_iter().collect(), &[], *now).is_empty()
             })
         };
@@ -300,11 +440,11 @@ mod tests {
     }
 
     #[test]
-    fn each_switch_is_paused_once_after_its_own_minute_and_never_renewed() {
+    fn each_switch_is_paused_once_after_its_own_minute() {
         use mars_types::treasury::SwitchBase::{Mint, Redeem};
         let mut guard = Guard::default();
         let mut pauses = |switches: &[Switch], paused: &[Switch], now| {
-            let dangers = switches.iter().map(|switch| Danger { switch: switch.clone(), why: String::new() });
+            let dangers = switches.iter().map(|switch| Danger::new(switch.clone(), String::new()));
             guard.pauses(dangers.collect(), paused, now).into_iter().map(|it| it.switch).collect::<Vec<_>>()
         };
         assert_eq!(pauses(&[Mint, Redeem], &[], 0), []);

@@ -39,7 +39,7 @@ pub enum Job {
     /// Reports prices.
     Feed,
     /// Pauses the treasury if a price is wrong or old, or a coin can no longer be sent back to its chain.
-    /// Pauses a Hyperlane route whose escrow has a deficit.
+    /// Pauses the XMS pools of a failed coin, and a Hyperlane route whose escrow has a deficit.
     Guard,
     /// Withdraws the treasury's liquidity in recovery.
     Unwind,
@@ -53,7 +53,7 @@ pub enum Job {
     Fees,
     /// Adds treasury liquidity.
     Allocate,
-    /// Launches genesis, finishes the sale, and pays out what they and airdrops owe the owner and stakers.
+    /// Launches genesis, finishes or cancels the sale, and pays out what they and airdrops owe the owner and stakers.
     Launch,
     /// Trades between the USDM pool and the treasury when the price is off the peg.
     Peg,

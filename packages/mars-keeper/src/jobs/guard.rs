@@ -1,8 +1,9 @@
-//! Pauses minting and redemption where they would take value from the holders of USDM or XMS, and routes that
-//! have been robbed.
+//! Pauses minting and redemption where they would take value from the holders of USDM or XMS, the pools that
+//! sell XMS for a failed coin, and routes that have been robbed.
 
 pub mod assets;
 mod clients;
+pub mod pools;
 mod prices;
 mod routes;
 
@@ -23,15 +24,25 @@ use crate::markets::OwnPrice;
 use crate::pool;
 use crate::shared::Shared;
 
+/// The treasury's pauses come first, each in its own transaction, so that they never depend on the others.
 pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
-    combine([treasury(shared, view).await, routes::due(&shared.routes, view).await])
+    let (treasury, pools) = match treasury(shared, view).await {
+        Ok((calls, confirmed)) => (calls, pools::due(view, &confirmed).await),
+        Err(error) => (Err(error), Ok(vec![])),
+    };
+    combine([treasury, pools, routes::due(&shared.routes, view).await])
 }
 
-async fn treasury(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
+/// The treasury's pauses, and all confirmed dangers. An asset that cannot be checked fails only the pauses, and only
+/// if there are none.
+async fn treasury(shared: &Shared, view: View<'_>) -> Result<(Result<Vec<Call>>, Vec<Danger>)> {
     let (mut dangers, errors) = find(shared, view).await?;
-    let pauses: PausesResponse<Switch> = view.ask("treasury", &QueryMsg::Pauses {}).await?;
-    let paused: Vec<Switch> =
-        pauses.pauses.into_iter().filter(|pause| pause.paused).map(|pause| pause.switch).collect();
+    let PausesResponse::<Switch> { pauses } = view.ask("treasury", &QueryMsg::Pauses {}).await?;
+    let paused: Vec<Switch> = pauses
+        .into_iter()
+        .filter(|entry| !guard::needs_pause(entry, view.now))
+        .map(|entry| entry.switch)
+        .collect();
     if dangers.iter().any(|danger| !paused.contains(&danger.switch)) {
         // After an honest jump, the wrong price is that of a source with a long interval.
         shared.markets.expire(Duration::from_secs(CONFIRMATION / 2)).await;
@@ -39,13 +50,13 @@ async fn treasury(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
     if let Some(guard) = shared.guard.borrow_mut().as_mut() {
         dangers = guard.confirmed(dangers, view.now);
     }
-    let alert = |Danger { switch, why }: &Danger| match switch {
+    let alert = |Danger { switch, why, .. }: &Danger| match switch {
         Switch::Asset(asset) => Alert::new("guard", view.symbol(asset), why),
         _ => Alert::new("guard", switch.to_string(), why),
     };
     shared.health.dangers.replace(dangers.iter().map(alert).collect());
-    let calls = guard::unpaused(dangers, &paused).into_iter().map(pause).collect();
-    combine(errors.into_iter().map(Err).chain([calls]))
+    let calls = guard::unpaused(dangers.clone(), &paused).into_iter().map(pause).collect();
+    Ok((combine(errors.into_iter().map(Err).chain([calls])), dangers))
 }
 
 /// The current dangers, and why some assets could not be checked.
@@ -96,6 +107,6 @@ fn unguarded(view: View<'_>, assets: &[Guarded], own: &[OwnPrice]) -> Vec<Alert>
         .collect()
 }
 
-fn pause(Danger { switch, why }: Danger) -> Result<Call> {
+fn pause(Danger { switch, why, .. }: Danger) -> Result<Call> {
     Call::new("treasury", &json!({"pause": {"switch": switch}}), why)
 }

@@ -1,9 +1,9 @@
 use cosmwasm_std::Uint128;
-use mars_client::{Result, list};
+use mars_client::{Result, list, older, pauses};
 use mars_types::circulating::{NonCirculatingResponse, QueryMsg as CirculatingQuery};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::Status;
-use mars_types::{airdrop, genesis, sale, staking};
+use mars_types::{RefusalCode, Simulation, airdrop, genesis, sale, staking};
 use serde::Deserialize;
 
 use super::{Call, View, combine};
@@ -48,14 +48,34 @@ async fn of_sale(view: View<'_>) -> Result<Vec<Call>> {
         return Ok(vec![]);
     }
     let event: sale::EventResponse = view.ask("sale", &sale::QueryMsg::Event {}).await?;
-    let query = sale::QueryMsg::SimulateFinish {};
     match event.status {
-        Status::Open if view.simulate::<sale::Outcome>("sale", &query).await?.is_some() => {
-            Ok(vec![Call::new("sale", &sale::ExecuteMsg::Finish {}, "the sale is over")?])
-        }
+        Status::Open => end_sale(view).await,
         Status::Closed => payouts(view).await,
         _ => Ok(vec![]),
     }
+}
+
+/// Finishes a sale that is over, unless its coin is paused. Cancels it once anyone may, which frees the buyers' coins.
+async fn end_sale(view: View<'_>) -> Result<Vec<Call>> {
+    let config: sale::ConfigResponse = view.ask("sale", &sale::QueryMsg::Config {}).await?;
+    let sale::Terms { asset, start, duration, .. } = &config.terms;
+    let is_overdue = view.now >= start.saturating_add(*duration).saturating_add(sale::CANCEL_AFTER);
+    let finish: Simulation<sale::Outcome> = view.ask("sale", &sale::QueryMsg::SimulateFinish {}).await?;
+    let (msg, why) = match finish.result() {
+        Ok(_)
+            if older::sale_ignores_pauses(&config)
+                && pauses::is_asset_paused(view.chain, view.network, asset.clone().into()).await? =>
+        {
+            return Ok(vec![]);
+        }
+        Ok(_) => (sale::ExecuteMsg::Finish {}, "the sale is over"),
+        Err(refusal) if refusal.code == RefusalCode::Paused && is_overdue => (
+            sale::ExecuteMsg::Cancel {},
+            "the sale's coin is paused three days after its end, so buyers get refunds",
+        ),
+        Err(_) => return Ok(vec![]),
+    };
+    Ok(vec![Call::new("sale", &msg, why)?])
 }
 
 async fn payouts(view: View<'_>) -> Result<Vec<Call>> {

@@ -2,7 +2,7 @@
 //! reserve.
 
 use cosmwasm_std::Uint128;
-use mars_client::{Result, debts, list, pauses};
+use mars_client::{Result, debts, list, older, pauses};
 use mars_types::fixed_income::{
     AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
     SALE_AFTER,
@@ -41,9 +41,9 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
     let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
-        // The contract allows it after an auction. But if the coin has failed, foreclosure costs
-        // lenders the loss reserve, so the choice is theirs.
-        if pauses::is_asset_paused(view.chain, view.network, asset()).await? {
+        if older::forecloses_paused_collateral(view.chain, view.address(CONTRACT)?).await?
+            && pauses::is_asset_paused(view.chain, view.network, asset()).await?
+        {
             return Ok(None);
         }
         let why =
