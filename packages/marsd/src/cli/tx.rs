@@ -87,6 +87,8 @@ pub enum Tx {
     /// Guardian: pause everything that can be paused and renew running pauses, in one transaction
     PauseAll(PauseAll),
     /// Guardian: end a false alarm; the pauses end an hour later
+    ///
+    /// The bridge's inbound transfers and Hyperlane's returns stay paused.
     UnpauseAll(TxArgs),
     /// Guardian: let another key pause
     #[command(subcommand)]

@@ -216,7 +216,10 @@ fn pause(mars: &Protocol) {
     says(mars, "tx pause-all --from guardian", &switches);
     refuses(mars, 6, &transfer("1USDM"), "paused");
     assert_eq!(mars.doctor_check(switches[0])["ok"], false);
-    mars.run("tx unpause-all --from guardian");
+    says(mars, "tx unpause-all --from guardian", &["warning: Hyperlane returns from domain 1: stays paused"]);
+    mars.run("dev mine 2 --step 1h");
+    says(mars, &format!("{} --dry-run", transfer("1USDM")), &["warning: returns from ethereum are paused"]);
+    mars.run("tx hyperlane unpause home:ethereum --from guardian");
     mars.run("dev mine 2 --step 1h");
     assert!(!mars.text(&transfer("1USDM")).contains("paused"));
 }

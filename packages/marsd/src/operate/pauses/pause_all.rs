@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 use mars_client::chain::{Chain, Included};
-use mars_client::{Any, guardian, message, pools};
+use mars_client::{Any, guardian, message, older, pools};
 use mars_types::events::Paused;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use serde_json::json;
 
 use super::switches::{self, Switch, until};
-use crate::context::names::{FIXED_INCOME, ORACLE, SWAP};
+use crate::context::names::{FIXED_INCOME, HYPERLANE, ORACLE, SWAP};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::figures::{count, length};
@@ -75,19 +75,22 @@ impl PauseAll {
 
 async fn mention_other_pools(context: &Context, chain: &Chain, covered: &[Switch]) -> Result<(), Failure> {
     let covered = covered.iter().filter(|switch| switch.contract == SWAP && switch.id.get("swap").is_some());
-    let all = pools::count(chain, &context.network()?.contract(SWAP)?.address).await?;
+    let swap = &context.network()?.contract(SWAP)?.address;
+    let all = pools::count(chain, swap).await?;
     let others = u64::from(all).saturating_sub(length(covered.count()));
     if others > 0 {
+        let needs_both = older::paused_pools_take_deposits(chain, swap).await?;
+        let switches = if needs_both { "for swap:POOL and provide:POOL" } else { "swap:POOL" };
         context.warn(format!(
             "this leaves out {} with a token that neither the network file nor the oracle lists; \
-             to stop one, run marsd tx swap pause for swap:POOL and provide:POOL",
+             to stop one, run marsd tx swap pause {switches}",
             count(others, "pool")
         ));
     }
     Ok(())
 }
 
-/// Lifts every pause that the guardian can lift, except those of inbound transfers.
+/// Lifts every pause that the guardian can lift, except those of inbound transfers and returns.
 pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
     let (mut liftable, mut has_fixed) = (vec![], false);
     for switch in switches::all(context, &context.chain()?).await?.into_iter().filter(|switch| switch.paused)
@@ -98,6 +101,8 @@ pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
         } else if !switch.is_inbound() {
             liftable.push(switch);
             continue;
+        } else if switch.contract == HYPERLANE {
+            "it keeps forged tokens from the escrow; marsd tx hyperlane unpause lifts it anyway"
         } else if switch.has_cooldown(context).await? {
             "it could not be paused again for weeks; marsd tx bridge unpause lifts it anyway"
         } else {
@@ -148,7 +153,7 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
     submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await
 }
 
-/// Replacing the guardian takes two proposals. In between, the other guardian's contracts would fail the whole
+/// While a replacement of the guardian is incomplete, the other guardian's contracts would fail the whole
 /// transaction. A sender that guards none of them may be their owner, so the chain decides.
 async fn within_reach<'a>(
     context: &Context,

@@ -54,13 +54,14 @@ impl Switch {
     /// tell, because another release may have written it.
     pub async fn has_cooldown(&self, context: &Context) -> Result<bool, Failure> {
         Ok(self.contract == STAKING
-            || (self.is_inbound()
+            || (self.contract == BRIDGE
+                && self.is_inbound()
                 && older::has_inbound_cooldown(&context.chain()?, self.address(context)?).await?))
     }
 
-    /// Whether it stops transfers that arrive over the bridge.
+    /// Whether it stops transfers that arrive over the bridge, or returns over a Hyperlane route.
     pub fn is_inbound(&self) -> bool {
-        self.contract == BRIDGE && self.id.get("home").is_some()
+        matches!(self.contract, BRIDGE | HYPERLANE) && self.id.get("home").is_some()
     }
 
     /// Whether it has a pause whose end the guardian can move.
