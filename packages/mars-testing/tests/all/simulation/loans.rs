@@ -53,11 +53,14 @@ pub fn liquidate(
     Ok(receipt)
 }
 
-/// Forecloses a loan. Without a price, that needs a whole auction and books no loss.
+/// Forecloses a loan, whose collateral must not be paused. Without a price, that needs a whole auction and books no loss.
 pub fn foreclose(world: &mut World, date: u64, loan: &LoanResponse) -> Result<(), Refusal> {
     let before = world.mars.date(date);
     let (asset, borrower) = (loan.asset.clone().into(), loan.borrower.to_string());
     world.mars.tell_fixed_income(Keeper, &ExecuteMsg::Foreclose { date, asset, borrower })?;
+    let switch = mars_types::treasury::Switch::Asset(loan.asset.clone());
+    let is_paused = world.mars.pauses().pauses.iter().any(|entry| entry.paused && entry.switch == switch);
+    assert!(!is_paused, "paused collateral was foreclosed: {loan:?}");
     if liquidation_price(world, &loan.asset).is_none() {
         // Each call, including this one, counts for up to an hour of auction time.
         let seconds = world.auctioned[&(date, loan.asset.key(), loan.borrower.clone())] + 3_600;

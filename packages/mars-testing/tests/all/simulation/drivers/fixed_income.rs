@@ -19,8 +19,7 @@ pub const DRIVER: Driver = Driver {
     actions: &[
         ("fixed_income/receive", 1),
         ("fixed_income/receive/lend", 4),
-        ("fixed_income/receive/provide", 2),
-        ("fixed_income/receive/provide_up_to", 3),
+        ("fixed_income/receive/provide_up_to", 5),
         ("fixed_income/receive/repay", 4),
         ("fixed_income/receive/liquidate", 5),
         ("fixed_income/receive/fund", 2),
@@ -78,18 +77,19 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let notes = dice.part(world.mars.date(date).notes.u128().min(usdm - 1));
             world.mars.lend(who, date, notes).into()
         }
-        "receive/provide" | "receive/provide_up_to" => {
+        "receive/provide_up_to" => {
             let Some((who, usdm)) = lender(world, dice) else { return Outcome::Idle };
             let dates = world.mars.dates();
             let open = dates.dates.iter().filter(|date| date.closed.is_none()).map(|date| date.date);
             let dates: Vec<u64> = open.chain(dates.can_open).collect();
             let Some(date) = dice.pick(&dates).copied() else { return Outcome::Idle };
-            if name == "receive/provide_up_to" {
+            if !dice.once_in(3) {
                 return world.mars.provide_term(who, date, dice.part(usdm)).into();
             }
             let (usdm, token, deadline) = (dice.part(usdm), world.mars.usdm.clone(), world.deadline(dice));
+            let (buy, max_notes) = ((usdm / 2).into(), dice.choose(&[Uint128::MAX, Uint128::zero()]));
             let hook =
-                Cw20HookMsg::Provide { date, buy: (usdm / 2).into(), min_units: Uint128::zero(), deadline };
+                Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units: Uint128::zero(), deadline };
             world.mars.send_token(who, &token, &contract, usdm, &hook).into()
         }
         "receive/fund" => {

@@ -5,7 +5,7 @@ use mars_testing::Actor::{Attacker, Keeper, Owner, Trader};
 use mars_testing::Token::Usdc;
 use mars_testing::message;
 use mars_types::staking::Emission;
-use mars_types::{genesis, sale, staking};
+use mars_types::{genesis, sale, staking, treasury};
 
 use super::super::action::Dice;
 use super::super::world::{DAY, MILLION, Outcome, THOUSAND, World};
@@ -99,7 +99,16 @@ fn on_sale(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let (who, amount) = (world.user(dice), dice.part(250 * THOUSAND));
             world.mars.buy(who, amount).into()
         }
-        "finish" => world.mars.finish_sale(Keeper).into(),
+        "finish" => {
+            let (is_paused, finished) = (is_paused(world, &config), world.mars.finish_sale(Keeper));
+            assert!(!is_paused || finished.is_err(), "the sale has finished for a paused coin");
+            finished.into()
+        }
+        "cancel"
+            if is_paused(world, &config) && world.mars.now() >= world.mars.sale_event().end + 3 * DAY =>
+        {
+            world.tell(Attacker, [message(&sale, &sale::ExecuteMsg::Cancel {}, vec![])])
+        }
         "claim" => {
             let part = [None, Some(sale::Part::Refund), Some(sale::Part::Xms)][dice.below(3)];
             let who = world.user(dice);
@@ -121,6 +130,12 @@ fn on_sale(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         }),
         _ => on_both(world, &sale, config.terms.supply.u128(), name, dice),
     }
+}
+
+/// Whether the treasury has paused the sale's coin.
+fn is_paused(world: &World, config: &sale::ConfigResponse) -> bool {
+    let switch = treasury::Switch::Asset(config.terms.asset.clone());
+    world.mars.pauses().pauses.iter().any(|entry| entry.paused && entry.switch == switch)
 }
 
 /// The staking owner usually plans an emission of exactly the stakers' share.
