@@ -127,7 +127,19 @@ export {
   type NetworkFile,
 } from "./network.js";
 export { latestBlock, nextTime, type Querier, runQuery, unlessRefused } from "./node.js";
-export { OLDEST_SUPPORTED, type OlderContract, olderContracts, voteOf } from "./older.js";
+export {
+  foreclosesPausedCollateral,
+  lateBonusIgnoresPauses,
+  maxMessages,
+  needsEqualQuorums,
+  OLDEST_SUPPORTED,
+  type OlderContract,
+  olderContracts,
+  pausedPoolsTakeDeposits,
+  saleIgnoresPauses,
+  voteOf,
+  withFeederMemory,
+} from "./older.js";
 export { knownPools } from "./pools.js";
 export { bankBalances, contractQuery, mapQuery, type Query } from "./query.js";
 export { lossAt } from "./recipient.js";

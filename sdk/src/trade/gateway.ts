@@ -4,6 +4,7 @@ import type { AssetAmount } from "../amount.js";
 import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
+import { assertGatewayRunsOrders } from "../older.js";
 import { accept, maxLossOf, withoutPoorPurchase } from "./accept.js";
 import { type Appraisal, appraise } from "./appraise.js";
 import { chooseWay } from "./choose.js";
@@ -29,11 +30,15 @@ export type GatewayComparison = {
 /** The most that an order gives up for the treasury's sure price, in basis points. */
 const MAX_SURE_DISCOUNT = 50n;
 
-/** Which orders the gateway accepts. It can `pay` once the DAO has given it the network's payments contract. */
+/**
+ * Which orders the gateway accepts. It can `pay` once the DAO has given it the network's payments contract.
+ * Like the quotes, this throws if the gateway must be upgraded first.
+ */
 export async function gatewayFeatures(
   chain: Querier,
   network: Network,
 ): Promise<{ exit: boolean; pay: boolean; buy: boolean }> {
+  await assertGatewayRunsOrders(chain, network);
   const { contract } = await chain.query(network.query("gateway", { payments: {} }));
   return { exit: true, pay: network.has("payments") && contract === network.address("payments"), buy: true };
 }
@@ -86,6 +91,7 @@ export async function quoteGateway(
   const { pay, get } = request;
   [pay, get].forEach(assertCoin);
   const maxLoss = maxLossOf(request);
+  await assertGatewayRunsOrders(chain, network);
   const here = await compareWays(chain, network, request);
   const ways = waysFor(network, request);
   const offers = ways
