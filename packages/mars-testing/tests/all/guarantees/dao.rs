@@ -89,7 +89,7 @@ fn any_message(mars: &Mars, dice: &mut Dice) -> (Effect, CosmosMsg) {
                 &mars.oracle,
                 json!({"set_source": {"asset": btc, "source": {"feeders": {
                     "feeders": (0..feeders::FEEDERS).map(|feeder| Actor::Feeder(feeder).addr()).collect::<Vec<_>>(),
-                    "rules": {"max_age": 120, "deviation": 1_000, "memory": 600, "min_fresh": 3},
+                    "rules": {"max_age": 120, "deviation": 1_000, "min_fresh": 3},
                 }}}}),
             ),
         ),
@@ -179,7 +179,7 @@ pub fn vote(world: &mut World, dice: &mut Dice) -> Outcome {
     feeders::wait_until(world, proposal.ends);
     let (status, outcome) = (world.mars.status(id), Outcome::from(world.mars.queue(id)));
     let is_heavy = !matches!(effect, Effect::Light | Effect::Pause { is_heavy: false });
-    if (is_heavy || world.scene.has_full_quorum) && staked_for <= staked_against {
+    if staked_for <= staked_against {
         let facts = format_args!("{status:?} with {staked_for} staked for and {staked_against} against");
         let law = if is_heavy { Law::STAKERS_REFUSE } else { Law::ONE_MAJORITY };
         world.check(law, status == Status::Defeated && !outcome.is_done(), facts);

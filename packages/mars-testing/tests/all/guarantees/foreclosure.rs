@@ -34,10 +34,7 @@ pub fn with_price(world: &mut World, dice: &mut Dice) -> Outcome {
             }
         }
         if Switch::Asset(key.token).is_paused(&world.mars) {
-            let outcome = world.tell(Stranger, key.message(&world.mars, "foreclose"));
-            let holds = matches!(&outcome, Outcome::Refused(refusal) if refusal.code == RefusalCode::Paused);
-            world.check(Law::PAUSED_COLLATERAL, holds, format_args!("{outcome:?}"));
-            return outcome;
+            return foreclose_paused(world, key);
         }
         let (loan, band) = (key.load(&world.mars), world.seen(key.token).last().band);
         let Some(taken) = foreclose(world, key, Law::PRICED_FORECLOSURE) else { return Outcome::Idle };
@@ -92,6 +89,9 @@ pub fn without_price(world: &mut World, dice: &mut Dice) -> Outcome {
             let half = key.load(&world.mars).debt / 2;
             world.tell(BORROWER, key.repay(world, half, world.mars.usdm_of(BORROWER)));
         }
+        if Switch::Asset(key.token).is_paused(&world.mars) {
+            return foreclose_paused(world, key);
+        }
         let rest = key.load(&world.mars);
         let Some(taken) = foreclose(world, key, Law::UNPRICED_FORECLOSURE) else { return Outcome::Idle };
         let fair = bought_by(rest.debt).min(rest.collateral)..=bought_by(rest.due);
@@ -112,6 +112,14 @@ fn late_from(world: &World, key: LoanKey) -> u64 {
         Some(_) if Switch::Trade.is_paused(&world.mars) => latest,
         Some(time) => time.min(latest),
     }
+}
+
+/// Lenders must not be left with a coin that the treasury has paused, with or without a price.
+fn foreclose_paused(world: &mut World, key: LoanKey) -> Outcome {
+    let outcome = world.tell(Stranger, key.message(&world.mars, "foreclose"));
+    let holds = matches!(&outcome, Outcome::Refused(refusal) if refusal.code == RefusalCode::Paused);
+    world.check(Law::PAUSED_COLLATERAL, holds, format_args!("{outcome:?}"));
+    outcome
 }
 
 /// An account without funds forecloses, and the lenders claim. Returns the collateral that the borrower lost.

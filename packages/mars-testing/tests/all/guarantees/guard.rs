@@ -1,11 +1,14 @@
 //! The keeper's guard, which knows the true prices within 0.1% and pauses with the guardian's grant.
 
-use cosmwasm_std::Decimal;
-use mars_keeper::guard::{self, Danger, FedAsset, Observation};
+use cosmwasm_std::{CosmosMsg, Decimal};
+use mars_keeper::guard::{self, Danger, FedAsset, Observation, XmsPool};
 use mars_testing::Actor::Guardian;
-use mars_testing::Token::{self, Btc, Usdc};
-use mars_testing::XMS_USDC;
+use mars_testing::Token::{self, Btc, Usdc, Xms};
+use mars_testing::{Mars, XMS_USDC};
+use mars_types::oracle::{QueryMsg, SourcesResponse};
+use mars_types::pause::PausesResponse;
 use mars_types::treasury::Switch;
+use mars_types::{Asset, swap};
 use serde_json::json;
 
 use super::law::Law;
@@ -33,19 +36,41 @@ pub fn freeze_coin(world: &mut World, dice: &mut Dice) -> Outcome {
 pub fn watch(world: &mut World) {
     let due = look(world);
     if !due.is_empty() && world.mars.now() > world.scene.guard.revoked_until {
-        let paused: Vec<Switch> = world
-            .mars
-            .pauses()
-            .pauses
-            .into_iter()
-            .filter(|entry| entry.paused)
-            .map(|entry| entry.switch)
-            .collect();
-        for Danger { switch, .. } in due.into_iter().filter(|danger| !paused.contains(&danger.switch)) {
-            world
-                .tell(Guardian, world.mars.call(&world.mars.treasury, &json!({"pause": {"switch": switch}})));
+        for pause in pauses(&world.mars, due) {
+            world.tell(Guardian, pause);
         }
     }
+}
+
+/// The pauses that the guard sends or renews while a coin is frozen.
+pub fn pauses_for_failure(mars: &Mars, coin: &Asset, is_fixed: bool) -> Vec<CosmosMsg> {
+    let entry = mars.assets().into_iter().find(|entry| entry.asset == *coin).unwrap();
+    pauses(mars, guard::failed(&entry, is_fixed, "frozen"))
+}
+
+/// The pauses that confirmed dangers need now: first the treasury's, then those of pools.
+fn pauses(mars: &Mars, confirmed: Vec<Danger>) -> Vec<CosmosMsg> {
+    let pause = |contract, switch| mars.call(contract, &json!({"pause": {"switch": switch}}));
+    let exposed = guard::pool_dangers(&confirmed, &xms_pools(mars));
+    let pools: PausesResponse<swap::Switch> =
+        mars.ask_swap(&swap::QueryMsg::Pauses { start_after: None, limit: None });
+    let pools = pools.pauses.into_iter().filter(|entry| {
+        exposed.iter().any(|it| entry.switch == swap::Switch::Swap(it.pool))
+            && guard::needs_pause(entry, mars.now())
+    });
+    let lasting = mars.pauses().pauses.into_iter().filter(|entry| !guard::needs_pause(entry, mars.now()));
+    let lasting: Vec<Switch> = lasting.map(|entry| entry.switch).collect();
+    let treasury = guard::unpaused(confirmed, &lasting).into_iter();
+    let treasury = treasury.map(|danger| pause(&mars.treasury, json!(danger.switch)));
+    treasury.chain(pools.map(|entry| pause(&mars.swap, json!(entry.switch)))).collect()
+}
+
+/// The pools from which the oracle prices XMS.
+fn xms_pools(mars: &Mars) -> Vec<XmsPool> {
+    let all: SourcesResponse = mars.ask_oracle(&QueryMsg::Sources { start_after: None, limit: None });
+    let xms = all.sources.into_iter().filter(|entry| entry.asset == mars.asset(Xms));
+    let ids = xms.flat_map(|entry| guard::xms_pool_ids(&entry.source, mars.swap.as_str()));
+    ids.map(|pool| XmsPool::from(&mars.swap_pool(pool))).collect()
 }
 
 /// Runs a round if one is due, and returns the dangers that it confirms. The guard sees nothing in between.
@@ -58,7 +83,7 @@ pub fn look(world: &mut World) -> Vec<Danger> {
     let (recent, daily) = (averages[0].low, averages[1].low);
     let dangers = asset_dangers(world).into_iter().chain(guard::xms_fall(recent, daily)).collect();
     let guard = &mut world.scene.guard;
-    let due = guard.decisions.pauses(dangers, &[], now);
+    let due = guard.decisions.confirmed(dangers, now);
     guard.last_round = now;
     guard.has_alerted |= !due.is_empty();
 

@@ -253,8 +253,10 @@ fn check_liquidation(world: &mut World, key: LoanKey, dice: &mut Dice) -> Outcom
     if is_sound_at(price) {
         let cleared = before.debt - key.load(&world.mars).debt;
         // 1.1% is rounded: the bonus also applies to the late fee, which makes 1.105% on the fifth day.
+        // While trading is paused, only the late fee of 0.1% a day is due.
+        let rate = if Switch::Trade.is_paused(&world.mars) { 100 } else { 1_105 };
         let allowed =
-            times(cleared + times(cleared, Decimal::from_ratio(1_105 * late, 100_000 * DAY)), premium);
+            times(cleared + times(cleared, Decimal::from_ratio(rate * late, 100_000 * DAY)), premium);
         let cost = value(key.token, taken, price);
         let facts = format_args!("{late} s late, a debt of {cleared} cost {cost}, not {allowed}");
         world.check(Law::CHEAP_LATENESS, cost <= allowed + ROUNDING, facts);

@@ -2,8 +2,8 @@
 
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::{Guardian, Minter, Stranger, Trader};
-use mars_testing::Bill;
 use mars_testing::Token::{Btc, Usdc, Xms};
+use mars_testing::{Bill, XMS_USDC};
 use mars_types::delegator::{ChainVote, ExecuteMsg};
 use mars_types::governance::Choice;
 
@@ -94,12 +94,31 @@ fn g5_minting_resumes_an_hour_after_the_guardian_lifts_a_false_alarm() {
         assert!(can_mint(&mut world));
         feeders::wait(&mut world, 60);
     }
-    assert!(guardian::lift_switch(&mut world, Switch::Asset(Usdc)).is_done());
+    // Without its pool, XMS has no price, which also closes minting.
+    for switch in [Switch::Asset(Usdc), Switch::Swap(XMS_USDC)] {
+        assert!(guardian::lift_switch(&mut world, switch).is_done());
+    }
     for seconds in [1_800, 1_799, 1] {
         assert!(!can_mint(&mut world));
         feeders::wait(&mut world, seconds);
     }
     assert!(can_mint(&mut world));
+}
+
+#[test]
+fn the_guard_keeps_a_failed_coin_and_its_xms_pool_paused_without_a_gap() {
+    let mut world = launched();
+    world.scene.guard.frozen = Some(Usdc);
+    for _ in 0..2 {
+        feeders::wait(&mut world, 60);
+    }
+    for day in 1..=30 {
+        feeders::elapse(&mut world, DAY);
+        for switch in [Switch::Asset(Usdc), Switch::Redeem, Switch::Settle, Switch::Swap(XMS_USDC)] {
+            assert!(switch.is_paused(&world.mars), "{switch:?} is open on day {day}");
+        }
+        feeders::wait(&mut world, 5);
+    }
 }
 
 #[test]
