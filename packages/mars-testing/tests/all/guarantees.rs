@@ -17,6 +17,8 @@
 //!
 //! `light.rs` is a third search, in which a light majority and its trader combine every light message.
 //!
+//! `doors.rs` is a fourth: while a failed coin is paused, no message may turn it into another asset.
+//!
 //! A theft can obey every rule, so `thefts.rs` also measures gains. It ends the scenario's accidents and
 //! pauses, plays one strategy until the keeper would raise an alert, and values the attacker's USDC, BTC,
 //! USDM and XMS at true prices. The limit is read from the manual's table of losses, and a run prints the
@@ -43,6 +45,7 @@
 mod cartel;
 mod dao;
 mod deployment;
+mod doors;
 mod exits;
 mod feeders;
 mod foreclosure;

@@ -157,6 +157,7 @@ fn instantiate(mars: &mut Mars, file: &Deployment) -> BTreeMap<String, Addr> {
         ("fixed-income", &mut mars.fixed_income),
         ("membership", &mut mars.membership),
         ("payments", &mut mars.payments),
+        ("gateway", &mut mars.gateway),
         ("governance", &mut mars.governance),
         ("bond", &mut mars.delegator),
     ] {

@@ -4,7 +4,7 @@
 //!
 //! The search fails for an entry of the light list that it never executes, so add a new one to `entries.rs`.
 
-mod economy;
+pub mod economy;
 mod entries;
 mod proposals;
 mod ramps;
@@ -36,7 +36,7 @@ const MOVES: &[(&str, usize, Act)] = &[
     ("light/leave", 0, savers::check_savings),
 ];
 
-/// A move is up to ten messages and a vote, so this search gets this many times fewer steps than the main one.
+/// A move is a dozen messages and a vote, so this search gets this many times fewer steps than the main one.
 const COST: u64 = 10;
 
 /// What the laws of light proposals compare with.

@@ -43,6 +43,7 @@ pub fn open(laws: Vec<Law>, log: Log) -> World {
     }
     open_drops(mars);
     add_bridge(mars, world.sunset);
+    mars.owe_refund(&SAVER.addr(), 10 * THOUSAND);
     feeders::wait(&mut world, 5);
     world.scene.light =
         Ledger { savers: savers::Holdings::of(&mut world), trader: trader::Account::of(&world) };
@@ -60,13 +61,12 @@ fn open_drops(mars: &mut Mars) {
 }
 
 /// Only a host chain has one.
-fn add_bridge(mars: &mut Mars, sunset: u64) {
+pub fn add_bridge(mars: &mut Mars, sunset: u64) {
     let guardian = json!({"address": Guardian.addr(), "sunset": sunset});
     let init = json!({"owner": Owner.addr(), "guardian": guardian, "usdm": mars.usdm, "xms": mars.xms});
     let (code, dao) = (mars.store_code(Contract::Bridge), mars.governance.clone());
     mars.bridge = mars.app.instantiate_contract(code, Owner.addr(), &init, &[], "bridge", None).unwrap();
     mars.open_bridge();
-    mars.owe_refund(&SAVER.addr(), 10 * THOUSAND);
     let add =
         json!({"update_contracts": {"add": [{"role": "bridge", "address": mars.bridge}], "remove": []}});
     mars.transact(&dao, vec![mars.call(&dao, &add)]).unwrap();
