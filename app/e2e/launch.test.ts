@@ -51,6 +51,29 @@ test("buyers of the sale get its XMS over time, once somebody finished it", asyn
   await sees(page, /You (claimed|received) [\d,.]+ XMS/);
 });
 
+test("a sale waits while its coin is paused, until a buyer cancels it and takes a refund", async () => {
+  const { chain } = stage();
+  await chain.advance(60);
+  await chain.marsd(..."tx sale buy 1000USDC --from minter --yes".split(" "));
+  await chain.marsd(..."tx treasury pause USDC --from guardian --yes".split(" "));
+  await chain.advance(DAY);
+  const page = await stage().open("/sale");
+  await sees(page, "The sale waits, because Mars has paused USDC.");
+  await sees(page, "If it is still paused on");
+  await chain.advance(3 * DAY);
+  await press(page, "Cancel the sale");
+  await sees(page, "The sale was cancelled");
+  await sign(page, "Claim");
+  await sees(page, "You claimed a refund of 1,000 USDC");
+});
+
+test("a pool whose swaps are paused takes no deposit", async () => {
+  await stage().chain.marsd(..."tx swap pause swap:2 --from guardian --yes".split(" "));
+  const page = await stage().open("/pools/2?pay=100USDC");
+  await sees(page, "swaps and deposits in pool 2");
+  await sees(page, "This is paused.");
+});
+
 test("liquidity is provided and staked at once, and earns XMS; so do trades", async () => {
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "5000USDC", "--from", "minter", "--yes");

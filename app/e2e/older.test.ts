@@ -1,4 +1,5 @@
-// The app on deployments that are too old for it: the stored chains of the first such release, and of the last.
+// The app on the stored chains of earlier releases: the first and the last that are too old for it, and the oldest that
+// it supports.
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -115,5 +116,28 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
     await sees(page, /You voted for with [\d,]+ XMS/);
     const { tally } = await mars.query(mars.network.query("governance", { proposal: { proposal } }));
     expect(BigInt(tally.votes_for)).toBeGreaterThan(0n);
+  });
+});
+
+describe("on the contracts of 0.22.0", () => {
+  let stage: Stage;
+  beforeAll(async () => {
+    const chain = await Chain.ofRelease("0.22.0");
+    const [app, { app: url }] = await start<{ app: string }>(["app", "--port", "0"], chain.env);
+    stage = await Stage.of(chain, url, app);
+    await chain.feed();
+  });
+  afterEach(() => expect(stage.faults.splice(0)).toEqual([]));
+  afterAll(() => stage?.end());
+
+  test("an author is told what a pool's pause leaves open, and that a proposal holds ten messages", async () => {
+    const page = await stage.open("/dao/new", { wallet: null });
+    await press(page, "Other message");
+    await page.getByLabel("Message 1", { exact: true }).selectOption("pause");
+    await page.getByLabel("switch", { exact: true }).selectOption({ label: "swap 1" });
+    await sees(page, "Until the swap contract is upgraded, this does not stop deposits");
+    for (let count = 0; count < 10; count++) await press(page, "Lower limits");
+    await sees(page, "A proposal holds at most 10 messages");
+    expect(await page.locator("main").innerText()).not.toContain("older contracts");
   });
 });

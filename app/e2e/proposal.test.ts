@@ -1,3 +1,5 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { press, sees, type } from "./act";
 import { staged } from "./stage";
@@ -39,6 +41,36 @@ test("author and voter see old values, a weak reserve limit and an unreadable ch
   await chain.advance(60);
   await sees(voter, /Rejected: [\d,]+ votes short of the quorum/);
   expect(await voter.locator("main").innerText()).not.toMatch(/→|After this proposal/);
+});
+
+test("a voter reads and simulates all 32 messages of a proposal", async () => {
+  const { chain } = stage();
+  await chain.marsd("tx", "staking", "stake", "100000000XMS", "--from", "voter", "--yes");
+  await chain.advance(2);
+  // The vote must not end while the page loads.
+  await chain.dev("setAutomine", { on: true });
+  const messages = Array.from({ length: 32 }, (_, at) => ({
+    execute: { contract: "payments", msg: { set_fee: { fee: at + 1 } } },
+  }));
+  const file = join(chain.home, "large.json");
+  await writeFile(
+    file,
+    JSON.stringify({ title: "Many fees", description: "The last one counts.", messages }),
+  );
+  await chain.marsd("tx", "gov", "propose", file, "--from", "voter", "--yes");
+  const page = await stage().open("/dao/1", { wallet: null });
+  await sees(page, "32. Set fee");
+  await sees(page, /0\.31\s% → 0\.32\s%/);
+  await press(page, "Simulate it now");
+  await sees(page, "all 32 messages succeed");
+});
+
+test("a draft cannot have more than 32 messages", async () => {
+  const author = await stage().open("/dao/new", { wallet: null });
+  for (let count = 0; count < 33; count++) await press(author, "Lower limits");
+  await sees(author, "A proposal holds at most 32 messages");
+  await author.getByRole("button", { name: "Remove" }).last().click();
+  await sees(author, "Correct message 1 first");
 });
 
 test("a second tab follows a draft, and never writes to it by itself", async () => {

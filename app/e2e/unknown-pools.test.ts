@@ -24,7 +24,7 @@ test("a pool of an unknown token is in its provider's portfolio, is listed on re
   await sees(await stage().open("/portfolio", { wallet: { account: "trader" } }), "Pool 12");
   const page = await stage().open("/pools");
   await sees(page, "Pools of unknown tokens: 8");
-  await sees(page, "swaps in pool 11");
+  await sees(page, "swaps and deposits in pool 11");
   const link = page.locator('a[href="/pools/12"]');
   expect(await link.count()).toBe(0);
   await press(page, "Show more pools");

@@ -10,6 +10,8 @@ import { refund, share } from "./raise";
 const SCALE = 10n ** 24n;
 /** Buyers share half of what is left unsold, but at most a tenth of what was sold. */
 const MAX_BONUS = 10n;
+/** Seconds after its end from which anyone can cancel a sale whose coin is paused. */
+export const CANCEL_AFTER = 3 * 86_400;
 
 /** The result of a sale that ended with these payments. */
 export function saleOutcome({ price, decimals, supply }: Terms, paid: bigint) {

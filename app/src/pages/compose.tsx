@@ -19,7 +19,7 @@ import { isFaulty, type Reading } from "../proposal/read";
 import { kindOf, messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
-import { useIsOlder } from "../state/use-older";
+import { useIsOlder, useMaxMessages, useNeedsEqualQuorums } from "../state/use-older";
 import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
 
@@ -235,9 +235,10 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const params = useAnswer(network.query("governance", { config: {} })).value?.params;
   const weight = useAnswer(network.query("governance", { weight: { messages } })).value;
   const isOlder = useIsOlder();
-  if (params === undefined || weight === undefined || isOlder) return null;
+  const needsEqualQuorums = useNeedsEqualQuorums();
+  if (params === undefined || weight === undefined || needsEqualQuorums === undefined || isOlder) return null;
   const hasOneQuorum = params.quorum === params.heavy_quorum;
-  const needsMajority = weight.heavy || hasOneQuorum;
+  const needsMajority = !needsEqualQuorums || weight.heavy || hasOneQuorum;
   const needs = percent(weight.heavy ? params.heavy_quorum : params.quorum);
   const numbers = listOf(weight.heavy_messages.map(String));
   return (
@@ -273,6 +274,7 @@ type ProposeProps = {
 function Propose({ title, description, messages, faulty }: ProposeProps) {
   const { network } = useApp();
   const [tried, run] = useTrial();
+  const max = useMaxMessages();
   const [last, setLast] = useState("");
   const key = JSON.stringify(messages);
   const text = messages.length === 0 ? "no messages" : tried?.text;
@@ -284,10 +286,13 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
     void run(messages);
   };
   const propose = { title, description, messages, dry_run: text };
-  if (faulty >= 0)
+  const isTooLong = max !== undefined && messages.length > max;
+  if (isTooLong || faulty >= 0)
     return (
       <button type="button" className="button main" disabled>
-        {t("Correct message {number} first", { number: faulty + 1 })}
+        {isTooLong
+          ? t("A proposal holds at most {count} messages", { count: max })
+          : t("Correct message {number} first", { number: faulty + 1 })}
       </button>
     );
   return (

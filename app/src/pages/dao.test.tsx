@@ -126,21 +126,23 @@ test("fee income includes exits where the treasury counts them", () => {
 });
 
 /** The page for a new proposal, where the heavy quorum is 10%. */
-function preview(quorum: number, heavy: boolean): string {
+function preview(quorum: number, heavy: boolean, older = false): string {
   const governance = {
     config: { params: { threshold: 25, quorum, heavy_quorum: 1_000 } },
     weight: { heavy, heavy_messages: heavy ? [1] : [] },
   };
-  return textOf(<Compose />, { answers: { governance }, now });
+  return textOf(<Compose />, { answers: { governance }, loads: { "needs equal quorums": older }, now });
 }
 
 test.each([
-  { quorum: 1_000, heavy: false, majority: true, raised: false },
-  { quorum: 999, heavy: false, majority: false, raised: false },
-  { quorum: 1_000, heavy: true, majority: true, raised: false },
-  { quorum: 250, heavy: true, majority: true, raised: true },
-])("what a new proposal needs: quorum $quorum, heavy $heavy", (each) => {
-  const text = preview(each.quorum, each.heavy);
+  { quorum: 250, heavy: false, older: false, majority: true, raised: false },
+  { quorum: 1_000, heavy: true, older: false, majority: true, raised: false },
+  { quorum: 250, heavy: true, older: false, majority: true, raised: true },
+  { quorum: 1_000, heavy: false, older: true, majority: true, raised: false },
+  { quorum: 999, heavy: false, older: true, majority: false, raised: false },
+  { quorum: 250, heavy: true, older: true, majority: true, raised: true },
+])("what a new proposal needs: quorum $quorum, heavy $heavy, older DAO $older", (each) => {
+  const text = preview(each.quorum, each.heavy, each.older);
   expect(text).toContain("To pass, it needs");
   expect(text.includes("and a majority of the circulating votes")).toBe(each.majority);
   expect(text.includes("Message 1 raises the quorum")).toBe(each.raised);
@@ -148,6 +150,45 @@ test.each([
 
 test("a new proposal tells the proposer's threshold from the quorum", () => {
   expect(preview(250, false)).toContain(
-    "To propose, you need the votes of 0.25 % of all XMS. To pass, it needs 2.5 % of all XMS in favor.",
+    "To propose, you need the votes of 0.25 % of all XMS. To pass, it needs 2.5 % of all XMS in favor and a majority",
   );
+});
+
+/** The page of an open proposal with these messages. */
+const pageWith = (messages: unknown[], loads: Record<string, boolean> = {}) =>
+  textOf(<Proposal />, {
+    answers: { governance: { ...answers(null).governance, proposal: { ...proposal, messages } } },
+    loads,
+    now,
+  });
+
+test("all 32 messages of a proposal are shown", () => {
+  const text = pageWith(
+    Array.from({ length: 32 }, (_, at) => execute("payments", { set_fee: { fee: at + 1 } })),
+  );
+  expect(text.match(/\d+\. Set fee/g)).toHaveLength(32);
+  expect(text).toMatch(/32\. Set fee.*0\.32\s?%/);
+});
+
+test.each([
+  {
+    question: "paused pools take deposits",
+    words: "this does not stop deposits",
+    message: execute("swap", { pause: { switch: { swap: 1 } } }),
+    other: execute("swap", { pause: { switch: { provide: 1 } } }),
+  },
+  {
+    question: "needs equal quorums",
+    words: "can pass against the stakers",
+    message: execute("governance", {
+      patch_params: { contract: "mars1governance", params: { heavy_quorum: 1_200 } },
+    }),
+    other: execute("governance", {
+      patch_params: { contract: "mars1governance", params: { threshold: 20 } },
+    }),
+  },
+])("voters are warned only while the contract $question", ({ question, words, message, other }) => {
+  expect(pageWith([message], { [question]: true })).toContain(words);
+  expect(pageWith([message], { [question]: false })).not.toContain(words);
+  expect(pageWith([other], { [question]: true })).not.toContain(words);
 });

@@ -107,6 +107,31 @@ test("the sale shows its price, what was sold, and that its limit is per address
   expect(claimed).toContain("Your claim Nothing is left to claim.");
 });
 
+test("a sale whose coin is paused says why it waits, and can be cancelled three days after its end", () => {
+  const terms = { asset: usdc, decimals: 6, start: START, duration: 3 * DAY, release: 180 * DAY };
+  const exempt = { terms: { ...terms, supply: "1000000000000", price: "0.05", account_cap: "0" } };
+  const page = (
+    now: number,
+    simulate_finish: object,
+    config: object = { ...exempt, treasury: "mars1treasury" },
+  ) => textOf(<Sale />, { answers: { sale: { config, event, simulate_finish } }, now, address: YOU });
+  const paused = { refusal: { code: "paused", message: "", value: "native:uusdc", limit: "owner" } };
+  const [early, late] = [page(END + 3 * DAY - 1, paused), page(END + 3 * DAY, paused)];
+  for (const text of [early, late]) {
+    expect(text).toContain("The sale waits, because Mars has paused USDC. The MarsDAO can unpause it.");
+    expect(text).not.toMatch(/Anyone can finish|Finish the sale/);
+  }
+  expect(early).toContain("If it is still paused on");
+  expect(early).not.toContain("Cancel the sale");
+  expect(late).toContain("Cancel the sale");
+
+  const lifted = page(END + 3 * DAY, { receipt: {} });
+  expect(lifted).toContain("Finish the sale");
+  expect(lifted).not.toContain("Cancel the sale");
+  expect(lifted).toContain("cannot be finished while Mars has paused USDC");
+  expect(page(END, { receipt: {} }, exempt)).not.toContain("paused");
+});
+
 test("airdrops are listed with what is left, and ask for the published list", () => {
   const campaign = { label: "june", root: "", leaves: 3, left: "5000000", start: 0, end: START };
   const answers = { airdrop: { campaigns: { campaigns: [campaign] } } };

@@ -1,10 +1,13 @@
-import { buy, saleOutcome, saleShare } from "../actions/sale";
+import { saleIgnoresPauses } from "mars-sdk";
+import { explain } from "../actions/explain";
+import { buy, CANCEL_AFTER, saleOutcome, saleShare } from "../actions/sale";
 import { CloseRaise, type Raise, RaisePage } from "../features/distribution/raise";
+import { ActionButton } from "../features/forms/action-button";
 import { ExchangeForm } from "../features/forms/exchange";
 import { t } from "../i18n";
 import { format, formatPrice, ratio } from "../money/amount";
 import { formatCountdown, formatDuration, formatTime } from "../money/time";
-import { useApp, useTitle } from "../state/hooks";
+import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Meter } from "../ui/meter";
 import { Row } from "../ui/row";
 
@@ -48,19 +51,11 @@ function title({ terms, event, stage, now }: Props): string {
   }
 }
 
-function Form({ terms, event, stage, had, now }: Props) {
+function Form(raise: Props) {
+  const { terms, event, stage, had, now } = raise;
   const { network } = useApp();
   if (stage === "open") return <ExchangeForm exchange={buy(network, terms, had)} place="buy" />;
-  if (stage === "over") {
-    return (
-      <CloseRaise
-        contract="sale"
-        message="finish"
-        about={t("Anyone can finish the sale now. After that, buyers can claim.")}
-        button={() => t("Finish the sale")}
-      />
-    );
-  }
+  if (stage === "over") return <Finish {...raise} />;
   return (
     <p className="slip">
       {t("The sale is open from {start} to {end}.", {
@@ -71,8 +66,54 @@ function Form({ terms, event, stage, had, now }: Props) {
   );
 }
 
+/** While the treasury has paused its coin, the sale waits. After some days, anyone can cancel it instead. */
+function Finish({ terms, event, now }: Props) {
+  const { network } = useApp();
+  const refusal = useAnswer(network.query("sale", { simulate_finish: {} })).value?.refusal;
+  if (refusal?.code !== "paused") {
+    return (
+      <CloseRaise
+        contract="sale"
+        message="finish"
+        about={t("Anyone can finish the sale now. After that, buyers can claim.")}
+        button={() => t("Finish the sale")}
+      />
+    );
+  }
+  const from = event.end + CANCEL_AFTER;
+  return (
+    <section className="slip stack">
+      <p className="note warn">
+        <b>
+          {t("The sale waits, because Mars has paused {symbol}.", {
+            symbol: network.assetOf(terms.asset).symbol,
+          })}
+        </b>{" "}
+        {explain(refusal, now).advice}
+      </p>
+      {now < from ? (
+        <p>
+          {t(
+            "If it is still paused on {time}, anyone can cancel the sale, and buyers can claim a full refund.",
+            {
+              time: formatTime(from, now),
+            },
+          )}
+        </p>
+      ) : (
+        <>
+          <p>{t("Anyone can cancel the sale now. Buyers then get no XMS, and can claim a full refund.")}</p>
+          <ActionButton place="cancel sale" review="none" calls={[network.call("sale", { cancel: {} })]}>
+            {t("Cancel the sale")}
+          </ActionButton>
+        </>
+      )}
+    </section>
+  );
+}
+
 /** How much is sold, and what this account would get. */
-function Sold({ terms, event, stage, had }: Props) {
+function Sold({ config, terms, event, stage, had }: Props) {
   const { network } = useApp();
   const asset = network.assetOf(terms.asset);
   const units = (amount: bigint) => `${format(amount, asset.decimals)} ${asset.symbol}`;
@@ -111,6 +152,14 @@ function Sold({ terms, event, stage, had }: Props) {
           )}
         </p>
         <p>{t("Buyers share half of any unsold XMS as a bonus, up to a tenth of what they bought.")}</p>
+        {event.status === "open" && !saleIgnoresPauses(config) && (
+          <p>
+            {t(
+              "The sale cannot be finished while Mars has paused {symbol}. From three days after its end, anyone can then cancel it.",
+              { symbol: asset.symbol },
+            )}
+          </p>
+        )}
         {cap > 0n && (
           <p>
             {t(

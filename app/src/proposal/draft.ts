@@ -1,4 +1,4 @@
-import type { ContractName, Network } from "mars-sdk";
+import { type ContractName, type Network, withFeederMemory } from "mars-sdk";
 import { encodeMessage } from "mars-sdk/wire";
 import { t } from "../i18n";
 import { isObject, type Json } from "./json";
@@ -12,6 +12,8 @@ export function messageOf(network: Network, { contract, message, body = {}, base
   const call = (to: ContractName, msg: Json): ChainMessage => ({
     wasm: { execute: { contract_addr: network.address(to), msg: encodeMessage(msg), funds: [] } },
   });
+  if (contract === "oracle" && message === "set_source" && isObject(body))
+    return call(contract, { set_source: { ...body, source: withFeederMemory(body.source) } });
   if (base === undefined || !isObject(body) || !isObject(body.params))
     return call(contract, { [message]: body });
   return call("governance", {

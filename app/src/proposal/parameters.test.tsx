@@ -52,3 +52,11 @@ test("a form leaves out a parameter that has no effect, unless its value is miss
   expect(form({ exit_budget: 1_000 })).not.toContain("Daily exit budget");
   expect(form({})).toContain("Daily exit budget");
 });
+
+test("the form for a price source explains the feeders' rules, except the one that has no effect", () => {
+  const shape = messagesOf("oracle").set_source ?? expect.unreachable();
+  const place = { network, contract: "oracle", path: ["set_source"], beside: {} };
+  const text = textOf(<SchemaForm shape={shape} place={place} value={{}} put={() => {}} />, scene);
+  expect(text).toContain("Maximum report age");
+  expect(text).not.toContain("memory");
+});

@@ -32,11 +32,12 @@ export function parameterAt(contract: string, path: Path): Parameter | undefined
   );
 }
 
-/** The parameters nested in a field, by their field names. */
+/** The parameters nested in a field, by their field names. Those without an effect are left out. */
 export function parametersWithin(contract: string, path: Path, shape: Shape): Map<string, Parameter> {
   return new Map(
     Object.entries((shape.item ?? shape).fields ?? {}).flatMap(([name, field]): [string, Parameter][] => {
       const parameter = parameterAt(contract, [...path, name]);
+      if (parameter?.unused) return [];
       return parameter ? [[name, parameter]] : [...parametersWithin(contract, [...path, name], field)];
     }),
   );

@@ -17,6 +17,7 @@ type RaiseContract = "genesis" | "sale";
 type Answers<C extends RaiseContract> = Contracts[C]["answers"];
 
 export type Raise<C extends RaiseContract> = {
+  config: Answers<C>["config"];
   terms: Answers<C>["config"]["terms"];
   event: Answers<C>["event"];
   stage: Stage;
@@ -40,15 +41,16 @@ export function RaisePage<C extends RaiseContract>({ contract, intro, title, for
   const now = useNow();
   const account = useAccount()?.address;
   const ask = <T,>(message: object) => contractQuery<T>(network.address(contract), message);
-  const config = ask<Answers<C>["config"]>({ config: {} });
+  const setup = ask<Answers<C>["config"]>({ config: {} });
   const state = ask<Answers<C>["event"]>({ event: {} });
   const own =
     account === undefined ? undefined : ask<Answers<C>["account"]>({ account: { address: account } });
   const had = useAnswer(own).value;
   return (
-    <Answer of={together(useAnswer(config), useAnswer(state))} height="30rem">
-      {([{ terms }, event]) => {
-        const raise = { terms, event, stage: stageOf(event, terms.start, now), had, now };
+    <Answer of={together(useAnswer(setup), useAnswer(state))} height="30rem">
+      {([config, event]) => {
+        const { terms } = config;
+        const raise = { config, terms, event, stage: stageOf(event, terms.start, now), had, now };
         const ended = raise.stage === "closed" || raise.stage === "cancelled" || raise.stage === "expired";
         return (
           <>
@@ -63,7 +65,7 @@ export function RaisePage<C extends RaiseContract>({ contract, intro, title, for
               <section className="limits">
                 {children(raise)}
                 <div className="more">
-                  <Source of={[config, state]} name={t("these terms")} />
+                  <Source of={[setup, state]} name={t("these terms")} />
                 </div>
               </section>
             </div>

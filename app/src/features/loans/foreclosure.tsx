@@ -1,6 +1,6 @@
 // How lenders get the collateral of loans that nobody repays or liquidates.
 
-import { assetKey } from "mars-sdk";
+import { type Asset, assetKey } from "mars-sdk";
 import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
 import type { ReactNode } from "preact/compat";
 import { useState } from "preact/compat";
@@ -10,15 +10,23 @@ import { usdm } from "../../actions/notes";
 import { formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
 import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
+import { useForeclosesPausedCollateral } from "../../state/use-older";
 import { ActionButton } from "../forms/action-button";
 
 const PAGE = 10;
 
-const doubt = (symbol: string): string =>
-  t(
-    "Mars has paused {symbol}. If this coin has failed, foreclosure leaves every lender without the loss reserve, so wait for its new price.",
-    { symbol },
+/** Those of these assets that the treasury has paused, if the contract would foreclose them anyway. Undefined until known. */
+function useWithheld(assetKeys: string[]): Asset[] | undefined {
+  const { network } = useApp();
+  const mustCheck = useForeclosesPausedCollateral() !== false && assetKeys.length > 0;
+  const treasury = useAnswer(mustCheck ? network.query("treasury", { pauses: {} }) : undefined);
+  if (!mustCheck) return [];
+  return treasury.value?.pauses.flatMap((entry) =>
+    entry.paused && typeof entry.switch === "object" && assetKeys.includes(assetKey(entry.switch.asset))
+      ? network.assetOf(entry.switch.asset)
+      : [],
   );
+}
 
 /** A button for each loan of a maturity that the contract would foreclose now, and a note for each paused asset. */
 export function Foreclosable({
@@ -44,30 +52,23 @@ export function Foreclosable({
       return refusal?.code === "paused" ? [[network.assetOf(asset).symbol, refusal] as const] : [];
     }),
   );
-  // The contract forecloses these after an auction.
   const allowed = keys.filter((_, at) => results[at]?.value?.receipt).map(({ asset }) => assetKey(asset));
-  const treasury = useAnswer(allowed.length > 0 ? network.query("treasury", { pauses: {} }) : undefined);
-  const doubtful = (treasury.value?.pauses ?? []).flatMap((entry) =>
-    entry.paused && typeof entry.switch === "object" && allowed.includes(assetKey(entry.switch.asset))
-      ? network.assetOf(entry.switch.asset).symbol
-      : [],
-  );
+  const withheld = useWithheld(allowed);
   const last = keys[PAGE - 1];
   return (
     <>
-      {doubtful.map((symbol) => (
-        <p key={symbol} className="note warn">
-          {doubt(symbol)}
+      {withheld?.map(({ key, symbol }) => (
+        <p key={key} className="note warn">
+          {t(
+            "Mars has paused {symbol}. If this coin has failed, foreclosure leaves every lender without the loss reserve, so wait for its new price.",
+            { symbol },
+          )}
         </p>
       ))}
       {keys.map((key, at) => {
         const receipt = results[at]?.value?.receipt;
-        // Wait for a possible warning. If that query fails, the lender can still foreclose.
-        if (!receipt || (!treasury.value && treasury.error === undefined)) return null;
         const asset = network.assetOf(key.asset);
-        const warning = doubtful.includes(asset.symbol)
-          ? { text: doubt(asset.symbol), severe: false }
-          : undefined;
+        if (!receipt || !withheld || withheld.some((each) => each.key === asset.key)) return null;
         const amount = formatAmount({ asset, amount: BigInt(receipt.taken) });
         const facts = [
           { name: t("Borrower"), value: key.borrower },
@@ -80,7 +81,7 @@ export function Foreclosable({
             place="notes"
             statusElsewhere
             quiet
-            review={{ pays: [], gets: [], facts, quoted: [BigInt(receipt.taken)], warning }}
+            review={{ pays: [], gets: [], facts, quoted: [BigInt(receipt.taken)] }}
             calls={[network.call("fixed-income", { foreclose: { date, ...key } })]}
           >
             {t("Foreclose on {amount}", { amount })}
