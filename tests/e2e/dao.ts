@@ -89,16 +89,28 @@ export async function decideMessages(title: string, messages: object[]): Promise
   await enact(id);
 }
 
+async function asVoter(msg: object): Promise<void> {
+  const client = await chain.connect("voter");
+  await client.execute(voter, protocol.governance, msg, chain.gasFactor).finally(() => client.disconnect());
+}
+
+/** Votes for a proposal, and waits for the end of the vote. */
+export async function pass(id: string): Promise<void> {
+  await reached(id, "active");
+  await asVoter(voteCall(chain.mars.network, Number(id), "for").msg);
+  await reached(id, "succeeded");
+}
+
+/** Queues a proposal that has passed, and executes it after the timelock. */
+export async function execute(id: string): Promise<void> {
+  const at = { proposal: Number(id) };
+  await asVoter({ queue: at });
+  await reached(id, "ready");
+  await asVoter({ execute: at });
+}
+
 /** Votes for a proposal, and executes it after the timelock. */
 export async function enact(id: string): Promise<void> {
-  const client = await chain.connect("voter");
-  const execute = (msg: object) => client.execute(voter, protocol.governance, msg, chain.gasFactor);
-  const at = { proposal: Number(id) };
-  await reached(id, "active");
-  await execute(voteCall(chain.mars.network, at.proposal, "for").msg);
-  await reached(id, "succeeded");
-  await execute({ queue: at });
-  await reached(id, "ready");
-  await execute({ execute: at });
-  client.disconnect();
+  await pass(id);
+  await execute(id);
 }

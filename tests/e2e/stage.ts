@@ -28,7 +28,7 @@ export async function withTestSettings(): Promise<void> {
     ceiling: { ...params.ceiling, day_growth: 10_000 },
     mint_limit: { ...params.mint_limit, floor: "10000000000000" },
   };
-  const rules = { max_age: unfed.maxAge, deviation: 200, memory: 600, min_fresh: 3 };
+  const rules = { max_age: unfed.maxAge, deviation: 200, min_fresh: 3 };
   const source = { feeders: { feeders: feeders.map(chain.address), rules } };
   const register = { asset: coin, level: "layer_one", decimals: 6, cap: String(unfed.cap) };
   await decide(

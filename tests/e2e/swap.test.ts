@@ -268,7 +268,7 @@ describe("Mars Swap", () => {
     assert.deepEqual(await reserves(xmsUsdc), { base, quote });
   });
 
-  test("a pool paused by the guardian is routed around, and allows withdrawals", async () => {
+  test("a pool paused by the guardian is routed around, takes no deposit, and allows withdrawals", async () => {
     await output("tx", "swap", "provide", String(xmsUsdm), "4XMS,1USDM", "--from", "trader");
     await output("tx", "swap", "pause", `swap:${xmsUsdm}`, "--from", "guardian");
     const order = {
@@ -284,6 +284,8 @@ describe("Mars Swap", () => {
       client.execute(trader, protocol.xms, send, chain.gasFactor),
       (error: Error) => refusalIn(error.message).code === "paused",
     );
+    const deposit = await refused("tx", "swap", "provide", String(xmsUsdm), "4XMS,1USDM", "--from", "trader");
+    assert.deepEqual([deposit.code, deposit.value], ["paused", `swap:${xmsUsdm}`]);
     // Without the pause, this pool would be the best route in at least one direction.
     await output("tx", "swap", "sell", "8XMS", "USDM", "--from", "trader");
     await output("tx", "swap", "sell", "1USDM", "XMS", "--from", "trader");

@@ -12,6 +12,7 @@ await import("./mars-chain/fees.test.ts");
 await import("./mars-chain/gateway.test.ts");
 await import("./mars-chain/channel.test.ts");
 await import("./mars-chain/governance.test.ts");
+await import("../proposals.test.ts");
 await import("./mars-chain/validators.test.ts");
 await import("./mars-chain/worst-orders.test.ts");
 

@@ -147,7 +147,7 @@ async function feed({ engine, observer }: Stage): Promise<Record<string, number>
 
 async function examine({ engine, address, settle }: Stage): Promise<void> {
   // Only a signature shows that the guardian is a working multisig. The short form's single key cannot pass.
-  await engine.guard("authz", "grant-pause", address("user"), "--contract", "treasury");
+  await engine.guard("authz", "grant-pause", address("user"), "--contract", "treasury", "--contract", "swap");
   await settle();
   const { stdout } = await run(MARSD, ["doctor", "--output", "json"]);
   const { checks } = JSON.parse(stdout) as { checks: { check: string; ok: boolean; found: string }[] };

@@ -61,7 +61,7 @@ const setSource = (source: object) => (asset: protocol.Asset) => ({
 const asMinter = async (calls: ExecuteInstruction[]) =>
   (await chain.connect("minter")).executeMultiple(minter, calls, 3);
 
-// A proposal has room for ten messages, so the DAO lends both contracts to the minter.
+// The DAO lends both contracts to the minter, so that their many changes need no votes.
 const ownership = (action: string | object) =>
   [protocol.oracle, protocol.treasury].map((contractAddress) => ({
     contractAddress,
@@ -77,7 +77,7 @@ async function fillTreasury(): Promise<protocol.Asset[]> {
   const assets = [...listed, ...added];
   const feeders = {
     feeders: FEEDERS.map(chain.address),
-    rules: { max_age: 120, deviation: 200, memory: 600, min_fresh: 3 },
+    rules: { max_age: 120, deviation: 200, min_fresh: 3 },
   };
   await decide("Lend the contracts", ...offerTo(minter));
   await asMinter([
