@@ -25,7 +25,7 @@ pub enum Authz {
 pub struct GrantPause {
     /// Account that may pause
     pub grantee: String,
-    /// Limit the grant to this contract, like treasury; can be repeated [default: all pausable contracts]
+    /// Limit the grant to this contract, and any others given; a keeper's guard needs treasury and swap, and hyperlane for routes [default: all pausable contracts]
     #[arg(long, value_name = "NAME")]
     pub contract: Vec<String>,
     /// When the grant expires: a duration like 90d, or a date [default: never]

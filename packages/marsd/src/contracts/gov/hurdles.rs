@@ -50,8 +50,8 @@ impl Hurdles {
         let share = raised.into_iter().fold(usual.0.into(), u64::max);
         let quorum = total_supply.checked_mul_ceil(Decimal::bps(share)).unwrap_or(Uint128::MAX);
         let dao = &context.network()?.contract(DAO)?.address;
-        let needs_staker_majority = params.needs_staker_majority(weight.heavy)
-            && (weight.heavy || older::tallies_light_proposals(chain, dao).await?);
+        let needs_staker_majority =
+            weight.heavy || older::tallies_light_proposals(chain, dao, &params).await?;
         let timelock = timelock.filter(|_| !messages.is_empty());
         Ok(Self { weight, quorum, timelock, needs_staker_majority, params })
     }

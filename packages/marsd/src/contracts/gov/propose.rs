@@ -7,7 +7,7 @@ use mars_client::chain::Chain;
 use mars_client::proposal::{Action, Proposal, Simulated};
 use mars_client::{Error, message, older};
 use mars_types::Contract;
-use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, TimelockResponse};
+use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, MAX_MESSAGES, TimelockResponse};
 use serde_json::json;
 
 use super::args::Propose;
@@ -36,6 +36,7 @@ impl Propose {
         })?;
         let chain = context.chain()?;
         let dao = context.network()?.contract(DAO)?.address.clone();
+        self.require_room(&file, older::max_messages(&chain, &dao).await?)?;
         let (messages, timelock) = messages_of(context, &chain, &file, &self.file).await?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {
@@ -77,6 +78,25 @@ impl Propose {
         let message = message::execute(sender.as_ref(), &dao, &propose, vec![])?;
         let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(proposed) };
         submit(context, chain, &self.tx, draft).await
+    }
+
+    fn require_room(&self, file: &Proposal, max: usize) -> Result<(), Failure> {
+        let count = file.messages.len();
+        if count <= max {
+            return Ok(());
+        }
+        let upgrade = if max < MAX_MESSAGES {
+            format!("; an upgraded MarsDAO takes {MAX_MESSAGES}")
+        } else {
+            String::new()
+        };
+        Err(Failure::Guarded {
+            message: format!(
+                "{} has {count} messages, but this MarsDAO takes at most {max}",
+                self.file.display()
+            ),
+            hint: format!("split it into several proposals{upgrade}"),
+        })
     }
 
     /// `--allow-failing` admits a message that the contract rejects today, but never a field that it would drop.

@@ -1,7 +1,8 @@
-//! The DAO's two quorums. While they are equal, light proposals also need the stakers' majority.
+//! The DAO's two quorums. Every proposal needs the stakers' majority, but in an older DAO only while they are equal.
 
 use cosmwasm_std::{CosmosMsg, WasmMsg};
 use mars_client::chain::Chain;
+use mars_client::older;
 use mars_types::governance::{ConfigResponse, QueryMsg};
 use serde_json::Value;
 
@@ -9,8 +10,7 @@ use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
 
-pub const QUORUMS_DIFFER: &str =
-    "the MarsDAO's quorums differ, so a light proposal can pass against the stakers";
+pub const QUORUMS_DIFFER: &str = "the MarsDAO's quorums differ, so a light proposal can pass against the stakers until the MarsDAO is upgraded";
 
 /// The values, in basis points, that the messages give to `quorum` or `heavy_quorum`.
 pub fn proposed(context: &Context, messages: &[CosmosMsg], name: &str) -> Vec<u64> {
@@ -22,10 +22,12 @@ pub fn proposed(context: &Context, messages: &[CosmosMsg], name: &str) -> Vec<u6
     messages.iter().filter_map(value).collect()
 }
 
-/// Whether the quorums are equal now, and differ after these messages.
+/// Whether the quorums need to be equal and are, but differ after these messages.
 pub async fn are_split_by(context: &Context, chain: &Chain, messages: &[CosmosMsg]) -> Result<bool, Failure> {
     let [light, heavy] = ["quorum", "heavy_quorum"].map(|name| proposed(context, messages, name).pop());
-    if light == heavy {
+    if light == heavy
+        || !older::needs_equal_quorums(chain, &context.network()?.contract(DAO)?.address).await?
+    {
         return Ok(false);
     }
     let ConfigResponse { params, .. } = ask(context, chain, DAO, &QueryMsg::Config {}).await?;

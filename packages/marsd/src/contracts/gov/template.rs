@@ -2,17 +2,15 @@
 
 use clap::ValueEnum;
 use mars_client::decode::Form;
-use mars_client::hyperlane::registry::is_registered;
 use mars_client::proposal::{Action, Proposal, TEMPLATES, Units, current_params};
-use mars_client::{Error, guardian};
+use mars_client::{Error, guardian, older};
 use mars_types::AssetUnchecked;
 use mars_types::collector::{QueryMsg, RoutesResponse};
-use mars_types::governance::MAX_MESSAGES;
 use serde_json::{Value, json};
 
 use super::args::Kind;
 use super::propose::names;
-use crate::context::names::{BRIDGE, COLLECTOR, HYPERLANE, TREASURY};
+use crate::context::names::{COLLECTOR, DAO, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::client;
 use crate::contracts::oracle::reports::sources;
@@ -29,13 +27,8 @@ use crate::output::Output;
 /// guardian with its successor.
 pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> Outcome {
     match (kind, about) {
-        // The bridge or Hyperlane takes the place of the least important contract.
-        (Kind::Guardian, None) if context.network().is_ok_and(|network| network.contract(BRIDGE).is_ok()) => {
-            Ok(Output::plain(blank(kind)?.text().replace("membership", BRIDGE)))
-        }
-        (Kind::Guardian, None) if has_registered_hyperlane(context).await? => {
-            Ok(Output::plain(blank(kind)?.text().replace("membership", HYPERLANE)))
-        }
+        // Without a network, the template has the contracts that fit into any DAO's proposal.
+        (Kind::Guardian, None) => for_guarded_contracts(context).await.or_else(|_| blank(kind)),
         (Kind::HyperlaneRoute, chain) => {
             hyperlane::template::route(context, blank(kind)?.text(), chain.as_deref()).await
         }
@@ -68,11 +61,6 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> O
 /// A message with its numbers in units.
 pub fn in_units(context: &Context, contract: &str, form: Form, message: &Value) -> Result<Value, Failure> {
     Ok(Units::new(&names(context), context.assets()).written(contract, form, message)?)
-}
-
-async fn has_registered_hyperlane(context: &Context) -> Result<bool, Failure> {
-    let Ok(network) = context.network() else { return Ok(false) };
-    Ok(network.contract(HYPERLANE).is_ok() && is_registered(&context.chain()?, network).await?)
 }
 
 async fn with_coin(context: &Context, denom: &str) -> Outcome {
@@ -126,35 +114,73 @@ async fn with_backing(context: &Context, name: &str) -> Outcome {
     Ok(Output::plain(text))
 }
 
+/// The guardian's template, with its first message repeated for this network's contracts.
+async fn for_guarded_contracts(context: &Context) -> Outcome {
+    const START: &str = "\n[[messages]]\n";
+    let (template, network) = (blank(Kind::Guardian)?, context.network()?);
+    let mut parts = template.text().split(START);
+    let (head, message) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+    let guarded = guardian::contracts().filter(|name| network.contract(name).is_ok()).map(|name| (name, ()));
+    let (next, note) = next_replacements(context, guarded.collect()).await?;
+    let messages = next.iter().map(|(name, ())| format!("{START}{}", message.replace(DAO, name)));
+    Ok(Output::plain(format!("{note}{head}{}", messages.collect::<String>())))
+}
+
 /// Leaves out the contracts that have this guardian already, so a second run covers those that did not fit.
 async fn with_guardian(context: &Context, address: &str) -> Outcome {
     let (chain, network, now) = (context.chain()?, context.network()?, context.now().await?);
-    let (mut messages, mut rest) = (vec![], vec![]);
+    let mut sunsets = vec![];
     for name in guardian::contracts() {
         let Ok(contract) = network.contract(name) else { continue };
         let old = guardian::query(&chain, &contract.address).await?;
-        let Some(old) = old.filter(|old| old.address != address && now < old.sunset) else { continue };
-        if name == HYPERLANE && !is_registered(&chain, network).await? {
-            context.warn(
-                "hyperlane is left out: until the MarsDAO registers it, including it would allow a veto",
-            );
-        } else if messages.len() < MAX_MESSAGES {
-            let msg = json!({"set_guardian": {"guardian": {"address": address, "sunset": old.sunset}}});
-            let msg = in_units(context, name, Form::Execute, &msg)?;
-            messages.push(Action::Execute { contract: name.into(), msg, funds: None });
-        } else {
-            rest.push(name);
-        }
+        sunsets.extend(
+            old.filter(|old| old.address != address && now < old.sunset).map(|old| (name, old.sunset)),
+        );
+    }
+    let (next, note) = next_replacements(context, sunsets).await?;
+    let mut messages = vec![];
+    for (name, sunset) in next {
+        let msg = json!({"set_guardian": {"guardian": {"address": address, "sunset": sunset}}});
+        let msg = in_units(context, name, Form::Execute, &msg)?;
+        messages.push(Action::Execute { contract: name.into(), msg, funds: None });
     }
     if messages.is_empty() {
         return Err(Failure::usage(format!("no contract has an active guardian other than {address}")));
     }
-    let mut text = "# Add no other kind of message, or the old guardian can veto the proposal.\n".to_string();
-    if !rest.is_empty() {
-        text += &format!("# Once it has been executed, run this command again for {}.\n", rest.join(", "));
-    }
+    let text = format!("# Add no other kind of message, or the old guardian can veto the proposal.\n{note}");
     let (title, description) = ("Replace the guardian".into(), "Explain your proposal here.".into());
     Ok(Output::plain(format!("{text}\n{}", Proposal { title, description, messages }.to_toml()?)))
+}
+
+/// Those of these contracts whose guardian one proposal can replace beyond a veto, and a comment on any that do not
+/// fit.
+async fn next_replacements<T>(
+    context: &Context,
+    contracts: Vec<(&'static str, T)>,
+) -> Result<(Vec<(&'static str, T)>, String), Failure> {
+    let (chain, network) = (context.chain()?, context.network()?);
+    let dao = &network.contract(DAO)?.address;
+    let max = older::max_messages(&chain, dao).await?;
+    let (mut next, mut rest) = (vec![], vec![]);
+    for (name, detail) in contracts {
+        if !guardian::is_replaced_beyond_veto(&chain, dao, &network.contract(name)?.address).await? {
+            context.warn(format!(
+                "{name} is left out: until the MarsDAO registers it, including it would allow a veto"
+            ));
+        } else if next.len() < max {
+            next.push((name, detail));
+        } else {
+            rest.push(name);
+        }
+    }
+    let note = match rest.as_slice() {
+        [] => String::new(),
+        rest => format!(
+            "# Once it has been executed, run marsd tx gov template guardian ADDRESS for {}.\n",
+            rest.join(", ")
+        ),
+    };
+    Ok((next, note))
 }
 
 pub fn blank(kind: Kind) -> Outcome {

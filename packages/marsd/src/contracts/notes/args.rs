@@ -122,9 +122,8 @@ pub enum Notes {
     /// Foreclose a loan that is 30 days late or whose auction has run for 168 hours, setting aside
     /// collateral for the lenders
     ///
-    /// Unless its auction has ended, the loan waits while its collateral's price is paused, and
-    /// while the treasury has paused the collateral. Do not foreclose a coin that has
-    /// failed: the loss reserve would pay nothing.
+    /// The loan waits while the treasury has paused the collateral; before contract version 0.23.0, only
+    /// until its auction has ended. Without an auction, it also waits while the collateral's price is paused.
     Foreclose {
         #[command(flatten)]
         loan: Loan,

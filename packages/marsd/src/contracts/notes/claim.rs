@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
-use mars_client::{debts, message, pauses};
+use mars_client::{debts, message};
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
@@ -12,7 +12,7 @@ use mars_types::fixed_income::{
 };
 use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
 
-use super::foreclose::IS_PAUSED;
+use super::foreclose::{IS_PAUSED, would_take_paused};
 use super::show::day;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
@@ -102,7 +102,7 @@ async fn in_kind(
         if share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
             continue;
         }
-        if pauses::is_asset_paused(chain, context.network()?, asset()).await? {
+        if would_take_paused(context, asset()).await? {
             let (symbol, day) = (context.symbol(&loan.asset), day(date));
             notes.insert(format!(
                 "this claim forecloses no {symbol}, which {IS_PAUSED}; if it is sound, run marsd tx notes \

@@ -86,9 +86,6 @@ pub struct SetSource {
     /// Maximum deviation of a report from the median of all current reports, in basis points
     #[arg(long, value_name = "BP", default_value_t = 200)]
     pub deviation: u16,
-    /// Has no effect
-    #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "600s")]
-    pub memory: Duration,
     /// Minimum number of valid reports
     #[arg(long, value_name = "N", default_value_t = 3)]
     pub min_fresh: u8,
@@ -140,8 +137,8 @@ impl SetSource {
             let rules = FeederRules {
                 max_age: self.max_age.as_secs(),
                 deviation: Bps(self.deviation),
-                memory: self.memory.as_secs(),
                 min_fresh: self.min_fresh,
+                ..FeederRules::default()
             };
             sources.push(SourceUnchecked::Feeders { feeders: feeders?, rules });
         }

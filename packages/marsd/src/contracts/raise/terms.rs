@@ -13,6 +13,9 @@ pub async fn genesis_terms(context: &Context, chain: &Chain) -> Result<genesis::
 }
 
 pub async fn sale_terms(context: &Context, chain: &Chain) -> Result<sale::Terms, Failure> {
-    let query = sale::QueryMsg::Config {};
-    Ok(ask::<sale::ConfigResponse>(context, chain, SALE, &query).await?.terms)
+    Ok(sale_config(context, chain).await?.terms)
+}
+
+pub async fn sale_config(context: &Context, chain: &Chain) -> Result<sale::ConfigResponse, Failure> {
+    ask(context, chain, SALE, &sale::QueryMsg::Config {}).await
 }

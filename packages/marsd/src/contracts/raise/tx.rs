@@ -4,12 +4,13 @@ use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Addr;
 use mars_client::chain::Included;
 use mars_client::moment::Moment;
+use mars_client::{older, pauses};
 use mars_types::launch::LaunchReceipt;
 use mars_types::{Asset, genesis, sale};
 use serde_json::json;
 
 use super::show::{bought, claimed, closed, deposited, launch, outcome, part_of_genesis};
-use super::terms::{genesis_terms, sale_terms};
+use super::terms::{genesis_terms, sale_config, sale_terms};
 use crate::context::Context;
 use crate::context::names::{GENESIS, SALE};
 use crate::contracts::standard::roles::Roles;
@@ -43,6 +44,8 @@ pub enum Sale {
     /// Buy XMS, which starts vesting when the sale ends
     Buy(Payment),
     /// Finalize the sale after it has ended
+    ///
+    /// A sale that names a treasury in its config waits while that treasury has paused its coin.
     Finish(TxArgs),
     /// Claim your XMS into vesting, and a refund of any unused payment
     Claim {
@@ -74,6 +77,8 @@ pub enum Event {
     /// Return unallocated XMS to the owner
     Recover(TxArgs),
     /// Owner or guardian: cancel the event; depositors can then claim a full refund
+    ///
+    /// Anyone can cancel a sale that a pause of its coin holds up three days after its end.
     Cancel(TxArgs),
     /// Owner: change the start time, before the first deposit
     Reschedule {
@@ -203,7 +208,20 @@ impl Sale {
 }
 
 async fn finish(context: &Context, tx: &TxArgs) -> Outcome {
-    let terms = sale_terms(context, &context.chain()?).await?;
+    let chain = context.chain()?;
+    let config = sale_config(context, &chain).await?;
+    let terms = config.terms.clone();
+    // A treasury that does not respond must not stop such a sale.
+    if older::sale_ignores_pauses(&config)
+        && pauses::is_asset_paused(&chain, context.network()?, terms.asset.clone().into())
+            .await
+            .unwrap_or(false)
+    {
+        context.warn(format!(
+            "the treasury has paused {}; if that coin has failed, the guardian should cancel the sale instead",
+            context.symbol(&terms.asset)
+        ));
+    }
     let asked = Asked { question: sale::QueryMsg::SimulateFinish {}, msg: sale::ExecuteMsg::Finish {} };
     let expected =
         |receipt: &sale::Outcome| Ok(Output::new(json_of(receipt)?, outcome(context, &terms, receipt)?));

@@ -3,7 +3,6 @@
 pub mod args;
 mod create;
 pub mod liquidity;
-mod pause;
 pub mod pools;
 pub mod query;
 pub mod show;

@@ -1,13 +1,12 @@
 use cosmwasm_std::Uint128;
-use mars_client::Any;
 use mars_client::amount::Amount;
-use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params};
+use mars_client::{Any, older};
+use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params, Switch};
 use mars_types::{Bps, Refusal, Simulation};
 
 use super::args::{Swap, SwitchArgs};
 use super::create::create;
 use super::liquidity::{collect_fees, provide, withdraw};
-use super::pause::warn_of_open_deposits;
 use super::trade::{buy, sell};
 use crate::context::Context;
 use crate::context::names::SWAP;
@@ -87,9 +86,22 @@ impl Swap {
             Self::Unpause(SwitchArgs { switch, tx }) => (ExecuteMsg::Unpause { switch }, tx),
             Self::Roles(roles) => return roles.run(context, SWAP).await,
         };
-        warn_of_open_deposits(context, &msg).await;
+        if let ExecuteMsg::Pause { switch: Switch::Swap(pool) } | ExecuteMsg::ConfirmPause { switch: Switch::Swap(pool) } = msg
+            // A failed query never stops a pause.
+            && needs_both_pauses(context).await.unwrap_or(true)
+        {
+            context.warn(format!(
+                "a swap contract before 0.23.0 lets anyone trade by depositing one asset and withdrawing, \
+                 unless you also pause provide:{pool}"
+            ));
+        }
         submit_to_contract(context, &tx, SWAP, &msg).await
     }
+}
+
+async fn needs_both_pauses(context: &Context) -> Result<bool, Failure> {
+    Ok(older::paused_pools_take_deposits(&context.chain()?, &context.network()?.contract(SWAP)?.address)
+        .await?)
 }
 
 /// Returns the receipt, or fails if the contract would reject it.

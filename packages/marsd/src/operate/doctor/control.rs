@@ -7,14 +7,14 @@ use mars_client::chain::Chain;
 use mars_client::deploy::is_for_tests;
 use mars_client::network::Network;
 use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
-use mars_client::{AccountId, Error, Kind, guardian, message};
+use mars_client::{AccountId, Error, Kind, guardian, message, older};
 use mars_types::Contract;
 use mars_types::governance::{self, Pace, Params};
 use serde_json::json;
 
 use super::Checkup;
 use super::code::Deployed;
-use crate::context::names::{BRIDGE, DAO, HYPERLANE};
+use crate::context::names::{BRIDGE, DAO};
 use crate::contracts::gov::quorums::QUORUMS_DIFFER;
 use crate::local::test_accounts;
 use crate::output::figures::{span, utc};
@@ -52,19 +52,23 @@ impl Checkup {
                 self.has_test_pace = config.pace == Pace::Test;
                 self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params));
                 if !self.has_test_pace {
-                    self.quorums(&config.params);
+                    self.quorums(chain, address, &config.params).await;
                 }
             }
             Err(error) => self.record("pace", Err(error.to_string())),
         }
-        self.guardians(chain, network, deployed, &dao.info.creator, now).await;
+        self.guardians(chain, network, deployed, dao, now).await;
     }
 
     /// The warning has no figures, or the rehearsal of any change of a quorum would report it as new.
-    fn quorums(&mut self, params: &Params) {
-        match params.quorum == params.heavy_quorum {
-            true => self.record("quorums", Ok("equal".into())),
-            false => self.record_warning("quorums", QUORUMS_DIFFER.into()),
+    async fn quorums(&mut self, chain: &Chain, dao: &str, params: &Params) {
+        if params.quorum == params.heavy_quorum {
+            return self.record("quorums", Ok("equal".into()));
+        }
+        match older::needs_equal_quorums(chain, dao).await {
+            Ok(true) => self.record_warning("quorums", QUORUMS_DIFFER.into()),
+            Ok(false) => self.record("quorums", Ok("every proposal needs the stakers' majority".into())),
+            Err(error) => self.record("quorums", Err(error.to_string())),
         }
     }
 
@@ -112,7 +116,7 @@ impl Checkup {
         chain: &Chain,
         network: &Network,
         deployed: &[Deployed<'_>],
-        deployer: &str,
+        dao: &Deployed<'_>,
         now: u64,
     ) {
         let mut problems = Findings::default();
@@ -139,7 +143,7 @@ impl Checkup {
                 fine.push(format!("{address} has had no power since {}", utc(sunset)));
                 continue;
             }
-            match fitness(chain, network, &address, deployer).await {
+            match fitness(chain, network, &address, &dao.info.creator).await {
                 Ok(Ok(kind)) => fine.push(format!("{address}, {kind}, until {}", utc(sunset))),
                 Ok(Err(weakness)) => problems.push(format!("{address} {weakness}")),
                 Err(error) => problems.push(error.to_string()),
@@ -147,17 +151,21 @@ impl Checkup {
         }
         let found = if problems.is_empty() { Ok(fine.join("; ")) } else { Err(problems.join("; ")) };
         self.record_unless_for_tests(network, "guardians", found);
-        self.record_unless_for_practice(network, "one guardian", split(&acting));
+        let room = older::max_messages(chain, &dao.listed.address).await.map_err(|error| error.to_string());
+        self.record_unless_for_practice(network, "one guardian", room.and_then(|room| split(&acting, room)));
     }
 }
 
 /// Finds the contracts in which another guardian than the MarsDAO's can act. `acting` has their names and guardians.
-fn split(acting: &[(&str, String)]) -> Result<String, String> {
+/// Those that a proposal with `room` messages had to leave for the next are no problem.
+fn split(acting: &[(&str, String)], room: usize) -> Result<String, String> {
     let current = acting.iter().find(|(name, _)| *name == DAO).or(acting.first()).map(|(_, address)| address);
+    let guarded = guardian::contracts().filter(|name| acting.iter().any(|(other, _)| other == name));
+    let first: Vec<&str> = guarded.take(room).collect();
     let (mut strays, mut matters) = (Findings::default(), false);
     for (name, address) in acting.iter().filter(|(_, address)| Some(address) != current) {
         strays.add(name, format!("a different guardian, {address}"));
-        matters |= guardian::ESSENTIAL.contains(name) || *name == HYPERLANE;
+        matters |= first.contains(name);
     }
     if strays.0.is_empty() {
         return Ok("no contract has a different one".into());

@@ -120,8 +120,7 @@ impl Probes<'_> {
         let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
         let (usdm, notes) = (self.token("usdm")?, LOAN);
         let loan = if maturity == Maturity::New { "loan" } else { "loan at an open maturity" };
-        let provide =
-            json!({"provide": {"date": date, "buy": "0", "min_units": "0", "deadline": NO_DEADLINE}});
+        let provide = json!({"provide_up_to": {"date": date, "buy": "0", "max_notes": Uint128::MAX, "min_units": "0", "deadline": NO_DEADLINE}});
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
             let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);
