@@ -210,7 +210,7 @@ fn a_guard_without_its_grant(home: &Home) -> String {
     run(home, "tx authz grant-pause keeper --contract treasury --from guardian");
     feed(home, "USDC=1 BTC=30000");
     assert_eq!(run(home, "keeper once guard").as_array().unwrap().len(), 4, "BTC, mint, redeem and settle");
-    assert_eq!(run(home, "keeper once guard"), json!([]), "no pause is renewed");
+    assert_eq!(run(home, "keeper once guard"), json!([]), "no pause is due for renewal");
     exported
 }
 

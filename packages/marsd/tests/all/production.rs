@@ -1,7 +1,9 @@
 //! The command line on `deploy/mainnet.toml`, where USDC has an `erc20:` denom.
 
 pub mod bad_days;
+mod failed_coin;
 mod queue;
+mod released;
 mod reserve;
 
 use std::fs;

@@ -157,6 +157,35 @@ fn a_voter_without_keys_gets_a_report_for_a_forum() {
 }
 
 #[test]
+fn a_proposal_of_32_messages_is_described_rehearsed_and_executed() {
+    let (mars, chain) = practice();
+    let spend = mars.messages_of("spend");
+    mars.draft(&spend.repeat(33));
+    let file = mars.path("p.toml");
+    let refusal = mars.home.error(6, &["tx", "gov", "propose", file.to_str().unwrap(), "--from", "voter"]);
+    assert!(refusal.to_string().contains("has 33 messages, but this MarsDAO takes at most 32"), "{refusal}");
+
+    mars.assert_verdict(&spend.repeat(32), "no_harm_found");
+    let reserve = || crate::protocol::units(&mars.run("query treasury solvency")["reserve"]);
+    let before = reserve();
+    let id =
+        mars.run("tx gov propose p.toml --from voter")["receipt"]["proposal"].as_str().unwrap().to_string();
+    let shown = mars.text(&format!("query gov proposal {id}"));
+    assert!(shown.contains("32. ") && shown.contains("today's simulation"), "{shown}");
+    mars.run("dev mine 2 --step 1s");
+    mars.run(&format!("tx gov vote {id} for --from voter"));
+    mars.run("dev mine 15 --step 1s");
+    mars.run(&format!("tx gov queue {id} --from voter"));
+    mars.run("dev mine 120 --step 1s");
+    mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
+    mars.run(&format!("tx gov execute {id} --from keeper"));
+    assert_eq!(before - reserve(), 32_000_000);
+    let executed = mars.text(&format!("query gov proposal {id}"));
+    assert_eq!(executed.matches("withdraw_reserve").count(), 32, "{executed}");
+    chain.stop();
+}
+
+#[test]
 fn a_node_that_prunes_the_block_midway_gives_no_report() {
     let (mars, chain) = practice();
     mars.draft(&mars.messages_of("spend"));

@@ -4,14 +4,14 @@ use std::{fs, panic};
 
 use serde_json::{Value, json};
 
-use super::{approve, queue, reserve};
+use super::{approve, failed_coin, queue, reserve};
 use crate::bench::Home;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
 use crate::rehearsal::call;
 use crate::start::Running;
 
-const KEEPER: &str = r#"
+pub const KEEPER: &str = r#"
 chain = { key = "keeper", max_gas_price = "0.1umars", max_daily_spend = "50MARS", max_block_age = "36500d" }
 watch = { metrics = "127.0.0.1:0" }
 feed = { keys = ["feeder1", "feeder2", "feeder3"] }
@@ -31,9 +31,13 @@ fn stage_one_survives_bad_days() {
     let chain = Running::with(&home, &["--memory", "--step", "1s"]);
     let mars = Protocol::new(home);
     mars.write_launch_file();
+    // Its sale names no treasury.
+    let base = concat!(env!("CARGO_MANIFEST_DIR"), "/../mars-client/tests/stored/0.22.0/local.toml");
+    fs::copy(base, mars.path("deploy/local.toml")).unwrap();
     assert!(!mars.text("deploy deploy/launch.toml").contains("warning"));
     mars.run("dev set-balance governance 1000MARS");
     fs::write(mars.path("keeper.toml"), KEEPER).unwrap();
+    let is_sale_safe = passes(&mars, failed_coin::a_pause_holds_up_the_sale_until_anyone_cancels_it);
     pass(&mars, "14d", 60_000);
     assert!(passes(&mars, doctor_finds_a_genesis_event_without_room));
     mars.run("tx genesis deposit 10000000USDC --from minter");
@@ -57,15 +61,18 @@ fn stage_one_survives_bad_days() {
         the_guardian_is_replaced,
         a_depeg_and_a_short_lie_raise_alerts,
         a_fixed_price_is_an_assumption,
-        half_a_pause_of_a_pool_gets_a_warning,
+        failed_coin::one_pause_closes_a_pool,
+        failed_coin::the_guard_closes_the_xms_pool_and_renews_its_pauses,
+        a_file_may_omit_the_limits_that_the_treasury_has,
         a_proposed_ramp_is_heavy_and_can_start_on_its_last_day,
-        unequal_quorums_get_warnings,
+        unequal_quorums_keep_the_stakers_veto,
         queue::cancelled_claims_do_not_stop_the_keeper,
         reserve::clients_show_the_daily_limit,
         reserve::other_limits_are_proposed,
         reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 19]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 21]);
+    assert!(is_sale_safe);
     chain.stop();
 }
 
@@ -278,18 +285,37 @@ fn a_fixed_price_is_an_assumption(mars: &Protocol) {
     }
 }
 
-fn half_a_pause_of_a_pool_gets_a_warning(mars: &Protocol) {
-    for (command, warns) in [("pause swap:1", true), ("pause provide:2", false), ("pause swap:2", false)] {
-        let said = mars.text(&format!("tx swap {command} --from guardian"));
-        assert_eq!(said.contains("warning: while deposits are open"), warns, "{command}: {said}");
-    }
+/// Returns the command that plans the launch file on a main network, without its reserve limits.
+fn unlimited_deployment(mars: &Protocol) -> &'static str {
+    let file = fs::read_to_string(mars.path("deploy/launch.toml")).unwrap();
+    fs::write(mars.path("deploy/unlimited.toml"), file.replace("\nreserve_limits", "\n#")).unwrap();
+    let mut network = mars.home.network();
+    network["network_type"] = "mainnet".into();
+    fs::write(mars.path("main.json"), network.to_string()).unwrap();
+    "deploy deploy/unlimited.toml --dry-run --network main.json"
+}
+
+#[test]
+fn a_main_network_needs_reserve_limits() {
+    let home = Home::empty();
+    let chain = Running::with(&home, &["--memory"]);
+    let mars = Protocol::new(home);
+    mars.write_launch_file();
+    failed_coin::assert_fails(&mars, 3, unlimited_deployment(&mars), "error: without reserve_limits");
+    chain.stop();
+}
+
+fn a_file_may_omit_the_limits_that_the_treasury_has(mars: &Protocol) {
+    assert!(!mars.text(unlimited_deployment(mars)).contains("reserve_limits"));
 }
 
 fn the_guardian_is_replaced(mars: &Protocol) {
     let [old, new] =
         ["guardian", "voter"].map(|key| mars.run(&format!("keys show {key}"))["address"].to_string());
     let file = fs::read_to_string(mars.path("deploy/launch.toml")).unwrap();
-    fs::write(mars.path("deploy/successor.toml"), file.replace(&old, &new)).unwrap();
+    // The old guardian could veto the other change, so it waits.
+    let file = file.replace(&old, &new).replace("amplification = 100", "amplification = 200");
+    fs::write(mars.path("deploy/successor.toml"), file).unwrap();
     mars.run("deploy deploy/successor.toml --proposal guardian.toml");
     let messages = |text: String| toml::from_str::<Value>(&text).unwrap()["messages"].clone();
     let template = || messages(mars.text("tx gov template guardian voter"));
@@ -300,6 +326,8 @@ fn the_guardian_is_replaced(mars: &Protocol) {
         file.messages(&|name| Ok(name.into()), &[]).unwrap()
     };
     assert_eq!(encoded(&template()), encoded(&proposed));
+    let blank = messages(mars.text("tx gov template guardian"));
+    assert_eq!([&proposed, &blank].map(|all| all.as_array().unwrap().len()), [13; 2]);
 
     as_dao(mars, "oracle", &proposed[0]["execute"]["msg"]);
     assert!(problem(mars, "one guardian").contains("oracle: a different guardian"));
@@ -309,7 +337,8 @@ fn the_guardian_is_replaced(mars: &Protocol) {
     pass(mars, "24d", 60_000);
     mars.run("tx gov execute 1 --from deployer");
     assert_eq!(problem(mars, "one guardian"), "");
-    assert_eq!(template().as_array().unwrap().len(), 3, "airdrop, genesis and sale are left");
+    let none_left = mars.home.error(2, &["tx", "gov", "template", "guardian", "voter"]).to_string();
+    assert!(none_left.contains("no contract has an active guardian other than"), "{none_left}");
     for (contract, switch) in
         [("treasury", "mint"), ("oracle", "XMS"), ("swap", "swap:1"), ("notes", "trade")]
     {
@@ -342,40 +371,22 @@ fn a_depeg_and_a_short_lie_raise_alerts(mars: &Protocol) {
     assert!(keeper.logs("alert: spike BTC").contains("from 60000 to 54000 USD"));
 }
 
-fn unequal_quorums_get_warnings(mars: &Protocol) {
-    let warning = "quorums differ, so a light proposal can pass against the stakers";
-    let patch = |params: &str| {
-        call("governance", &format!("patch_params = {{ contract = '${{governance}}', params = {params} }}"))
-    };
+fn unequal_quorums_keep_the_stakers_veto(mars: &Protocol) {
     let preview = |messages: &str| {
         mars.draft(messages);
         mars.text("tx gov propose p.toml --from deployer --dry-run")
     };
-    for (params, warns) in [
-        ("{ quorum = '5%' }", true),
-        ("{ heavy_quorum = '11%' }", true),
-        ("{ quorum = '11%', heavy_quorum = '11%' }", false),
-        ("{ quorum = '10%', voting = '7d' }", false),
-    ] {
-        assert_eq!(preview(&patch(params)).contains(warning), warns, "{params}");
-    }
-    mars.assert_warns(&patch("{ quorum = '5%' }"), "doctor, quorums", warning);
-
-    let doctor = || {
-        let output = mars.home.run(&["doctor"]).output().unwrap();
-        (output.status.code(), crate::bench::text(&output.stderr).contains(warning))
-    };
-    let (code, warns) = doctor();
-    assert!(!warns);
+    let split =
+        preview(&call("governance", "patch_params = { contract = '${governance}', params.quorum = '5%' }"));
+    assert!(!split.contains("warning"), "{split}");
     let mut params = mars.run("query gov config")["params"].clone();
     params["quorum"] = 250.into();
     as_dao(mars, "governance", &json!({"update_params": {"params": params}}));
-    assert_eq!((doctor(), problem(mars, "quorums")), ((code, true), String::new()));
+    assert_eq!(mars.doctor_check("quorums")["found"], "every proposal needs the stakers' majority");
     let light = preview(&call("treasury", "pause.switch = 'mint'"));
-    assert!(light.contains("light: needs the low quorum, 25,000,000 XMS in favor\n"), "{light}");
-    let closer = patch("{ quorum = '5%' }");
-    assert!(!preview(&closer).contains(warning));
-    assert_eq!(mars.rehearse(&closer)["warnings"], json!([]));
+    let needs =
+        "light: needs the low quorum, 25,000,000 XMS in favor, and a majority of the circulating votes";
+    assert!(light.contains(needs), "{light}");
 }
 
 fn a_proposed_ramp_is_heavy_and_can_start_on_its_last_day(mars: &Protocol) {

@@ -1,0 +1,80 @@
+//! What a pause closes when USDC fails.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::bad_days::{KEEPER, assert_says, pass};
+use crate::bench::text;
+use crate::protocol::Protocol;
+
+#[track_caller]
+pub fn assert_fails(mars: &Protocol, code: i32, line: &str, reason: &str) {
+    let words: Vec<_> = line.split(' ').collect();
+    let run = mars.home.run(&words).current_dir(mars.path("")).assert().code(code);
+    let said = text(&run.get_output().stderr) + &text(&run.get_output().stdout);
+    assert!(said.contains(reason), "{line}: {said}");
+}
+
+/// The switches of a contract that are paused.
+pub fn paused(mars: &Protocol, contract: &str) -> Value {
+    let all = mars.run(&format!("query {contract} pauses"));
+    let paused = all["pauses"].as_array().unwrap().iter().filter(|entry| entry["paused"] == true);
+    paused.map(|entry| entry["switch"].clone()).collect()
+}
+
+pub fn fail_usdc(mars: &Protocol) {
+    fs::write(mars.path("prices"), "USDC=0.1\nBTC=60000").unwrap();
+}
+
+/// The sale starts in a week, and lasts a day.
+pub fn a_pause_holds_up_the_sale_until_anyone_cancels_it(mars: &Protocol) {
+    assert_eq!(
+        mars.run("query sale config")["treasury"],
+        mars.network().contract("treasury").unwrap().address
+    );
+    assert_eq!(mars.run("deploy deploy/launch.toml --dry-run")["left"], json!([]));
+    pass(mars, "7d", 60_000);
+    mars.run("tx sale buy 1000USDC --from trader");
+    mars.run("tx treasury pause USDC --from guardian");
+    pass(mars, "3d", 60_000);
+    assert_eq!(mars.run("keeper once launch"), json!([]));
+    assert_fails(mars, 6, "tx sale finish --from trader", "paused");
+    pass(mars, "1d", 60_000);
+    assert_says(mars, "keeper once launch", "buyers get refunds");
+    assert_says(mars, "tx sale claim --from trader", "1,000 USDC");
+}
+
+pub fn one_pause_closes_a_pool(mars: &Protocol) {
+    let said = mars.text("tx swap pause swap:1 --from guardian");
+    assert!(!said.contains("warning"), "{said}");
+    assert_fails(mars, 6, "tx swap provide 1 1000USDC --from trader", "paused");
+}
+
+pub fn the_guard_closes_the_xms_pool_and_renews_its_pauses(mars: &Protocol) {
+    let guardian = &mars.run("keys show guardian")["address"];
+    let file =
+        KEEPER.replace(r#"key = "guardian""#, &format!(r#"key = "keeper", on_behalf_of = {guardian}"#));
+    fs::write(mars.path("guard.toml"), file).unwrap();
+    let (check, guard) = ("keeper check --config guard.toml", "keeper once guard --config guard.toml");
+    let pauses = || mars.run(guard).as_array().unwrap().len();
+
+    pass(mars, "3m", 60_000);
+    mars.run("tx authz grant-pause keeper --contract treasury --from guardian");
+    assert_fails(mars, 10, check, "its grant must cover swap");
+    fail_usdc(mars);
+    assert_fails(mars, 6, guard, "it buys XMS in pool 1: the chain would reject it");
+    assert_eq!(paused(mars, "treasury").as_array().unwrap().len(), 3, "USDC, redeem and settle");
+    assert_eq!(paused(mars, "swap"), json!([]));
+
+    mars.run("tx authz grant-pause keeper --contract treasury --contract swap --from guardian");
+    assert_eq!(pauses(), 1);
+    assert_eq!(paused(mars, "swap"), json!([{"swap": 1}]));
+
+    mars.run("dev mine 2 --step 10d");
+    assert_eq!(pauses(), 0);
+    mars.run("dev mine 2 --step 2d");
+    assert_eq!(pauses(), 4, "they would end in two days");
+    mars.run("tx unpause-all --from guardian");
+    assert_eq!(pauses(), 0, "the guardian has lifted them");
+}
