@@ -113,7 +113,7 @@ test("the package says when a trade never fits the treasury's limit", () =>
 
 test("marsd places orders on this chain", async () => {
   const before = await held("USDC");
-  await marsd("tx gateway order 1000USDC USDM --way exit --from minter");
+  await marsd("tx gateway order 1000USDC USDM --way mint --from minter");
   await marsd("tx gateway order 1000USDM USDC --way exit --from minter");
   assert.equal(await held("USDC"), before - 500_000n);
   await assert.rejects(marsd("tx gateway order 1USDM USDC --forward noble1a --from minter"), {
