@@ -25,10 +25,28 @@ pub const OLDEST_SUPPORTED: &str = "0.22.0";
 /// upgrade from before 0.16.0 needs the other three with them.
 pub(crate) const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", "swap", "governance"];
 
-/// The contract's version, if it is too old. A deployment has mixed versions between two proposals, so callers ask
-/// about each contract.
-pub async fn unsupported_version(chain: &Chain, contract: &str) -> Result<Option<String>> {
-    Ok(chain.contract_version(contract).await?.filter(|version| is_before(version, OLDEST_SUPPORTED)))
+/// Which of these contracts, by name and address, are too old, and how to upgrade them. None if all are supported. A
+/// deployment has mixed versions between two proposals, so each is asked.
+pub async fn unsupported(chain: &Chain, contracts: &[(&str, &str)]) -> Result<Option<String>> {
+    let mut found = vec![];
+    for (name, address) in contracts {
+        let version = chain.contract_version(address).await?;
+        found.extend(version.filter(|it| is_before(it, OLDEST_SUPPORTED)).map(|it| format!("{name} {it}")));
+    }
+    Ok((!found.is_empty()).then(|| {
+        format!(
+            "marsd needs contracts of {OLDEST_SUPPORTED} or later, but found {}. The guarantees and the other checks \
+             may not hold. Run marsd deploy with your deployment file, and pass the proposals that it writes: \
+             docs/operate/upgrade.md#upgrade-the-contracts",
+            found.join(", ")
+        )
+    }))
+}
+
+/// Whether this gateway lacks some of the orders that clients quote. It would refund them, but only after the
+/// transfer has travelled.
+pub async fn gateway_lacks_orders(chain: &Chain, gateway: &str) -> Result<bool> {
+    predates(chain, gateway, "0.19.0").await
 }
 
 /// Whether the loans must be migrated in the same proposal as their oracle.

@@ -8,7 +8,7 @@ use futures_util::future::join_all;
 use mars_client::amount::find_asset;
 use mars_client::chain::Chain;
 use mars_client::network::GasPrice;
-use mars_client::{Error, Result, http};
+use mars_client::{Error, Result, http, older};
 use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery};
 
 use crate::account::Account;
@@ -40,6 +40,11 @@ pub async fn check(
 ) -> Result<Vec<Finding>> {
     let mut found = nodes(shared).await;
     let view = shared.view().await?;
+    let contracts: Vec<_> =
+        view.network.mars.contracts.iter().map(|(name, it)| (name.as_str(), it.address.as_str())).collect();
+    found.extend(
+        older::unsupported(view.chain, &contracts).await?.map(|problem| finding("versions", Err(problem))),
+    );
     found.extend(duplicates(shared));
     found.extend(markets(shared, view).await?);
     found.push(gas_price(shared).await?);

@@ -143,7 +143,7 @@ mod tests {
 
     #[test]
     fn test_periods_are_refused_unless_the_network_is_known_to_be_for_tests() {
-        let local = shipped::local().into();
+        let local = shipped::local();
         for real in [
             network("public-1", None, None),
             network("public-1", Some("mainnet"), Some("test")),
@@ -161,7 +161,7 @@ mod tests {
     #[test]
     fn weak_settings_of_an_existing_deployment_are_warnings() {
         let file = Deployment { hand_over: None, ..shipped::local() };
-        let warnings = review(&file.into(), &[], &network("public-1", None, None)).unwrap().join("\n");
+        let warnings = review(&file, &[], &network("public-1", None, None)).unwrap().join("\n");
         for part in [
             "BTC has 3 feeders",
             "guards the price of XMS",

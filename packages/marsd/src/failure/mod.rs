@@ -211,6 +211,10 @@ impl Failure {
         if let Some(refused) = self.refused() {
             return match refused.refusal() {
                 Some(refusal) => meaning::hint(&refusal, contract).map(Into::into),
+                None if refused.log.contains("unknown variant") => Some(
+                    "the contract does not know this request; marsd doctor shows whether it needs an upgrade"
+                        .into(),
+                ),
                 // Simulations return this code for every error, so only the text is useful.
                 None if refused.codespace == "sdk" && refused.code == 6 => None,
                 None => chain_codes::chain_code(&refused.codespace, refused.code).map(Into::into),

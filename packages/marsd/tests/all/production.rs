@@ -1,7 +1,7 @@
 //! The command line on `deploy/mainnet.toml`, where USDC has an `erc20:` denom.
 
 pub mod bad_days;
-mod failed_coin;
+pub mod failed_coin;
 mod queue;
 mod released;
 mod reserve;

@@ -103,6 +103,8 @@ fn assert_usable_before_the_upgrade(release: &str) {
     for part in [&format!("treasury {release}"), "Run marsd deploy"] {
         assert_eq!(versions["found"].to_string().contains(part), is_too_old, "{versions}");
     }
+    let checked = mars.home.run(&["keeper", "check"]).output().unwrap();
+    assert_eq!(text(&checked.stdout).contains("versions"), is_too_old, "{}", text(&checked.stdout));
     assert_commands(&mars.home, release, BEFORE_UPGRADE);
     chain.stop();
 }

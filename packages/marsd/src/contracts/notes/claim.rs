@@ -13,7 +13,6 @@ use mars_types::fixed_income::{
 use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
 
 use super::foreclose::{IS_PAUSED, would_take_paused};
-use super::show::day;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::refusal::refusal_text;
@@ -103,12 +102,8 @@ async fn in_kind(
             continue;
         }
         if would_take_paused(context, asset()).await? {
-            let (symbol, day) = (context.symbol(&loan.asset), day(date));
-            notes.insert(format!(
-                "this claim forecloses no {symbol}, which {IS_PAUSED}; if it is sound, run marsd tx notes \
-                 foreclose {day} {symbol} --borrower ADDRESS --from KEY for each such loan in marsd query \
-                 notes loans {day}"
-            ));
+            let symbol = context.symbol(&loan.asset);
+            notes.insert(format!("this claim forecloses no {symbol}, which {IS_PAUSED}"));
             continue;
         }
         foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });

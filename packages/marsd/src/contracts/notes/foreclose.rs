@@ -22,7 +22,10 @@ pub async fn run(context: &Context, loan: &Loan, tx: &TxArgs) -> Outcome {
     if tx.flags.lookup() != Lookup::Nothing
         && would_take_paused(context, asset.clone()).await.unwrap_or(false)
     {
-        context.warn(format!("{} {IS_PAUSED}", loan.asset));
+        return Err(Failure::Guarded {
+            message: format!("{} {IS_PAUSED}", loan.asset),
+            hint: "if the coin is sound, the guardian or the MarsDAO can lift its pause".into(),
+        });
     }
     let msg = ExecuteMsg::Foreclose { date: loan.date.0, asset, borrower };
     execute(context, tx, FIXED_INCOME, &msg, Box::new(show_income::<events::Liquidated>)).await

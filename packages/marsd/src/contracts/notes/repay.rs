@@ -100,7 +100,7 @@ pub fn warn_of_lost_interest(
         _ if receipt.cost < receipt.notes || interest.is_zero() => return Ok(()),
         Some(refusal) if refusal.code == RefusalCode::DateClosed => return Ok(()),
         Some(_) => format!(" ({})", state(context, pool)),
-        None => return Ok(()),
+        None => String::new(),
     };
     context.warn(format!(
         "repaying costs face value while notes do not trade{cause}; \

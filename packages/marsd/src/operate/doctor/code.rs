@@ -31,28 +31,16 @@ impl Checkup {
     }
 
     pub(super) async fn versions(&mut self, chain: &Chain, deployed: &[Deployed<'_>]) {
-        const NAME: &str = "versions";
         if deployed.is_empty() {
             return;
         }
-        let mut outdated = vec![];
-        for Deployed { name, listed, .. } in deployed {
-            match older::unsupported_version(chain, &listed.address).await {
-                Ok(version) => outdated.extend(version.map(|version| format!("{name} {version}"))),
-                Err(error) => return self.record(NAME, Err(format!("{name}: {error}"))),
-            }
-        }
-        let supported = format!("{} or later", older::OLDEST_SUPPORTED);
-        if outdated.is_empty() {
-            return self.record(NAME, Ok(supported));
-        }
-        let problem = format!(
-            "marsd needs contracts of {supported}, but found {}. The guarantees and the checks below may not hold. \
-             Run marsd deploy with your deployment file, and pass the proposals that it writes: \
-             docs/operate/upgrade.md#upgrade-the-contracts",
-            outdated.join(", ")
-        );
-        self.record(NAME, Err(problem));
+        let contracts: Vec<_> = deployed.iter().map(|it| (it.name, it.listed.address.as_str())).collect();
+        let found = match older::unsupported(chain, &contracts).await {
+            Ok(None) => Ok(format!("{} or later", older::OLDEST_SUPPORTED)),
+            Ok(Some(problem)) => Err(problem),
+            Err(error) => Err(error.to_string()),
+        };
+        self.record("versions", found);
     }
 
     /// Code from another release is reported but is not a problem, because the DAO upgrades contracts.

@@ -124,7 +124,7 @@ mod night {
             "this claim forecloses no BTC",
         );
         let foreclose = "tx notes foreclose 2030-02-15 BTC --borrower trader --from keeper --dry-run";
-        assert_says(&mars, foreclose, "warning: BTC is paused in the treasury");
+        assert_fails(&mars, 6, foreclose, "BTC is paused in the treasury");
         chain.stop();
     }
 }

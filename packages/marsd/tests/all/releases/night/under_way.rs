@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use crate::bench::text;
 use crate::production::bad_days::{as_dao, assert_says};
+use crate::production::failed_coin::assert_fails;
 use crate::protocol::Protocol;
 use crate::rehearsal::call;
 use crate::releases::open;
@@ -33,8 +34,7 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     assert_eq!(mars.run("keeper once liquidate"), json!([]));
     let claim = mars.text(&format!("tx notes claim {LATE} --from minter --dry-run"));
     assert!(claim.contains("this claim forecloses no BTC") && !claim.contains(FORECLOSE), "{claim}");
-    assert!(claim.contains(&format!("marsd tx notes foreclose {LATE} BTC --borrower")), "{claim}");
-    assert_says(&mars, &format!("{foreclose} --dry-run"), "warning: BTC is paused in the treasury");
+    assert_fails(&mars, 6, &foreclose, "BTC is paused in the treasury");
     let proposals = open_proposals(&mars);
     let state = || {
         let terms = proposals.each_ref().map(|id| {
