@@ -82,6 +82,11 @@ pub async fn forecloses_paused_collateral(chain: &Chain, loans: &str) -> Result<
     predates(chain, loans, "0.23.0").await
 }
 
+/// Whether anyone can pair a paused coin with new USDM in a pool, where that coin then buys it.
+pub async fn allocates_paused_assets(chain: &Chain, treasury: &str) -> Result<bool> {
+    predates(chain, treasury, "0.23.0").await
+}
+
 /// Whether a sale can be finished while the treasury has paused its coin. One that was created before 0.23.0 does not
 /// know the treasury, even after a migration.
 pub fn sale_ignores_pauses(config: &sale::ConfigResponse) -> bool {

@@ -98,6 +98,8 @@ fn quote(
     };
     let (own_index, paired_index) = if position.assets.first() == Some(&own) { (0, 1) } else { (1, 0) };
     let paired = get_at(&position.assets, paired_index)?;
+    // Otherwise a failed coin could still buy new USDM, by way of the pool.
+    assert_not_paused(deps.storage, env, &Switch::Asset(paired.clone()).to_string())?;
     let decimals = get_at(&position.decimals, paired_index)?;
 
     let registry = REGISTRY.load(deps.storage)?;

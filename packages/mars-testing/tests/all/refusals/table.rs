@@ -235,7 +235,7 @@ fn spending(name: &'static str) -> Row {
 fn liquidity() -> Vec<Row> {
     let priced =
         |name, amount| row(name).late("deadline").zero(amount, TooSmall).stopped_by(&[PRICES], NoPrice);
-    let allocate = |name| priced(name, "amount").paused_by(&[ALLOCATE, PROVIDE, SWAP]);
+    let allocate = |name| priced(name, "amount").paused_by(&[ALLOCATE, ASSET, PROVIDE, SWAP]);
     vec![
         allocate("allocate").recovery_before(Late("deadline")),
         allocate("allocate: XMS position")
