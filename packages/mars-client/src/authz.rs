@@ -48,6 +48,18 @@ pub fn revoke(granter: &str, grantee: &str) -> Any {
 impl Chain {
     /// When the grant of `grantee` to execute contracts expires, in seconds since 1970. None: never.
     pub async fn grant_expiry(&self, granter: &str, grantee: &str) -> Result<Option<u64>> {
+        let grants = self.grants(granter, grantee).await?.grants;
+        Ok(grants.into_iter().find_map(|grant| grant.expiration?.seconds.try_into().ok()))
+    }
+
+    /// The contracts that `grantee` may call with a grant like that of [`grant_pause`].
+    pub async fn granted_contracts(&self, granter: &str, grantee: &str) -> Result<Vec<String>> {
+        let grants = self.grants(granter, grantee).await?.grants;
+        let permissions = grants.iter().filter_map(|grant| permissions(grant.authorization.as_ref()?));
+        Ok(permissions.flatten().map(|permission| permission.contract).collect())
+    }
+
+    async fn grants(&self, granter: &str, grantee: &str) -> Result<QueryGrantsResponse> {
         let msg_type_url = MsgExecuteContract::type_url();
         let request = QueryGrantsRequest {
             granter: granter.into(),
@@ -55,9 +67,7 @@ impl Chain {
             msg_type_url,
             pagination: None,
         };
-        let response: QueryGrantsResponse =
-            self.query("/cosmos.authz.v1beta1.Query/Grants", &request).await?;
-        Ok(response.grants.into_iter().find_map(|grant| grant.expiration?.seconds.try_into().ok()))
+        self.query("/cosmos.authz.v1beta1.Query/Grants", &request).await
     }
 }
 

@@ -53,8 +53,11 @@ pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<R
             Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}
             Err(error) if error.kind() == Kind::Unreachable => return Err(error),
             Err(error) => {
-                let hint =
-                    if sender == own { String::new() } else { format!("; its grant must cover {contract}") };
+                let hint = if sender == own {
+                    String::new()
+                } else {
+                    format!("; its grant must cover {contract} too")
+                };
                 return lost(format!("cannot pause for {sender} in {name}: {error}{hint}"));
             }
         }

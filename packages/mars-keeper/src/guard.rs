@@ -34,6 +34,8 @@ const MIN_PEG: Decimal = Decimal::percent(97);
 const MIN_XMS_RATIO: Decimal = Decimal::percent(80);
 /// Seconds before its end at which a pause is renewed: a day before the alert `pause_ending`.
 const RENEWAL: u64 = 3 * 86_400;
+/// A pause that ends sooner may have been lifted. The margin allows for a block time that is a little out of date.
+pub(crate) const LAST_HOUR: u64 = GUARDIAN_LIFT + 600;
 /// The switches that stop redemption. Claims that are already queued obey only `settle`.
 const REDEMPTION: [Switch; 2] = [Switch::Redeem, Switch::Settle];
 
@@ -55,6 +57,8 @@ pub struct FedAsset {
     pub price: Price,
     /// From the keeper's own sources, in US dollars.
     pub own: Option<Decimal>,
+    /// Whether it is the collateral of any debt.
+    pub secures_debt: bool,
 }
 
 /// A reason to pause a switch of the treasury.
@@ -96,10 +100,11 @@ pub struct PoolDanger {
 /// The dangers that wrong or stale prices cause.
 pub fn dangers(observed: &Observation) -> Vec<Danger> {
     let (mut dangers, mut undervalued, mut hidden) = (vec![], vec![], 0u128);
-    for FedAsset { name, entry, price, own } in &observed.assets {
+    for FedAsset { name, entry, price, own, secures_debt } in &observed.assets {
         let own = own.map(|own| own.atomics().u128());
         let Some(fault) = fault(entry.level, price, own) else { continue };
-        if entry.listed {
+        // The pause also stops foreclosure, which delisting does not.
+        if entry.listed || *secures_debt {
             dangers.push(Danger::new(Switch::Asset(entry.asset.clone()), format!("{name}: {fault}")));
         }
         if let Some(value @ 1..) = own.map(|own| hidden_value(entry, price, own)) {
@@ -136,9 +141,10 @@ pub fn depegged(name: &str, entry: &AssetEntry, fixed: Decimal, own: Decimal) ->
 /// so the USDM that it already backs must not be redeemed for a dollar of XMS either.
 pub fn failed(entry: &AssetEntry, is_fixed: bool, why: &str) -> Vec<Danger> {
     let redeem = (is_fixed && !entry.held.is_zero()).then_some(REDEMPTION);
-    let mint = entry.listed.then(|| Switch::Asset(entry.asset.clone()));
+    // Even if it is delisted, because only its pause stops the sale and foreclosures.
+    let coin = Switch::Asset(entry.asset.clone());
     let danger = |switch| Danger { switch, why: why.into(), failed: Some(entry.asset.clone()) };
-    redeem.into_iter().flatten().chain(mint).map(danger).collect()
+    redeem.into_iter().flatten().chain([coin]).map(danger).collect()
 }
 
 /// The ids of the pools of this swap contract in the oracle's source for XMS.
@@ -164,8 +170,7 @@ pub fn pool_dangers(confirmed: &[Danger], pools: &[XmsPool]) -> Vec<PoolDanger> 
 /// Whether to pause a switch that is in danger. One block between two pauses is enough for a theft, so they are
 /// renewed. A pause in its last hour is not, because the guardian may have lifted it.
 pub fn needs_pause<S>(entry: &PauseEntry<S>, now: u64) -> bool {
-    // `now` can be a little older than the entry.
-    let renewable = GUARDIAN_LIFT + 600..=RENEWAL;
+    let renewable = LAST_HOUR..=RENEWAL;
     let end = entry.state.pause.and_then(|pause| pause.until);
     !entry.paused || end.is_some_and(|end| renewable.contains(&end.saturating_sub(now)))
 }
@@ -308,7 +313,13 @@ mod tests {
             let asset = Asset::Native(name.into());
             let entry =
                 AssetEntry { asset, level: Level::Stable, decimals: 6, cap: held, listed: false, held };
-            FedAsset { name: name.into(), entry, price: price([reported; 3], 0), own: Some(Decimal::one()) }
+            FedAsset {
+                name: name.into(),
+                entry,
+                price: price([reported; 3], 0),
+                own: Some(Decimal::one()),
+                secures_debt: false,
+            }
         };
         let assets = ["a", "b"].into_iter().zip(reported).map(fed).collect();
         let found = dangers(&Observation { assets, user_owned: held + held, exit_fee });
@@ -337,7 +348,7 @@ mod tests {
             switches(failed(&AssetEntry { held: Uint128::zero(), ..coin.clone() }, true, "")),
             all[2..]
         );
-        assert_eq!(switches(failed(&AssetEntry { listed: false, ..coin }, true, "")), all[..2]);
+        assert_eq!(switches(failed(&AssetEntry { listed: false, ..coin }, true, "")), all);
     }
 
     fn coin(denom: &str) -> AssetEntry {
@@ -353,6 +364,7 @@ mod tests {
 
     fn fed_wrongly(age: u64) -> Vec<Danger> {
         let asset = FedAsset {
+            secures_debt: false,
             name: "A".into(),
             entry: coin("a"),
             price: price(["1"; 3], age),

@@ -6,7 +6,7 @@ use mars_client::network::Network;
 use mars_client::{Result, debts, list};
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, LoanResponse, Params, QueryMsg};
 use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
-use mars_types::{Bps, Price};
+use mars_types::{Asset, Bps, Price};
 
 use crate::jobs::View;
 
@@ -102,6 +102,15 @@ impl Priced {
         let is_late = loan.late_after.is_some_and(|late| now > late);
         !loan.loan.debt.is_zero() && (is_late || self.is_short(loan, params))
     }
+}
+
+/// The assets that are the collateral of any debt.
+pub async fn securing_debt(view: View<'_>) -> Result<Vec<Asset>> {
+    if !view.has(CONTRACT) {
+        return Ok(vec![]);
+    }
+    let listed: CollateralResponse = view.ask(CONTRACT, &QueryMsg::Collateral {}).await?;
+    Ok(listed.collateral.into_iter().filter(|it| !it.debt.is_zero()).map(|it| it.asset).collect())
 }
 
 #[cfg(test)]

@@ -3,10 +3,11 @@ use mars_client::{Result, list, older, pauses};
 use mars_types::circulating::{NonCirculatingResponse, QueryMsg as CirculatingQuery};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::Status;
-use mars_types::{RefusalCode, Simulation, airdrop, genesis, sale, staking};
+use mars_types::{Refusal, RefusalCode, Simulation, airdrop, genesis, sale, staking};
 use serde::Deserialize;
 
 use super::{Call, View, combine};
+use crate::guard::LAST_HOUR;
 
 /// Where the sale stores its [`Payouts`].
 const PAYOUTS_KEY: &str = "payouts";
@@ -69,13 +70,22 @@ async fn end_sale(view: View<'_>) -> Result<Vec<Call>> {
             return Ok(vec![]);
         }
         Ok(_) => (sale::ExecuteMsg::Finish {}, "the sale is over"),
-        Err(refusal) if refusal.code == RefusalCode::Paused && is_overdue => (
-            sale::ExecuteMsg::Cancel {},
-            "the sale's coin is paused three days after its end, so buyers get refunds",
-        ),
+        Err(refusal)
+            if refusal.code == RefusalCode::Paused && is_overdue && !is_ending(&refusal, view.now) =>
+        {
+            (
+                sale::ExecuteMsg::Cancel {},
+                "the sale's coin is paused three days after its end, so buyers get refunds",
+            )
+        }
         Err(_) => return Ok(vec![]),
     };
     Ok(vec![Call::new("sale", &msg, why)?])
+}
+
+/// Whether the guardian may have lifted this pause, which takes an hour. The refusal's limit is its end.
+fn is_ending(pause: &Refusal, now: u64) -> bool {
+    pause.limit.parse::<u64>().is_ok_and(|end| end.saturating_sub(now) < LAST_HOUR)
 }
 
 async fn payouts(view: View<'_>) -> Result<Vec<Call>> {

@@ -3,7 +3,6 @@
 use cosmwasm_std::Addr;
 use mars_client::Result;
 use mars_types::Asset;
-use mars_types::fixed_income::{CollateralResponse, QueryMsg as LoanQuery};
 use mars_types::oracle::{FeedsResponse, PriceResponse, QueryMsg, SourceEntry};
 use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
 
@@ -63,10 +62,7 @@ async fn needed(view: View<'_>) -> Result<Vec<Asset>> {
     let AssetsResponse { assets } = view.ask("treasury", &TreasuryQuery::Assets {}).await?;
     let mut needed = vec![Asset::Cw20(Addr::unchecked(view.address("xms")?))];
     needed.extend(assets.into_iter().filter(|it| it.listed || !it.held.is_zero()).map(|it| it.asset));
-    if view.has(loans::CONTRACT) {
-        let listed: CollateralResponse = view.ask(loans::CONTRACT, &LoanQuery::Collateral {}).await?;
-        needed.extend(listed.collateral.into_iter().filter(|it| !it.debt.is_zero()).map(|it| it.asset));
-    }
+    needed.extend(loans::securing_debt(view).await?);
     needed.sort_by_key(Asset::key);
     needed.dedup();
     Ok(needed)

@@ -10,7 +10,7 @@ use crate::submit::{Draft, submit};
 
 #[derive(Debug, Subcommand)]
 pub enum Authz {
-    /// Let an account pause on your behalf and nothing else; replaces its earlier grant to execute contracts
+    /// Let an account pause on your behalf and nothing else; replaces its earlier grant, so name all of its contracts
     GrantPause(GrantPause),
     /// Revoke an account's grant to execute contracts on your behalf, such as a pause grant
     Revoke {
@@ -55,17 +55,36 @@ impl GrantPause {
             let expected = pausable.join(", ");
             return Err(Failure::usage(format!("{other:?} cannot be paused; expected one of {expected}")));
         }
-        let mut contracts = Vec::new();
+        let (granter, grantee) = (self.tx.sender(context)?, context.address(&self.grantee)?);
+        // The query fails if there is no grant, and an unsigned transaction can be written without a node.
+        let granted =
+            context.chain()?.granted_contracts(granter.as_ref(), &grantee).await.unwrap_or_default();
+        let (mut contracts, mut dropped) = (vec![], vec![]);
         for name in pausable {
+            let address = &network.contract(name)?.address;
             if self.contract.is_empty() || self.contract.iter().any(|chosen| chosen == name) {
-                contracts.push(network.contract(name)?.address.as_str());
+                contracts.push(address.as_str());
+            } else if granted.contains(address) {
+                dropped.push(name);
             }
+        }
+        if !dropped.is_empty() {
+            return Err(Failure::Guarded {
+                message: format!(
+                    "this grant would replace the earlier one, so {} could no longer pause {}",
+                    self.grantee,
+                    dropped.join(", ")
+                ),
+                hint: format!(
+                    "add --contract {}; to narrow a grant, revoke it first",
+                    dropped.join(" --contract ")
+                ),
+            });
         }
         let expires = match self.expires {
             Some(moment) => Some(moment.after(context.now().await?)),
             None => None,
         };
-        let (granter, grantee) = (self.tx.sender(context)?, context.address(&self.grantee)?);
         Ok(authz::grant_pause(granter.as_ref(), &grantee, &contracts, expires))
     }
 }

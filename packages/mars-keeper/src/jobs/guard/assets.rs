@@ -5,24 +5,28 @@ use mars_client::Result;
 use mars_types::oracle::{Source, SourceEntry};
 use mars_types::treasury::{AssetEntry, AssetsResponse, Level, QueryMsg};
 
-use crate::feed;
 use crate::jobs::View;
 use crate::markets::OwnPrice;
+use crate::{feed, loans};
 
-/// An asset that the treasury accepts or holds, with the oracle's source of its price.
+/// An asset that the treasury accepts or holds or that secures a debt, with the oracle's source of its price.
 pub struct Guarded {
     pub entry: AssetEntry,
     pub oracle: Option<SourceEntry>,
+    pub secures_debt: bool,
 }
 
 pub async fn query(view: View<'_>) -> Result<Vec<Guarded>> {
     let sources = feed::sources(view).await?.sources;
     let AssetsResponse { assets } = view.ask("treasury", &QueryMsg::Assets {}).await?;
+    let collateral = loans::securing_debt(view).await?;
     let guarded = |entry: AssetEntry| Guarded {
         oracle: sources.iter().find(|source| source.asset == entry.asset).cloned(),
+        secures_debt: collateral.contains(&entry.asset),
         entry,
     };
-    Ok(assets.into_iter().filter(|entry| entry.listed || !entry.held.is_zero()).map(guarded).collect())
+    let matters = |it: &Guarded| it.entry.listed || !it.entry.held.is_zero() || it.secures_debt;
+    Ok(assets.into_iter().map(guarded).filter(matters).collect())
 }
 
 impl Guarded {
@@ -34,9 +38,17 @@ impl Guarded {
         })
     }
 
+    /// Whether its failure could still cost money, so that a dead IBC client calls for a pause.
+    pub fn is_trusted(&self) -> bool {
+        self.entry.listed || self.fixed_price().is_some() || (self.secures_debt && self.is_fed())
+    }
+
+    fn is_fed(&self) -> bool {
+        self.oracle.as_ref().is_some_and(|oracle| oracle.source.feeders().is_some())
+    }
+
     pub fn needs_own_price(&self) -> bool {
-        let is_fed = self.oracle.as_ref().is_some_and(|oracle| oracle.source.feeders().is_some());
-        self.entry.level != Level::Xms && (is_fed || self.fixed_price().is_some())
+        self.entry.level != Level::Xms && (self.is_fed() || self.fixed_price().is_some())
     }
 
     pub fn price_among<'a>(&self, prices: &'a [OwnPrice]) -> Option<&'a OwnPrice> {

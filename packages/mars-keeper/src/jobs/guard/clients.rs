@@ -18,7 +18,7 @@ const MIN_LIFE: u64 = 86_400;
 pub async fn dangers(view: View<'_>, asset: &Guarded) -> Result<Vec<Danger>> {
     let is_fixed = asset.fixed_price().is_some();
     let (base, client) = match &asset.entry.asset {
-        Asset::Native(denom) if denom.starts_with("ibc/") && (asset.entry.listed || is_fixed) => {
+        Asset::Native(denom) if denom.starts_with("ibc/") && asset.is_trusted() => {
             foreign::origin(view, denom).await?
         }
         _ => return Ok(vec![]),

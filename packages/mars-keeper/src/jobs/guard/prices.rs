@@ -5,7 +5,7 @@ use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::{Error, Result, older};
 use mars_types::Bps;
 use mars_types::oracle::{FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry};
-use mars_types::treasury::{AssetEntry, EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};
+use mars_types::treasury::{EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};
 
 use super::assets::Guarded;
 use crate::guard::{FedAsset, Observation};
@@ -22,7 +22,7 @@ pub async fn observe(
     for asset in guarded {
         let Some(source) = &asset.oracle else { continue };
         let own = asset.price_among(own).and_then(|own| own.agreed);
-        match fed_asset(view, asset.entry.clone(), source, own).await {
+        match fed_asset(view, asset, source, own).await {
             Ok(found) => assets.extend(found),
             // A node's failure ends the round instead, so that it does not interrupt a confirmation.
             Err(error @ Error::Rejected(_)) => errors.push(error),
@@ -48,7 +48,7 @@ async fn exit_terms(view: View<'_>) -> Result<(Uint128, Bps)> {
 
 async fn fed_asset(
     view: View<'_>,
-    entry: AssetEntry,
+    Guarded { entry, secures_debt, .. }: &Guarded,
     source: &SourceEntry,
     mut own: Option<u128>,
 ) -> Result<Option<FedAsset>> {
@@ -68,7 +68,8 @@ async fn fed_asset(
     }
     Ok(price.map(|price| FedAsset {
         name: view.symbol(&entry.asset),
-        entry,
+        entry: entry.clone(),
+        secures_debt: *secures_debt,
         price,
         own: own.map(Decimal::raw),
     }))

@@ -116,7 +116,7 @@ fn asset_dangers(world: &World) -> Vec<Danger> {
         if !world.has_feeders(token) {
             dangers.extend(guard::depegged(&name, &entry, Decimal::one(), own));
         } else if let Some(price) = world.inspect(token).price {
-            assets.push(FedAsset { name, entry, price, own: Some(own) });
+            assets.push(FedAsset { name, entry, price, own: Some(own), secures_debt: token == Btc });
         }
     }
     // Without positions, users own the whole supply.

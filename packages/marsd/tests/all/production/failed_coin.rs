@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::bad_days::{KEEPER, assert_says, pass};
+use super::bad_days::{KEEPER, as_dao, assert_says, pass};
 use crate::bench::text;
 use crate::protocol::Protocol;
 
@@ -41,8 +41,30 @@ pub fn a_pause_holds_up_the_sale_until_anyone_cancels_it(mars: &Protocol) {
     assert_eq!(mars.run("keeper once launch"), json!([]));
     assert_fails(mars, 6, "tx sale finish --from trader", "paused");
     pass(mars, "1d", 60_000);
+    mars.run("tx treasury unpause USDC --from guardian");
+    assert_eq!(mars.run("keeper once launch"), json!([]), "the guardian is ending a false alarm");
+    mars.run("tx treasury pause USDC --from guardian");
     assert_says(mars, "keeper once launch", "buyers get refunds");
     assert_says(mars, "tx sale claim --from trader", "1,000 USDC");
+}
+
+/// Only the pause stops the sale and foreclosures.
+pub fn the_guard_pauses_failed_coins_that_are_delisted(mars: &Protocol) {
+    pass(mars, "3m", 60_000);
+    let maturity = mars.run("query notes dates")["can_open"][0].to_string();
+    mars.run("tx treasury mint 5000USDC --from minter");
+    mars.run(&format!("tx notes provide {maturity} 5000USDM --from minter"));
+    mars.run(&format!("tx notes borrow {maturity} 1000USDM --collateral 0.1BTC --from trader"));
+    for denom in ["uusdc", "sats"] {
+        as_dao(mars, "treasury", &json!({"update_asset": {"asset": {"native": denom}, "listed": false}}));
+    }
+    pass(mars, "3m", 60_000);
+    fs::write(mars.path("prices"), "USDC=0.1\nBTC=600").unwrap();
+    mars.run("keeper once guard");
+    let paused = paused(mars, "treasury");
+    for denom in ["uusdc", "sats"] {
+        assert!(paused.as_array().unwrap().contains(&json!({"asset": {"native": denom}})), "{paused}");
+    }
 }
 
 pub fn one_pause_closes_a_pool(mars: &Protocol) {
@@ -67,6 +89,8 @@ pub fn the_guard_closes_the_xms_pool_and_renews_its_pauses(mars: &Protocol) {
     assert_eq!(paused(mars, "treasury").as_array().unwrap().len(), 3, "USDC, redeem and settle");
     assert_eq!(paused(mars, "swap"), json!([]));
 
+    let swap_alone = "tx authz grant-pause keeper --contract swap --from guardian";
+    assert_fails(mars, 6, swap_alone, "keeper could no longer pause treasury");
     mars.run("tx authz grant-pause keeper --contract treasury --contract swap --from guardian");
     assert_eq!(pauses(), 1);
     assert_eq!(paused(mars, "swap"), json!([{"swap": 1}]));
