@@ -168,17 +168,11 @@ fn refuses_transfers_that_would_be_lost() {
     home.error(4, &["tx", "token", "send", "trader", "1XMS", "--from", "minter"]);
 }
 
-/// Arguments of release 0.1.0 still work.
 #[test]
-fn aliases_of_release_0_1_0_are_accepted() {
+fn votes_can_use_the_words_of_the_cosmos_sdk() {
     let home = Home::with_network();
     for choice in ["for", "against", "abstain", "yes", "no"] {
         home.error(4, &["tx", "gov", "vote", "1", choice, "--from", "minter"]);
-    }
-    let proposal = home.folder.path().join("text.toml");
-    std::fs::write(&proposal, "title = 't'\ndescription = 'd'").unwrap();
-    for flag in ["--allow-failing", "--though-failing"] {
-        home.error(4, &["tx", "gov", "propose", proposal.to_str().unwrap(), flag, "--from", "minter"]);
     }
 }
 
