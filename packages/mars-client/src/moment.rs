@@ -22,7 +22,7 @@ const FORMS: &str =
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum MomentError {
     #[error(
-        "{text:?} is not a duration; expected whole numbers with w, d, h, m, s or ms, in this order, like 30s, 1h30m or 8 days"
+        "{text:?} is not a duration; expected whole numbers with w, d, h, m, s or ms, in this order, like 30s, 1h30m or 8 days; the maximum is 36525d"
     )]
     Duration { text: String },
     #[error("{text:?} is too long; the maximum is 36525d, 100 years")]
@@ -228,7 +228,7 @@ mod tests {
         ] {
             assert_eq!(duration(invalid), Err(MomentError::Duration { text: invalid.into() }), "{invalid}");
         }
-        assert!(duration("8 Days").unwrap_err().to_string().ends_with("like 30s, 1h30m or 8 days"));
+        assert!(duration("8 Days").unwrap_err().to_string().contains("like 30s, 1h30m or 8 days"));
         assert_eq!(duration("36525d"), Ok(MAX_DURATION));
         for too_long in ["36525d1ms", "6000w", "9000000000000ms"] {
             assert_eq!(duration(too_long), Err(MomentError::Long { text: too_long.into() }), "{too_long}");

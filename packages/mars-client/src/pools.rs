@@ -41,8 +41,12 @@ impl Tokens {
     async fn add_priced(&mut self, chain: &Chain, network: &Network) -> Result<()> {
         let Ok(oracle) = network.contract("oracle") else { return Ok(()) };
         let query = oracle::QueryMsg::Sources { start_after: None, limit: PAGE };
-        let priced: SourcesResponse = chain.smart(&oracle.address, &query).await?;
-        self.add(priced.sources.into_iter().map(|entry| entry.asset.into()));
+        match chain.smart::<SourcesResponse>(&oracle.address, &query).await {
+            Ok(priced) => self.add(priced.sources.into_iter().map(|entry| entry.asset.into())),
+            // A broken oracle must not keep the guardian from pausing the other pools.
+            Err(Error::Rejected(_)) => {}
+            Err(error) => return Err(error),
+        }
         Ok(())
     }
 

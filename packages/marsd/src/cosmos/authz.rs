@@ -1,6 +1,6 @@
 use clap::{Args, Subcommand};
 use mars_client::moment::Moment;
-use mars_client::{Any, authz};
+use mars_client::{Any, Error, authz};
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
@@ -56,9 +56,16 @@ impl GrantPause {
             return Err(Failure::usage(format!("{other:?} cannot be paused; expected one of {expected}")));
         }
         let (granter, grantee) = (self.tx.sender(context)?, context.address(&self.grantee)?);
-        // The query fails if there is no grant, and an unsigned transaction can be written without a node.
-        let granted =
-            context.chain()?.granted_contracts(granter.as_ref(), &grantee).await.unwrap_or_default();
+        let granted = match context.chain()?.granted_contracts(granter.as_ref(), &grantee).await {
+            Ok(granted) => granted,
+            // An unsigned transaction can be written without a node.
+            Err(error @ Error::Unreachable { .. }) if !self.contract.is_empty() => {
+                context.warn(format!("this replaces any earlier grant, which was not checked: {error}"));
+                vec![]
+            }
+            // The query fails if there is no grant.
+            Err(_) => vec![],
+        };
         let (mut contracts, mut dropped) = (vec![], vec![]);
         for name in pausable {
             let address = &network.contract(name)?.address;

@@ -19,10 +19,11 @@ pub struct Guarded {
 pub async fn query(view: View<'_>) -> Result<Vec<Guarded>> {
     let sources = feed::sources(view).await?.sources;
     let AssetsResponse { assets } = view.ask("treasury", &QueryMsg::Assets {}).await?;
-    let collateral = loans::securing_debt(view).await?;
+    // Broken loans must not blind the guard. It then assumes that every asset secures a debt.
+    let collateral = loans::securing_debt(view).await.ok();
     let guarded = |entry: AssetEntry| Guarded {
         oracle: sources.iter().find(|source| source.asset == entry.asset).cloned(),
-        secures_debt: collateral.contains(&entry.asset),
+        secures_debt: collateral.as_ref().is_none_or(|all| all.contains(&entry.asset)),
         entry,
     };
     let matters = |it: &Guarded| it.entry.listed || !it.entry.held.is_zero() || it.secures_debt;
@@ -32,8 +33,9 @@ pub async fn query(view: View<'_>) -> Result<Vec<Guarded>> {
 impl Guarded {
     /// None for a coin that the MarsDAO has delisted and written down, whose failure is no news.
     pub fn fixed_price(&self) -> Option<Decimal> {
+        let is_at_par = |price: Decimal| self.entry.level == Level::Stable && price >= Decimal::one();
         self.oracle.as_ref()?.source.parts().iter().find_map(|part| match part {
-            Source::Fixed { price } if self.entry.listed || *price >= Decimal::one() => Some(*price),
+            Source::Fixed { price } if self.entry.listed || is_at_par(*price) => Some(*price),
             _ => None,
         })
     }

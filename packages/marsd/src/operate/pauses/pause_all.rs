@@ -3,15 +3,18 @@
 use std::collections::BTreeSet;
 
 use clap::Args;
+use cosmwasm_std::{CosmosMsg, WasmMsg};
 use mars_client::chain::{Chain, Included};
 use mars_client::{Any, guardian, message, older, pools};
 use mars_types::events::Paused;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg};
-use serde_json::json;
+use mars_types::governance::ProposalResponse;
+use serde_json::{Value, json};
 
 use super::switches::{self, Switch, until};
 use crate::context::names::{FIXED_INCOME, HYPERLANE, ORACLE, SWAP};
 use crate::context::{Context, ask};
+use crate::contracts::gov::open::open_proposals;
 use crate::failure::{Failure, Outcome};
 use crate::output::figures::{count, length};
 use crate::output::table::list;
@@ -35,13 +38,24 @@ pub struct PauseAll {
 
 impl PauseAll {
     /// Sends one transaction, so that nobody can act between two pauses. Skips what can be neither paused
-    /// nor renewed, because it would make the transaction fail.
+    /// nor renewed, because it would make the transaction fail. A broken contract fails the command, but only
+    /// after the others are paused.
     pub async fn run(self, context: &Context) -> Outcome {
         let chain = context.chain()?;
         let now = context.now().await?;
-        let all = switches::all(context, &chain).await?;
-        mention_other_pools(context, &chain, &all).await?;
-        let spared = if self.stop_liquidations { vec![] } else { securing_loans(context, &chain).await? };
+        let (all, broken) = switches::readable(context, &chain).await?;
+        for (contract, failure) in &broken {
+            context
+                .warn(format!("{contract} is left out, because its pauses are unknown: {}", failure.text()));
+        }
+        if let Err(failure) = mention_other_pools(context, &chain, &all).await {
+            context.warn(format!("pools may be left out: {}", failure.text()));
+        }
+        let spared = if self.stop_liquidations { Ok(vec![]) } else { securing_loans(context, &chain).await };
+        let spared = spared.unwrap_or_else(|failure| {
+            context.warn(format!("this also pauses the prices that liquidations need: {}", failure.text()));
+            vec![]
+        });
         let wanted = all.into_iter().filter(|switch| !(self.keep_prices && switch.contract == ORACLE));
         let (spared, wanted): (Vec<Switch>, Vec<Switch>) = wanted.partition(|switch| {
             !switch.paused && switch.contract == ORACLE && spared.contains(&switches::name(&switch.id))
@@ -69,7 +83,30 @@ impl PauseAll {
             };
             context.say(format!("{}: {why}", switch.stops(context)));
         }
-        send(context, &self.tx, "pause", &pausable).await
+        let shown = send(context, &self.tx, "pause", &pausable).await?;
+        mention_unpausing_proposals(context).await;
+        match broken.len() {
+            0 => Ok(shown),
+            found => Err(Failure::Problems { found, shown: Box::new(shown) }),
+        }
+    }
+}
+
+/// A proposal that is left over from an earlier alarm would lift the new pauses too.
+async fn mention_unpausing_proposals(context: &Context) {
+    let unpauses = |message: &CosmosMsg| {
+        matches!(message, CosmosMsg::Wasm(WasmMsg::Execute { msg, .. })
+            if serde_json::from_slice::<Value>(msg).is_ok_and(|msg| msg.get("unpause").is_some()))
+    };
+    let open = open_proposals(context).await.unwrap_or_else(|failure| {
+        context.warn(format!("proposals that lift pauses were not checked: {}", failure.text()));
+        vec![]
+    });
+    for ProposalResponse { proposal, .. } in open.iter().filter(|it| it.messages.iter().any(unpauses)) {
+        context.warn(format!(
+            "proposal {proposal} lifts a pause, and anyone can execute it once it is ready; \
+             to stop it, run marsd tx gov veto {proposal} --reason TEXT"
+        ));
     }
 }
 

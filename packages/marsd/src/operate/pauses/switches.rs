@@ -93,18 +93,24 @@ pub fn contracts(network: &Network) -> Vec<&'static str> {
     [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
 }
 
-/// Leaves out ended airdrops, and what is not paused in pools of unknown tokens.
+/// Fails if any contract does not answer.
 pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
+    let (switches, broken) = readable(context, chain).await?;
+    broken.into_iter().next().map_or(Ok(switches), |(_, failure)| Err(failure))
+}
+
+/// The switches of the contracts that answer, and the other contracts with their failures.
+pub async fn readable(
+    context: &Context,
+    chain: &Chain,
+) -> Result<(Vec<Switch>, Vec<(&'static str, Failure)>), Failure> {
     let network = context.network()?;
-    let mut switches = Vec::new();
+    let (mut switches, mut broken) = (vec![], vec![]);
     for contract in contracts(network) {
-        let mut entries = pauses::watched(chain, network, contract).await?;
-        if contract == AIRDROP {
-            let open = open_campaigns(context, chain).await?;
-            entries.retain(|entry| open.contains(&entry.switch));
+        match of_contract(context, chain, contract).await {
+            Ok(found) => switches.extend(found),
+            Err(failure) => broken.push((contract, failure)),
         }
-        let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
-        switches.extend(entries.into_iter().map(switch));
     }
     if let Some(cooldown) = older::SharedCooldown::query(chain, network, context.now().await?).await? {
         for Switch { contract, id, state, .. } in &mut switches {
@@ -112,7 +118,22 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
             state.guardian_rests_until = end.unwrap_or(state.guardian_rests_until);
         }
     }
-    Ok(switches)
+    Ok((switches, broken))
+}
+
+/// Leaves out ended airdrops, and what is not paused in pools of unknown tokens.
+async fn of_contract(
+    context: &Context,
+    chain: &Chain,
+    contract: &'static str,
+) -> Result<Vec<Switch>, Failure> {
+    let mut entries = pauses::watched(chain, context.network()?, contract).await?;
+    if contract == AIRDROP {
+        let open = open_campaigns(context, chain).await?;
+        entries.retain(|entry| open.contains(&entry.switch));
+    }
+    let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
+    Ok(entries.into_iter().map(switch).collect())
 }
 
 /// Labels of the campaigns that can still be claimed from.

@@ -62,6 +62,8 @@ fn stage_one_survives_bad_days() {
         a_depeg_and_a_short_lie_raise_alerts,
         a_fixed_price_is_an_assumption,
         failed_coin::the_guard_pauses_failed_coins_that_are_delisted,
+        failed_coin::a_broken_contract_stops_no_other_pause,
+        failed_coin::pause_all_names_a_proposal_that_would_lift_a_pause,
         failed_coin::one_pause_closes_a_pool,
         failed_coin::the_guard_closes_the_xms_pool_and_renews_its_pauses,
         a_file_may_omit_the_limits_that_the_treasury_has,
@@ -72,7 +74,7 @@ fn stage_one_survives_bad_days() {
         reserve::other_limits_are_proposed,
         reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 22]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 24]);
     assert!(is_sale_safe);
     chain.stop();
 }

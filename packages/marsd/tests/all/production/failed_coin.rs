@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::bad_days::{KEEPER, as_dao, assert_says, pass};
 use crate::bench::text;
 use crate::protocol::Protocol;
+use crate::rehearsal::call;
 
 #[track_caller]
 pub fn assert_fails(mars: &Protocol, code: i32, line: &str, reason: &str) {
@@ -52,7 +53,6 @@ pub fn a_pause_holds_up_the_sale_until_anyone_cancels_it(mars: &Protocol) {
 pub fn the_guard_pauses_failed_coins_that_are_delisted(mars: &Protocol) {
     pass(mars, "3m", 60_000);
     let maturity = mars.run("query notes dates")["can_open"][0].to_string();
-    mars.run("tx treasury mint 5000USDC --from minter");
     mars.run(&format!("tx notes provide {maturity} 5000USDM --from minter"));
     mars.run(&format!("tx notes borrow {maturity} 1000USDM --collateral 0.1BTC --from trader"));
     for denom in ["uusdc", "sats"] {
@@ -65,6 +65,30 @@ pub fn the_guard_pauses_failed_coins_that_are_delisted(mars: &Protocol) {
     for denom in ["uusdc", "sats"] {
         assert!(paused.as_array().unwrap().contains(&json!({"asset": {"native": denom}})), "{paused}");
     }
+}
+
+/// The code of a token answers none of a contract's queries.
+pub fn a_broken_contract_stops_no_other_pause(mars: &Protocol) {
+    let is_usdc_paused = || paused(mars, "treasury").to_string().contains("uusdc");
+    pass(mars, "3m", 60_000);
+    mars.run("dev set-code fixed-income 1");
+    fail_usdc(mars);
+    mars.run("keeper once guard");
+    assert!(is_usdc_paused());
+
+    mars.run("dev set-code oracle 1");
+    assert_fails(mars, 10, "tx pause-all --from guardian", "warning: fixed-income is left out");
+    assert!(paused(mars, "treasury").as_array().unwrap().contains(&json!("mint")));
+    assert!(paused(mars, "swap").as_array().unwrap().contains(&json!({"provide": 1})));
+}
+
+pub fn pause_all_names_a_proposal_that_would_lift_a_pause(mars: &Protocol) {
+    mars.run("tx swap pause swap:1 --from guardian");
+    mars.draft(&call("swap", "unpause.switch.swap = 1"));
+    mars.run("tx gov propose p.toml --from deployer");
+    assert_says(mars, "tx pause-all --from guardian", "marsd tx gov veto 1");
+    mars.run("tx gov veto 1 --reason outdated --from guardian");
+    assert!(!mars.text("tx pause-all --from guardian").contains("veto"));
 }
 
 pub fn one_pause_closes_a_pool(mars: &Protocol) {
