@@ -72,7 +72,9 @@ pub fn claim_all(mars: &mut Mars) {
             assert_paid(who, mars.claim_genesis(who, None));
         }
         if !mars.sale_deposit(who).amount.is_zero() && mars.now() >= mars.sale_event().end {
-            drop(mars.finish_sale(Keeper));
+            if mars.finish_sale(Keeper).is_err_and(|refusal| refusal.code == RefusalCode::Paused) {
+                mars.tell_sale(Attacker, &sale::ExecuteMsg::Cancel {}).unwrap();
+            }
             assert_paid(who, mars.claim_sale(who, None));
         }
         if mars.vesting_account(who).claimable.u128() > 0 {
