@@ -1,5 +1,6 @@
 //! The pauses of all contracts together.
 
 pub mod pause_all;
+mod reach;
 pub mod show;
 pub mod switches;

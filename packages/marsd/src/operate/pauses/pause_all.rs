@@ -1,16 +1,18 @@
 //! Pauses or unpauses everything at once.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use clap::Args;
-use cosmwasm_std::{CosmosMsg, WasmMsg};
+use cosmwasm_std::{CosmosMsg, WasmMsg, from_json};
 use mars_client::chain::{Chain, Included};
-use mars_client::{Any, guardian, message, older, pools};
+use mars_client::{message, older, pools};
 use mars_types::events::Paused;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use mars_types::governance::ProposalResponse;
-use serde_json::{Value, json};
+use serde::de::IgnoredAny;
+use serde_json::json;
 
+use super::reach;
 use super::switches::{self, Switch, until};
 use crate::context::names::{FIXED_INCOME, HYPERLANE, ORACLE, SWAP};
 use crate::context::{Context, ask};
@@ -48,10 +50,16 @@ impl PauseAll {
             context
                 .warn(format!("{contract} is left out, because its pauses are unknown: {}", failure.text()));
         }
-        if let Err(failure) = mention_other_pools(context, &chain, &all).await {
+        if broken.iter().all(|(contract, _)| *contract != SWAP)
+            && let Err(failure) = mention_other_pools(context, &chain, &all).await
+        {
             context.warn(format!("pools may be left out: {}", failure.text()));
         }
-        let spared = if self.stop_liquidations { Ok(vec![]) } else { securing_loans(context, &chain).await };
+        let spared = if self.stop_liquidations || self.keep_prices {
+            Ok(vec![])
+        } else {
+            securing_loans(context, &chain).await
+        };
         let spared = spared.unwrap_or_else(|failure| {
             context.warn(format!("this also pauses the prices that liquidations need: {}", failure.text()));
             vec![]
@@ -83,20 +91,27 @@ impl PauseAll {
             };
             context.say(format!("{}: {why}", switch.stops(context)));
         }
-        let shown = send(context, &self.tx, "pause", &pausable).await?;
+        let outcome = send(context, &self.tx, "pause", &pausable).await;
         mention_unpausing_proposals(context).await;
-        match broken.len() {
-            0 => Ok(shown),
-            found => Err(Failure::Problems { found, shown: Box::new(shown) }),
-        }
+        with_problems(outcome, broken.len())
+    }
+}
+
+/// Fails a command that has left out broken contracts.
+fn with_problems(outcome: Outcome, broken: usize) -> Outcome {
+    match outcome {
+        Ok(shown) if broken > 0 => Err(Failure::Problems { found: broken, shown: Box::new(shown) }),
+        Err(Failure::Problems { found, shown }) => Err(Failure::Problems { found: found + broken, shown }),
+        outcome => outcome,
     }
 }
 
 /// A proposal that is left over from an earlier alarm would lift the new pauses too.
 async fn mention_unpausing_proposals(context: &Context) {
+    // Parsed as the DAO does, so that an ignored field like `1e999` cannot hide the message.
     let unpauses = |message: &CosmosMsg| {
         matches!(message, CosmosMsg::Wasm(WasmMsg::Execute { msg, .. })
-            if serde_json::from_slice::<Value>(msg).is_ok_and(|msg| msg.get("unpause").is_some()))
+            if from_json::<BTreeMap<String, IgnoredAny>>(msg).is_ok_and(|call| call.contains_key("unpause")))
     };
     let open = open_proposals(context).await.unwrap_or_else(|failure| {
         context.warn(format!("proposals that lift pauses were not checked: {}", failure.text()));
@@ -172,13 +187,14 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
         return Ok(Output::new(json!({"paused": []}), format!("nothing to {action}")));
     }
     let sender = tx.sender(context)?;
-    let switches = within_reach(context, sender.as_ref(), switches).await?;
-    let call = |switch: &Switch| -> Result<Any, Failure> {
+    let mut calls = vec![];
+    for switch in reach::guarded_by(context, sender.as_ref(), switches).await? {
         let contract = &context.network()?.contract(switch.contract)?.address;
-        Ok(message::execute(sender.as_ref(), contract, &switch.message(action), vec![])?)
-    };
-    let messages = switches.iter().copied().map(call).collect::<Result<_, _>>()?;
-    let affected: Vec<String> = switches.iter().map(|switch| switch.stops(context)).collect();
+        calls.push((switch, message::execute(sender.as_ref(), contract, &switch.message(action), vec![])?));
+    }
+    let broken = reach::drop_refused(context, &mut calls).await?;
+    let (affected, messages): (Vec<String>, _) =
+        calls.into_iter().map(|(switch, message)| (switch.stops(context), message)).unzip();
     // The events are in the order of the messages.
     let receipt = Box::new(move |_: &Context, tx: &Included| {
         let pauses = event::all::<Paused>(tx);
@@ -187,32 +203,8 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
         let table = list(&["paused", "until"], rows);
         Some(Output::new(pauses.into_iter().map(event::EventReceipt::into_json).collect(), table))
     });
-    submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await
-}
-
-/// While a replacement of the guardian is incomplete, the other guardian's contracts would fail the whole
-/// transaction. A sender that guards none of them may be their owner, so the chain decides.
-async fn within_reach<'a>(
-    context: &Context,
-    sender: &str,
-    switches: &'a [Switch],
-) -> Result<Vec<&'a Switch>, Failure> {
-    let (chain, mut foreign) = (context.chain()?, vec![]);
-    let contracts: BTreeSet<&str> = switches.iter().map(|switch| switch.contract).collect();
-    for name in &contracts {
-        let found = guardian::query(&chain, &context.network()?.contract(name)?.address).await;
-        if found.is_ok_and(|guardian| guardian.is_none_or(|guardian| guardian.address != sender)) {
-            foreign.push(*name);
-        }
-    }
-    if foreign.len() == contracts.len() {
-        foreign.clear();
-    }
-    for name in &foreign {
-        context
-            .say_before_asking(format!("warning: {name} is left out, because {sender} is not its guardian"));
-    }
-    Ok(switches.iter().filter(|switch| !foreign.contains(&switch.contract)).collect())
+    let outcome = submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await;
+    with_problems(outcome, broken)
 }
 
 /// Keys of the assets that secure any debt.

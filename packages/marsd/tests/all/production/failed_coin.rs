@@ -2,12 +2,12 @@
 
 use std::fs;
 
+use cosmwasm_std::Binary;
 use serde_json::{Value, json};
 
 use super::bad_days::{KEEPER, as_dao, assert_says, pass};
 use crate::bench::text;
 use crate::protocol::Protocol;
-use crate::rehearsal::call;
 
 #[track_caller]
 pub fn assert_fails(mars: &Protocol, code: i32, line: &str, reason: &str) {
@@ -76,6 +76,14 @@ pub fn a_broken_contract_stops_no_other_pause(mars: &Protocol) {
     mars.run("keeper once guard");
     assert!(is_usdc_paused());
 
+    // Overwrites the key `guardian` with `x`, so that the contract answers queries but refuses to pause.
+    mars.run("dev set-state collector 677561726469616e eA==");
+    assert_fails(
+        mars,
+        10,
+        "tx pause-all --from guardian --dry-run",
+        "collector is left out, because it refuses",
+    );
     mars.run("dev set-code oracle 1");
     assert_fails(mars, 10, "tx pause-all --from guardian", "warning: fixed-income is left out");
     assert!(paused(mars, "treasury").as_array().unwrap().contains(&json!("mint")));
@@ -84,8 +92,12 @@ pub fn a_broken_contract_stops_no_other_pause(mars: &Protocol) {
 
 pub fn pause_all_names_a_proposal_that_would_lift_a_pause(mars: &Protocol) {
     mars.run("tx swap pause swap:1 --from guardian");
-    mars.draft(&call("swap", "unpause.switch.swap = 1"));
-    mars.run("tx gov propose p.toml --from deployer");
+    // The contract ignores the last field, which is too large a number for most parsers.
+    let msg = Binary::from(br#"{"unpause":{"switch":{"swap":1},"note":1e999}}"#);
+    let swap = mars.network().contract("swap").unwrap().address.clone();
+    let messages = json!([{"wasm": {"execute": {"contract_addr": swap, "msg": msg, "funds": []}}}]);
+    let propose = json!({"propose": {"title": "Reopen", "description": "Now", "messages": messages}});
+    mars.run(&format!("tx wasm execute governance {propose} --from deployer"));
     assert_says(mars, "tx pause-all --from guardian", "marsd tx gov veto 1");
     mars.run("tx gov veto 1 --reason outdated --from guardian");
     assert!(!mars.text("tx pause-all --from guardian").contains("veto"));
