@@ -4,7 +4,7 @@ import type { AssetAmount } from "./amount.js";
 import { ethereumKeyType } from "./keys.js";
 import type { Call } from "./message.js";
 import { type Asset, assetKey, type Network, type NetworkFile } from "./network.js";
-import { lossAt } from "./recipient.js";
+import { assertNoBurn, bech32Bytes, type GiftOptions, isBurnAddress, lossAt } from "./recipient.js";
 import type { Action, Forward, Memo, Order } from "./schema/memo.js";
 import type { Route } from "./trade/router.js";
 
@@ -70,14 +70,6 @@ function checkRoute(route: Route, end?: Asset): void {
   }
 }
 
-const BECH32_DIGITS = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
-
-/** The bech32 payload of a 20-byte address, as Ethereum writes it. */
-function asHex(payload: string): string {
-  const value = [...payload].reduce((sum, digit) => sum * 32n + BigInt(BECH32_DIGITS.indexOf(digit)), 0n);
-  return `0x${value.toString(16).padStart(40, "0")}`;
-}
-
 /** Whether `owner` is an Ethereum-style `receiver` with another prefix. No key has both addresses. */
 function isReencoded({ file }: Network, owner: string, receiver: string): boolean {
   if (ethereumKeyType(file) !== undefined) return false;
@@ -85,12 +77,14 @@ function isReencoded({ file }: Network, owner: string, receiver: string): boolea
   const abroad = receiver.trim().toLowerCase();
   const matches = (other: NetworkFile) =>
     ethereumKeyType(other) !== undefined && abroad.startsWith(`${other.bech32_prefix}1${payload}`);
-  return abroad === asHex(payload) || (file.mars.chains ?? []).some(matches);
+  return abroad === `0x${bech32Bytes(owner)}` || (file.mars.chains ?? []).some(matches);
 }
 
 /** Leaves out any other fields, which the gateway would reject. */
-function checked(network: Network, { action, deadline, owner, forward }: Order): Order {
-  if (!network.isAddress(owner) || lossAt(network, owner) !== undefined) {
+function checked(network: Network, { action, deadline, owner, forward }: Order, options: GiftOptions): Order {
+  assertNoBurn(owner, options);
+  const isContract = lossAt(network, owner) !== undefined && !isBurnAddress(owner);
+  if (!network.isAddress(owner) || isContract) {
     throw new RangeError(`${owner} is not an account on ${network.file.chain_id}`);
   }
   checkAction(network, action);
@@ -99,6 +93,7 @@ function checked(network: Network, { action, deadline, owner, forward }: Order):
   if ("pay" in action || "buy_and_pay" in action)
     throw new RangeError("an order that pays an invoice cannot have a forward");
   checkForward(forward);
+  assertNoBurn(forward.receiver, options);
   if (isReencoded(network, owner, forward.receiver)) {
     throw new RangeError(
       `No key can sign for both ${owner} and ${forward.receiver}. Ask the wallet for each.`,
@@ -114,21 +109,22 @@ function inFull({ route, minOut, ...order }: GatewayOrder): Order {
 
 /**
  * The receiver and the memo of the transfer. Never send to this receiver without the memo.
- * Throws `RangeError` if the order is malformed.
+ * Throws `RangeError` if the order is malformed, or names a burn address without `gift`.
  *
  * Ask the wallet for the `owner`. Nobody can sign for an Injective or Ethereum address with a changed prefix.
  */
 export function gatewayOrder(
   network: Network,
   order: GatewayOrder | Order,
+  options: GiftOptions = {},
 ): { receiver: string; memo: string } {
-  const mars = checked(network, "minOut" in order ? inFull(order) : order);
+  const mars = checked(network, "minOut" in order ? inFull(order) : order, options);
   const receiver = network.address("gateway");
   return { receiver, memo: JSON.stringify({ dest_callback: { address: receiver }, mars } satisfies Memo) };
 }
 
 /**
- * Places an order on the gateway's own chain. Throws `RangeError` if the order is malformed.
+ * Places an order on the gateway's own chain. It throws as `gatewayOrder` does.
  *
  * @example
  * ```ts
@@ -146,13 +142,18 @@ export function gatewayOrder(
  * await me.send((deadline) => [gatewayCall(network, best.pays, { ...order, deadline })]);
  * ```
  */
-export function gatewayCall(network: Network, { asset, amount }: AssetAmount, order: Order): Call {
+export function gatewayCall(
+  network: Network,
+  { asset, amount }: AssetAmount,
+  order: Order,
+  options: GiftOptions = {},
+): Call {
   const denom = "native" in asset.id ? asset.id.native : asset.coin;
   if (denom === undefined)
     throw new RangeError(`The gateway takes coins, and ${asset.symbol} is only a token.`);
   if (order.forward && !order.forward.channel) {
     throw new RangeError("forward.channel is required for an order on this chain");
   }
-  const call = network.call("gateway", { order: checked(network, order) });
+  const call = network.call("gateway", { order: checked(network, order, options) });
   return { ...call, funds: [{ denom, amount: `${amount}` }] };
 }

@@ -1,7 +1,9 @@
-// Where the channels of a chain lead.
+// Where the channels of a chain lead, and transfers over them.
 
+import type { CoinTransfer, Message } from "./message.js";
 import { type Querier, unlessRefused } from "./node.js";
 import type { Query } from "./query.js";
+import { assertNoBurn, type GiftOptions } from "./recipient.js";
 import { decodeFields, decodeNumber, encodeFields, fromHex, toText } from "./wire.js";
 
 /** Port of a chain's own transfer module. */
@@ -19,6 +21,12 @@ export type ConnectedChain = {
   active: boolean;
   channels: Channel[];
 };
+
+/** Sends a coin to another chain. Throws `RangeError` if the receiver is a burn address, unless `gift` is set. */
+export function ibcTransfer(transfer: CoinTransfer, options?: GiftOptions): Message[] {
+  assertNoBurn(transfer.receiver, options);
+  return [transfer];
+}
 
 const first = (fields: Map<number, Uint8Array[]>, field: number) =>
   fields.get(field)?.[0] ?? new Uint8Array();

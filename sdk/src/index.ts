@@ -69,6 +69,7 @@ export {
   type ConnectedChain,
   connectedChains,
   type End,
+  ibcTransfer,
   type Origin,
   openChannels,
   originOf,
@@ -142,7 +143,7 @@ export {
 } from "./older.js";
 export { knownPools } from "./pools.js";
 export { bankBalances, contractQuery, mapQuery, type Query } from "./query.js";
-export { lossAt } from "./recipient.js";
+export { type GiftOptions, isBurnAddress, lossAt } from "./recipient.js";
 export {
   findRefusal,
   type Refusal,

@@ -11,7 +11,7 @@ export type Call = { contract: string; msg: object; funds?: Coin[] };
 /** Sends coins on this chain. */
 export type BankSend = { to: string; coins: Coin[] };
 
-/** Sends a coin to another chain. */
+/** Sends a coin to another chain. `ibcTransfer` checks its receiver. */
 export type CoinTransfer = {
   port: string;
   channel: string;

@@ -11,7 +11,7 @@ import { expect, test } from "vitest";
 import { answered, file, network } from "./network.js";
 
 /** An address with a payload of this many bytes, and six characters in place of the checksum. */
-const address = (bytes: number) => `mars1${"q".repeat(Math.ceil((bytes * 8) / 5) + 6)}`;
+const address = (bytes: number) => `mars1q${"p".repeat(Math.ceil((bytes * 8) / 5) + 5)}`;
 const order: GatewayOrder = { minOut: 1n, deadline: 1_800_000_000, owner: address(20) };
 
 test("an address has a payload of 20 or 32 bytes", () => {

@@ -86,6 +86,16 @@ describe("sending", () => {
     await expect(quoteSend(marsChain({ terms }), network, request)).rejects.toThrow("the token's mint");
   });
 
+  test("refuses a burn address, unless the transfer is a gift", async () => {
+    const chain = marsChain({}, { simulate_transfer: { receipt: { fee: "0", total: "5000000" } } });
+    const request = { chain: 1, recipient: "0x000000000000000000000000000000000000dEaD", amount: "5 USDM" };
+    await expect(quoteSend(chain, network, request)).rejects.toMatchObject({
+      code: "burn_address",
+      message: expect.stringMatching(/is lost.*option gift/),
+    });
+    expect((await quoteSend(chain, network, { ...request, gift: true })).recipient).toBe(request.recipient);
+  });
+
   test("attaches the simulated total, into which cw20 USDM is converted", async () => {
     const { calls, pays, gets, fee } = await quote({ receipt: { fee: "7", total: "5000007" } });
     expect([pays, ...gets, fee].map(({ amount }) => amount)).toEqual([5_000_007n, 5_000_000n, 7n]);
@@ -160,6 +170,7 @@ describe("a return's recipient", () => {
     [ALICE.replace("q6", "q7"), "checksum"],
     [localAddress(network, "44".repeat(32)), "a contract's address"],
     [localAddress(network, word(0)), "the zero address"],
+    [localAddress(network, word(0xdead)), "a burn address"],
     [localAddress(network, localWord(FEE_COLLECTOR)), "a module account"],
   ])("cannot be %s", (text, reason) => expect(check(text)).rejects.toThrow(reason));
 

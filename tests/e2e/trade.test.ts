@@ -240,7 +240,7 @@ test("errors show LP tokens and an exit's minimum as they were typed", async () 
 
 test("a low balance or a bad checksum is the sender's fault", async () => {
   await assert.rejects(send(mars.transfer(minter.address, "99000000USDC")), WouldFail);
-  await assert.rejects(send(mars.transfer(`mars1${"q".repeat(38)}`, "1USDC")), WouldFail);
+  await assert.rejects(send(mars.transfer(`mars1${"p".repeat(38)}`, "1USDC")), WouldFail);
 });
 
 /** Estimates a command or calls at the end of a closed epoch, and sends them 10 to 60 seconds later. */

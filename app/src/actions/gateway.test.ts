@@ -28,7 +28,7 @@ const chains = [{ chainId: "orbit-1", active: true, channels: [impostor, real] }
 const foreign = foreignAssets(network, chains);
 const [farUsdc = expect.unreachable(), farUsdm = expect.unreachable()] = foreign;
 
-const owner = `mars1${"q".repeat(38)}`;
+const owner = `mars1${"p".repeat(38)}`;
 const addresses = { owner, receiver: "orbit1me" };
 const typed = (pay: Asset, get: Asset) =>
   ({ side: "pay", amount: 1_000n, pay, get, tolerance: 100n }) as const;

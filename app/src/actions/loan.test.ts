@@ -124,7 +124,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
   });
 });
 
-test("early repayment warns of its price impact, and sends no more than was entered", () => {
+test("early repayment only warns of its price impact, and sends no more than was entered", () => {
   const loan = { asset: btc.id, borrower: "mars1me" } as LoanResponse;
   const exchange = repay(network, gold, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400);
   const at = (cost: bigint) =>
@@ -133,7 +133,7 @@ test("early repayment warns of its price impact, and sends no more than was ente
       { amount: cost * ONE },
       { notes: "1100000000", cost: `${cost * ONE}`, loan: { collateral: "0", debt: "0" } },
     );
-  expect([995n, 1_010n, 1_050n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, true]);
+  expect([995n, 1_010n, 1_050n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, false]);
   expect(hookOf(at(995n).calls(5)[0]).amount).toBe("995000000");
 });
 

@@ -114,7 +114,7 @@ function lostInterest(notes: bigint, market: DateResponse, now: number): Outcome
   };
 }
 
-/** Repays a part of a loan, or all of it and then withdraws the collateral. */
+/** Repays a part of a loan, or all of it and then withdraws the collateral. No loss limit applies. */
 export function repay(
   network: Network,
   priced: Collateral,
@@ -149,6 +149,9 @@ export function repay(
           const left = { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) };
           const take = { date, asset, amount: receipt.loan.collateral };
           const takes = whole && collateral.amount > 0n;
+          const loss = trades
+            ? impactWarning(cost, discounted(notes, lend_rate, date - now))
+            : lostInterest(notes, market, now);
           return {
             pays: [{ asset: get, amount: whole ? cost : amount }],
             gets: takes ? [collateral] : [],
@@ -160,12 +163,7 @@ export function repay(
               ...loanFacts(priced, left, 0n, -repaid),
               ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),
             ],
-            warning: joinWarnings(
-              trades
-                ? impactWarning(cost, discounted(notes, lend_rate, date - now))
-                : lostInterest(notes, market, now),
-              healthWarning(priced, left),
-            ),
+            warning: joinWarnings(loss && { ...loss, severe: false }, healthWarning(priced, left)),
             label: whole
               ? t("Repay all for {amount}", { amount: usdm(cost) })
               : t("Repay {amount}", { amount: usdm(amount) }),

@@ -1,9 +1,15 @@
-import { lossAt, type Network } from "mars-sdk";
+import { isBurnAddress, lossAt, type Network } from "mars-sdk";
 import { t } from "../i18n";
 
-/** The package's warning of an address that would lose a transfer, in the reader's language. */
-export function lossWarning(network: Network, address: string): string | undefined {
-  if (lossAt(network, address) === undefined) return undefined;
+export const burnWarning = (): string => t("This is a burn address. Anything sent to it is lost.");
+
+/**
+ * The package's warning of an address that would lose a transfer, in the reader's language. Without the `network`
+ * of its chain, only a burn address is recognized.
+ */
+export function lossWarning(network: Network | undefined, address: string): string | undefined {
+  if (isBurnAddress(address)) return burnWarning();
+  if (network === undefined || lossAt(network, address) === undefined) return undefined;
   const cw20 = address.toLowerCase();
   const contract = network.contractAt(cw20) ?? network.assetOf({ cw20 }).symbol;
   return t("This is the address of the {contract} contract. Anything sent directly to it is lost.", {

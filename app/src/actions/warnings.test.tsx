@@ -6,6 +6,7 @@ import { badDebt } from "../features/loans/bad-debt";
 import Trade from "../pages/trade";
 import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
+import { badDebtWarning } from "./warnings";
 
 const asset = { native: "uusdc" };
 const treasury = {
@@ -36,10 +37,11 @@ test.each(vectors.mints)("minting at a coverage of $coverage", ({ coverage, warn
   expect(text.includes("cover only")).toBe(warns);
 });
 
-test.each(vectors.lending)("a bad debt of $bad_debt", ({ loans, bad_debt }) => {
+test.each(vectors.lending)("a bad debt of $bad_debt", ({ loans, bad_debt, reserve, refused }) => {
   const read = loans.map(([debt, value]) => ({
     debt: BigInt(debt ?? 0),
     value: value ? BigInt(value) : undefined,
   }));
   expect(badDebt(read)).toBe(BigInt(bad_debt));
+  expect(badDebtWarning(badDebt(read), BigInt(reserve))?.severe ?? false).toBe(refused);
 });

@@ -4,13 +4,24 @@ import { t } from "../i18n";
 import type { Outcome } from "./exchange";
 import { usdm } from "./notes";
 
-export function badDebtWarning(amount: bigint): Outcome["warning"] {
-  if (amount === 0n) return undefined;
-  return {
-    text: t(
-      "Insolvent loans of this maturity owe {amount} more than their collateral is worth. You would share whatever the loss reserve does not cover.",
-      { amount: usdm(amount) },
-    ),
-    severe: true,
-  };
+/**
+ * The warning for a new lender. It needs consent if the loss `reserve` may not cover the `bad` debt. Debt that was
+ * left `unread` counts as bad, or an insolvent borrower could hide behind dust.
+ */
+export function badDebtWarning(bad: bigint, reserve: bigint | undefined, unread = 0n): Outcome["warning"] {
+  if (bad + unread === 0n) return undefined;
+  const text = [
+    bad > 0n &&
+      t(
+        "Insolvent loans of this maturity owe {amount} more than their collateral is worth. You would share whatever the loss reserve does not cover.",
+        { amount: usdm(bad) },
+      ),
+    unread > 0n &&
+      t(
+        "This maturity has too many loans to check them all. The unchecked ones owe {amount}, which may be bad debt that you would share.",
+        { amount: usdm(unread) },
+      ),
+    reserve !== undefined && t("The loss reserve holds {amount}.", { amount: usdm(reserve) }),
+  ];
+  return { text: text.filter(Boolean).join(" "), severe: bad + unread > (reserve ?? 0n) };
 }

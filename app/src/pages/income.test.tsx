@@ -94,7 +94,8 @@ test("a closed market stays listed, with the reason", () => {
 test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) => {
   const page = (median: string) => {
     const oracle = oracleOf({ BTC: inspection(median) });
-    const answers = { "fixed-income": { ...income, loans: { loans: [income.loan] } }, oracle };
+    const [loans, reserve] = [{ loans: [income.loan] }, { reserve: "0" }];
+    const answers = { "fixed-income": { ...income, loans, reserve }, oracle };
     return textOf(<Notes />, { answers, now: NOW, path: `/notes?way=${way}` });
   };
   expect(page("20000")).toContain("owe 200.00 USDM more than their collateral is worth");

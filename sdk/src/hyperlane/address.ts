@@ -5,6 +5,7 @@ import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { base58, bech32 } from "@scure/base";
 
 import type { Network } from "../network.js";
+import { burnRefusal, type GiftOptions } from "../recipient.js";
 import { fromHex, toHex } from "../wire.js";
 import { HyperlaneError } from "./error.js";
 import { keccak, toWord, unpadded, WORD_DIGITS } from "./hex.js";
@@ -41,6 +42,11 @@ export function parseRemoteAddress(typed: string, addressBytes: number): string 
   if (evmDigits(text) || base58Word(text) || bech32.decodeUnsafe(text))
     throw new HyperlaneError("wrong_kind", `${text} belongs to another kind of chain. Expected ${expected}.`);
   throw new HyperlaneError("bad_address", `"${text}" is not an address. Expected ${expected}.`);
+}
+
+export function checkNoBurn(address: string, options?: GiftOptions): void {
+  const refusal = burnRefusal(address, options);
+  if (refusal !== undefined) throw new HyperlaneError("burn_address", refusal);
 }
 
 /** Writes an address as its own chain does, with a checksum if it has 20 bytes. */

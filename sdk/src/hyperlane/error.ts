@@ -7,6 +7,8 @@ export type HyperlaneErrorCode =
   /** The other chain's node or token did not answer as Hyperlane's contracts do. */
   | "bad_response"
   | "balance"
+  /** The recipient is a burn address, and `gift` is not set. */
+  | "burn_address"
   /** A return's recipient is a contract or a module. */
   | "not_an_account"
   /** The token would not send returns to this network's contract. */

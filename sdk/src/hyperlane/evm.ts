@@ -3,6 +3,7 @@
 import { showAmount } from "../amount.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
+import type { GiftOptions } from "../recipient.js";
 import { localWord, parseRemoteAddress, showRemoteAddress } from "./address.js";
 import { HyperlaneError } from "./error.js";
 import { bare, keccak, toWord, unpadded, WORD_DIGITS } from "./hex.js";
@@ -22,7 +23,7 @@ export type EvmLog = { address: string; topics: readonly string[]; data: string 
 /** For `eth_sendTransaction`. Its `value` is what the token charges for delivery, in the chain's own coin. */
 export type EvmTransaction = { from: Hex; to: Hex; data: Hex; value: Hex };
 
-type ReturnOptions = {
+type ReturnOptions = GiftOptions & {
   /** A return of zero needs no tokens, and tests the way home. */
   allowZero?: boolean;
 };
@@ -105,13 +106,13 @@ export class EvmToken {
   async prepareReturn(
     querier: Querier,
     { from, recipient, amount }: ReturnRequest,
-    { allowZero = false }: ReturnOptions = {},
+    { allowZero = false, gift }: ReturnOptions = {},
   ): Promise<EvmTransaction> {
     const { token, homeDomain, name } = this.route;
     const usdm = (amount: bigint) => showAmount({ asset: this.network.asset("USDM"), amount });
     if (amount < (allowZero ? 0n : 1n))
       throw new HyperlaneError("bad_amount", `${usdm(amount)} is not a positive amount.`);
-    const word = await checkReturnRecipient(querier, this.network, recipient);
+    const word = await checkReturnRecipient(querier, this.network, recipient, { gift });
     await this.checkPairing();
     await this.checkTree(amount);
     const balance = await this.balance(from);

@@ -5,9 +5,10 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import type { Query } from "../query.js";
+import type { GiftOptions } from "../recipient.js";
 import { NodeError } from "../rpc.js";
 import { decodeFields, encodeFields, toHex, toText } from "../wire.js";
-import { localWord } from "./address.js";
+import { checkNoBurn, localWord } from "./address.js";
 import { HyperlaneError } from "./error.js";
 import { bare, toWord } from "./hex.js";
 import type { TransferMessage } from "./message.js";
@@ -46,11 +47,15 @@ async function isModule(querier: Querier, address: string): Promise<boolean> {
   }
 }
 
-/** Returns the word of a return's recipient. Only a 20-byte account of this chain passes, and no module's. */
+/**
+ * Returns the word of a return's recipient. Only a 20-byte account of this chain passes, and no module's. A burn
+ * address needs `gift`.
+ */
 export async function checkReturnRecipient(
   querier: Querier,
   network: Network,
   text: string,
+  options?: GiftOptions,
 ): Promise<string> {
   const { chain_id, bech32_prefix } = network.file;
   const address = text.trim().toLowerCase();
@@ -65,6 +70,7 @@ export async function checkReturnRecipient(
     new HyperlaneError("not_an_account", `${address} is ${kind}, where a return would be lost.`);
   if (!ACCOUNT_DATA.test(address) || network.contractAt(address)) throw lost("a contract's address");
   if (word === toWord(0)) throw lost("the zero address");
+  checkNoBurn(address, options);
   if (await isModule(querier, address)) throw lost("a module account");
   return word;
 }

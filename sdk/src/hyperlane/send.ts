@@ -6,12 +6,13 @@ import type { Call } from "../message.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { mapQuery, type Query } from "../query.js";
+import type { GiftOptions } from "../recipient.js";
 import { receiptOf, type Simulation } from "../refusal.js";
-import { isMintOf, parseRemoteAddress, showRemoteAddress } from "./address.js";
+import { checkNoBurn, isMintOf, parseRemoteAddress, showRemoteAddress } from "./address.js";
 import { HyperlaneError } from "./error.js";
 import { type RemoteRoute, remoteRoute } from "./routes.js";
 
-export type SendRequest = {
+export type SendRequest = GiftOptions & {
   /** A route's name or domain. */
   chain: string | number;
   /** An address as that chain writes it. */
@@ -34,8 +35,10 @@ export function simulateSend(
   route: RemoteRoute,
   recipient: string,
   amount: bigint,
+  options?: GiftOptions,
 ): Query<Simulation<SendQuote>> {
   const word = parseRemoteAddress(recipient, route.terms.address_bytes);
+  checkNoBurn(recipient.trim(), options);
   // The contract refuses the router, but does not know its mint.
   if (route.terms.address_bytes === 32 && isMintOf(route.terms.router, word))
     throw new HyperlaneError("bad_address", `${showRemoteAddress(word)} is the token's mint, not a wallet.`);
@@ -60,8 +63,9 @@ export function simulateSend(
 /**
  * Quotes a transfer, which can never be refunded. It takes coins, into which `Sender` converts cw20 USDM.
  *
- * A wrong checksum or an unknown chain throws `HyperlaneError`, whose `code` names the cause. An outbound limit
- * or pause throws `Refused`. To check an address in a form, use `parseRemoteAddress`.
+ * A wrong checksum, an unknown chain, or a burn address without `gift` throws `HyperlaneError`, whose `code` names
+ * the cause. An outbound limit or pause throws `Refused`. To check an address in a form, use `parseRemoteAddress`
+ * and `isBurnAddress`.
  *
  * @example
  * ```ts
@@ -85,5 +89,5 @@ export async function quoteSend(
   if (sum.amount <= 0n || sum.asset.key !== network.asset("USDM").key)
     throw new HyperlaneError("bad_amount", `${showAmount(sum)} is not a positive amount of USDM.`);
   const route = await remoteRoute(querier, network, request.chain);
-  return receiptOf(await querier.query(simulateSend(network, route, request.recipient, sum.amount)));
+  return receiptOf(await querier.query(simulateSend(network, route, request.recipient, sum.amount, request)));
 }

@@ -1,3 +1,5 @@
+import { redemptionDeal } from "mars-sdk";
+import type { RedeemReceipt } from "mars-sdk/schema/treasury";
 import { expect, test } from "vitest";
 import type { Terms } from "../../actions/exchange";
 import { network } from "../../test/network";
@@ -36,4 +38,19 @@ test("a paused fixed price is called an assumption", () => {
 
 test("an exit cannot be signed while a price is loading", () => {
   expect(warning(undefined)).toBe("nothing to sign");
+});
+
+/** Redeems 200 USDM at $1 per XMS, of which `queued` USDM wait. */
+function Redemption({ queued }: { queued: bigint }) {
+  const [now, later] = [`${(200n - queued) * 1_000_000n}`, `${queued * 1_000_000n}`];
+  const receipt = { usdm: now, xms: now, queued: later, price: "1" } as RedeemReceipt;
+  const deal = redemptionDeal(network, receipt);
+  const terms = useValued<Terms>({ pays: [network.amount("200USDM")], gets: deal.gets, facts: [], deal });
+  return terms?.warning?.severe ? "consent" : "none";
+}
+
+test.each([0n, 100n, 200n])("a redemption that queues %i USDM needs consent beyond 5%%", (queued) => {
+  const at = (xms: string) =>
+    textOf(<Redemption queued={queued} />, { answers: { oracle: oracleOf({ XMS: priced(xms) }) }, now: 0 });
+  expect(["0.95", "0.949"].map(at)).toEqual(["none", "consent"]);
 });

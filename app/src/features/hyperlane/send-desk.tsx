@@ -1,5 +1,5 @@
-import { balance } from "mars-sdk";
-import { parseRemoteAddress, type RemoteRoute, returnOutlook, showRemoteAddress } from "mars-sdk/hyperlane";
+import { balance, type Network } from "mars-sdk";
+import { type RemoteRoute, returnOutlook, showRemoteAddress, simulateSend } from "mars-sdk/hyperlane";
 import { useState } from "preact/compat";
 import type { Used } from "../../actions/limit";
 import { titleCase } from "../../chain/words";
@@ -16,9 +16,10 @@ import { SentList } from "./sent-list";
 import type { Evm } from "./use-evm";
 import { useSupply } from "./use-supply";
 
-function addressProblem(route: RemoteRoute, text: string): string | undefined {
+/** The package checks the recipient when it builds the query, so the node is not asked. */
+function addressProblem(network: Network, route: RemoteRoute, text: string): string | undefined {
   try {
-    parseRemoteAddress(text, route.terms.address_bytes);
+    simulateSend(network, route, text, 0n);
     return undefined;
   } catch (error) {
     return problemOf(error, titleCase(route.name));
@@ -52,7 +53,7 @@ export function SendDesk({ route, evm }: Props) {
   // A smart account on one chain need not exist on another.
   const own = evm.chain && evm.account && showRemoteAddress(evm.account);
   const recipient = typed ?? own ?? "";
-  const problem = addressProblem(route, recipient);
+  const problem = addressProblem(network, route, recipient);
   const exchange = sendOver(network, route, problem === undefined ? recipient : undefined);
   const limits = sendLimits(route);
   const chain = titleCase(route.name);

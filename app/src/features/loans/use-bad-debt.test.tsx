@@ -5,8 +5,8 @@ import { textOf } from "../../test/render";
 import { useBadDebt } from "./use-bad-debt";
 
 function Warning() {
-  const { warning } = useBadDebt({ date: 1, debt: "900000000" } as DateResponse);
-  return warning ? `${warning.severe ? "Severe" : "Mild"}: ${warning.text}` : "None";
+  const { warning, missing = "None" } = useBadDebt({ date: 1, debt: "900000000" } as DateResponse);
+  return warning ? `${warning.severe ? "Severe" : "Mild"}: ${warning.text}` : missing;
 }
 
 const loan = (collateral: string, debt: string) => ({
@@ -14,12 +14,25 @@ const loan = (collateral: string, debt: string) => ({
   loan: { collateral, debt },
 });
 
+function shown(loans: object[], reserve: object | undefined): string {
+  const oracle = oracleOf({ BTC: inspection("60000") });
+  return textOf(<Warning />, { answers: { "fixed-income": { loans: { loans }, reserve }, oracle }, now: 0 });
+}
+
 test.each([
   ["all debt", loan("1", "0"), /^Severe: This maturity .* owe 900\.00 USDM/],
   ["some debt", loan("1000000", "700000000"), /^Severe: Insolvent .* owe 100\.00 USDM .* owe 200\.00 USDM/],
   ["no debt", loan("100000000", "900000000"), /^None$/],
 ])("dust hides %s", (_, first, expected) => {
   const loans = [first, ...Array(150).fill(loan("1", "0"))];
-  const answers = { "fixed-income": { loans: { loans } }, oracle: oracleOf({ BTC: inspection("60000") }) };
-  expect(textOf(<Warning />, { answers, now: 0 })).toMatch(expected);
+  expect(shown(loans, { reserve: "0" })).toMatch(expected);
+});
+
+test.each([
+  ["covers it", { reserve: "300000000" }, /^Mild: Insolvent .* owe 300\.00 USDM .* holds 300\.00 USDM/],
+  ["falls short", { reserve: "299999999" }, /^Severe: Insolvent/],
+  ["cannot be read", new Error("timeout"), /^Severe: Insolvent .* does not cover\.$/],
+  ["is still loading", undefined, /^Loading$/],
+])("a bad debt, while the reserve %s", (_, reserve, expected) => {
+  expect(shown([loan("1000000", "900000000")], reserve)).toMatch(expected);
 });

@@ -1,7 +1,6 @@
 import { allLoans } from "mars-sdk";
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
 import type { Exchange } from "../../actions/exchange";
-import { usdm } from "../../actions/notes";
 import { badDebtWarning } from "../../actions/warnings";
 import { t } from "../../i18n";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -12,6 +11,7 @@ import { checkLoans, untilDust } from "./bad-debt";
 export function useBadDebt(market: DateResponse | undefined): Pick<Exchange, "warning" | "missing"> {
   const { network } = useApp();
   const { value, error } = useAnswer(market && untilDust(allLoans(network, market.date)));
+  const reserve = useAnswer(market && network.query("fixed-income", { reserve: {} }));
   const prices = usePrices((value?.loans ?? []).map(({ asset }) => network.assetOf(asset))).value;
   if (market === undefined) return {};
   const unchecked = {
@@ -21,12 +21,7 @@ export function useBadDebt(market: DateResponse | undefined): Pick<Exchange, "wa
   if (prices === undefined || value === undefined)
     return error === undefined ? { missing: t("Loading") } : { warning: unchecked };
   const { bad, unread } = checkLoans(network, market, value, prices);
-  const found = badDebtWarning(bad);
-  if (unread === 0n) return { warning: found };
-  // Severe, or an insolvent borrower could silence the warning with dust.
-  const text = t(
-    "This maturity has too many loans to check them all. The unchecked ones owe {amount}, which may be bad debt that you would share.",
-    { amount: usdm(unread) },
-  );
-  return { warning: { text: found ? `${found.text} ${text}` : text, severe: true } };
+  if (bad + unread === 0n) return {};
+  if (reserve.value === undefined && reserve.error === undefined) return { missing: t("Loading") };
+  return { warning: badDebtWarning(bad, reserve.value && BigInt(reserve.value.reserve), unread) };
 }

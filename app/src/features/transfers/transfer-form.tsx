@@ -39,7 +39,7 @@ export function TransferForm({ assets, to, there, prefix, own: named, limits, ch
       ? addressOn(there.file.bech32_prefix, account)
       : undefined);
   const receiver = typed ?? own ?? "";
-  const loss = there && lossWarning(there, receiver);
+  const loss = lossWarning(there, receiver);
   const valid = isAddressOf(receiver, prefix) && loss === undefined;
   const exchange = transfer(network, assets, {
     to,

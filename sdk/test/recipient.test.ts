@@ -1,0 +1,48 @@
+import { gatewayCall, gatewayOrder, ibcTransfer, isBurnAddress, Mars } from "mars-sdk";
+import { expect, test } from "vitest";
+
+import vectors from "../../tests/vectors/recipients.json" with { type: "json" };
+import { file, network } from "./network.js";
+
+const REFUSAL = /is a burn address: everything sent to it is lost\. The option gift accepts that\.$/;
+const GIFT = { gift: true };
+const [burn, account] = [`mars1${"q".repeat(38)}`, `mars1${"p".repeat(38)}`];
+const burnAbroad = burn.replace("mars", "noble");
+
+test("burn addresses are those of the vectors", () => {
+  expect([...vectors.burn, ...vectors.not_burn].filter(isBurnAddress)).toEqual(vectors.burn);
+});
+
+test.each([
+  ["16 zero bytes", `0x1111${"00".repeat(16)}1111`, true],
+  ["32 zero digits that fill only 15 bytes", `0x111${"0".repeat(32)}11111`, false],
+  ["4 zero bytes after Hyperlane's padding", `0x${"00".repeat(16)}${"11".repeat(16)}`, false],
+  ["32 zero bytes in upper-case bech32", `MARS1${"Q".repeat(58)}`, true],
+  ["no bytes", "", false],
+])("an address with %s", (_, address, burns) => expect(isBurnAddress(address)).toBe(burns));
+
+test("a transfer on this chain to a burn address must be a gift", () => {
+  const mars = new Mars(file);
+  expect(() => mars.transfer(burn, "1 USDM")).toThrow(REFUSAL);
+  expect(mars.transfer(burn, "1 USDM", GIFT)).toHaveLength(1);
+});
+
+test("a transfer over IBC to a burn address must be a gift", () => {
+  const coin = { denom: "uusdm", amount: "1" };
+  const transfer = { port: "transfer", channel: "channel-0", coin, receiver: burnAbroad, timeout: 1 };
+  expect(() => ibcTransfer(transfer)).toThrow(REFUSAL);
+  expect(ibcTransfer(transfer, GIFT)).toEqual([transfer]);
+  expect(ibcTransfer({ ...transfer, receiver: account })).toHaveLength(1);
+});
+
+test.each([
+  ["owner", { owner: burn }],
+  ["forward receiver", { owner: account, forward: { receiver: burnAbroad, channel: "channel-0" } }],
+])("an order whose %s is a burn address must be a gift", (_, addresses) => {
+  const order = { action: { mint: { min_out: "1" } }, deadline: 1, ...addresses };
+  const paid = network.amount("1 USDC");
+  expect(() => gatewayOrder(network, order)).toThrow(REFUSAL);
+  expect(() => gatewayCall(network, paid, order)).toThrow(REFUSAL);
+  expect(JSON.parse(gatewayOrder(network, order, GIFT).memo).mars).toEqual(order);
+  expect(gatewayCall(network, paid, order, GIFT).msg).toEqual({ order });
+});
