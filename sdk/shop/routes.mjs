@@ -1,6 +1,7 @@
 // The HTTP interface for the shop's own systems. It has no login, so never expose it to customers.
 
 import { CheckoutError, InvalidPeriod, statementFile } from "mars-sdk";
+import { refusalOf } from "./admission.mjs";
 import { BadRequest, Conflict } from "./errors.mjs";
 import { fieldsOf, orderFields } from "./fields.mjs";
 
@@ -59,6 +60,8 @@ const isCallersFault = (error) =>
  * @type {(shop: Shop, request: import("node:http").IncomingMessage) => Promise<Reply>}
  */
 export async function answer(shop, request) {
+  const refusal = refusalOf(request.headers);
+  if (refusal !== undefined) return json(403, { error: refusal });
   const { method = "", url = "" } = request;
   try {
     const { pathname, searchParams } = new URL(url, "http://shop");

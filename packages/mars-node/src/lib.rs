@@ -32,7 +32,7 @@ mod api;
 pub mod fuzz;
 mod testkit;
 
-pub use api::{faucet, grpc, rest, rpc, site};
+pub use api::{admission, faucet, grpc, rest, rpc, site};
 pub use chain::{backend, block, index, postings, query};
 pub use mars_codec::{address, coin, error, event, gojson, interface, proto, time, tx};
 pub use mars_exec::{app, auth, authz, bank, context, expiry, feegrant, gas, genesis, store, wasm};

@@ -179,9 +179,9 @@ impl Endpoints {
             rest: rest_listener.local_addr().map_err(port)?,
             grpc: grpc_listener.local_addr().map_err(port)?,
         };
-        tokio::spawn(rpc::serve(rpc_listener, node.clone(), rpc::Options::default(), stop.clone()));
-        tokio::spawn(rest::serve(rest_listener, node.clone(), rest::Options::default(), stop.clone()));
-        tokio::spawn(grpc::serve(grpc_listener, node.clone(), grpc::Options::default(), stop.clone()));
+        tokio::spawn(rpc::serve(rpc_listener.into(), node.clone(), rpc::Options::default(), stop.clone()));
+        tokio::spawn(rest::serve(rest_listener.into(), node.clone(), rest::Options::default(), stop.clone()));
+        tokio::spawn(grpc::serve(grpc_listener.into(), node.clone(), grpc::Options::default(), stop.clone()));
         Ok(endpoints)
     }
 }

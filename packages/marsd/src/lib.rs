@@ -19,8 +19,8 @@ mod tx_file;
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
+use clap::CommandFactory;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{CommandFactory, Parser};
 
 use crate::cli::Cli;
 use crate::context::Context;
@@ -32,7 +32,7 @@ use crate::output::{OutputFormat, Style};
 pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
     local::app::provide(app_files);
     cli::completions::complete_shell_request();
-    let cli = match Cli::try_parse() {
+    let cli = match Cli::of_process() {
         Ok(cli) => cli,
         Err(e) => return print_clap_error(e),
     };

@@ -28,11 +28,11 @@ use mars_codec::tx::PubKey;
 use mars_exec::{auth, bank};
 use prost::Message;
 use serde_json::{Value, json};
-use tokio::net::TcpListener;
 use tokio::sync::Mutex;
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowOrigin, CorsLayer};
 
+use crate::api::admission::Listener;
 use crate::api::http::body::{self, BodyError};
 use crate::api::http::connections::{self, Limits, Protocol};
 use crate::chain::Reader;
@@ -165,7 +165,7 @@ struct Faucet {
 
 /// Serves the faucet of `node` on `listener` until `stop`, then finishes the current requests.
 pub fn serve(
-    listener: TcpListener,
+    listener: Listener,
     node: Node,
     options: Options,
     stop: CancellationToken,

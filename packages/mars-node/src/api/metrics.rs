@@ -10,9 +10,9 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use prometheus::TEXT_FORMAT;
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
+use crate::api::admission::Listener;
 use crate::api::http::connections::{self, Limits, Protocol};
 use crate::node::Node;
 
@@ -27,7 +27,7 @@ struct MetricsServer {
 /// Serves `GET /metrics` of `node` on `listener` until `stop`. The metrics include the size of the file
 /// `store`, if given.
 pub fn serve(
-    listener: TcpListener,
+    listener: Listener,
     node: Node,
     store: Option<PathBuf>,
     stop: CancellationToken,

@@ -4,6 +4,7 @@
 // compiles a copy here, which nothing uses. For the `serve` functions, that would include all of HTTP/2.
 #![allow(clippy::manual_async_fn)]
 
+pub mod admission;
 pub mod faucet;
 pub mod grpc;
 pub(crate) mod http;

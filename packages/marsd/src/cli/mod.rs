@@ -12,7 +12,8 @@ use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use clap::builder::styling::{AnsiColor, Styles};
-use clap::{Args, Parser, Subcommand};
+use clap::parser::ValueSource;
+use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use mars_client::keyring::Backend;
 
 use crate::account::keys;
@@ -76,6 +77,21 @@ pub struct Cli {
     pub globals: Globals,
     #[command(subcommand)]
     pub command: Command,
+}
+
+impl Cli {
+    /// Parses the arguments and the environment of this process.
+    pub fn of_process() -> Result<Self, clap::Error> {
+        let matches = Self::command().try_get_matches()?;
+        let mut cli = Self::from_arg_matches(&matches).map_err(|error| error.format(&mut Self::command()))?;
+        // MARSD_CHAIN_ID names a chain to sign for, not one to start.
+        if matches!(cli.command, Command::Up(_) | Command::Start(_))
+            && matches.value_source("chain_id") == Some(ValueSource::EnvVariable)
+        {
+            cli.globals.chain_id = None;
+        }
+        Ok(cli)
+    }
 }
 
 #[derive(Debug, Clone, Args)]

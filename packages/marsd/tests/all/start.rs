@@ -304,6 +304,8 @@ fn refuses_invalid_settings() {
         (&["--block-time", "0s"][..], "the minimum is 1ms"),
         (&["--step", "0ms"], "the minimum is 1ms"),
         (&["--step", "100000000000d"], "the maximum is 36525d"),
+        (&["--chain-id", "my-7"], "--chain-id \"my-7\" differs from \"mars-local-1\""),
+        (&["--allow-origin", "app.example"], "\"app.example\" is not an origin"),
         (&["--public", "--faucet-port", "1"], "cannot be used with"),
         (&["--public", "--faucet-cooldown", "1s"], "cannot be used with"),
     ] {

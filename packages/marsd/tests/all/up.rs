@@ -2,6 +2,7 @@
 
 mod demo;
 mod first_steps;
+mod origins;
 
 use std::fs;
 use std::io::{Read, Write};
@@ -15,7 +16,7 @@ use crate::start::{FREE_PORTS, Running};
 pub fn up(home: &Home, arguments: &[&str]) -> Running {
     let mut command = home.command(&["up"]);
     // Nothing may be deployed to the node of the environment.
-    command.env("MARSD_NODE", DEAD_NODE).env("PATH", "");
+    command.env("MARSD_NODE", DEAD_NODE).env("MARSD_CHAIN_ID", "public-1").env("PATH", "");
     Running::run(home, command, arguments)
 }
 
@@ -62,6 +63,16 @@ fn the_protocol_works_at_once_and_continues_after_a_restart() {
     let metrics = running.metrics();
     assert!(metrics.contains("\nwasmvm_cache_misses_total 0\n"), "nothing is compiled again: {metrics}");
     running.stop();
+}
+
+#[test]
+fn the_flag_chain_id_is_refused_before_anything_is_written() {
+    let home = Home::empty();
+    for arguments in [&["up", "--chain-id", "my-7"][..], &["--chain-id", "my-7", "up", "--demo"]] {
+        let error = home.error(2, &[arguments, &FREE_PORTS[..]].concat());
+        assert!(error["message"].as_str().unwrap().contains("leave out --chain-id \"my-7\""), "{error}");
+    }
+    assert_eq!(fs::read_dir(home.folder.path()).unwrap().count(), 0);
 }
 
 #[test]

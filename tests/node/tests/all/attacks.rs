@@ -75,7 +75,7 @@ async fn long_urls_arrive_whole_in_any_request_of_a_connection() {
     for length in (59_975..59_990).chain([70_000, 1_000_000]) {
         let long = "a".repeat(length);
         let ask = async |address: &str, target: String| {
-            let first = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}";
+            let first = "POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}";
             raw_request(address, &format!("{first}GET {target} HTTP/1.0\r\n\r\n")).await
         };
         let answer = ask(&servers.rpc, format!("/block?x={long}&height=%37%37")).await;

@@ -51,14 +51,20 @@ async fn open(mining: Mining, change: impl FnOnce(&mut Options)) -> Open {
     let stop = CancellationToken::new();
     let mut options = Options::new(key(), "http://node:26657");
     change(&mut options);
-    tokio::spawn(faucet::serve(listener, node.clone(), options, stop.clone()));
+    tokio::spawn(faucet::serve(listener.into(), node.clone(), options, stop.clone()));
     Open { url, node, stop, _code: code }
 }
 
 impl Open {
     async fn send(&self, method: Method, path: &str, kind: &str, body: String) -> Response {
         let request = http::client().request(method, format!("{}{path}", self.url));
-        request.header("content-type", kind).header("origin", "http://page").body(body).send().await.unwrap()
+        request
+            .header("content-type", kind)
+            .header("origin", "http://localhost:5173")
+            .body(body)
+            .send()
+            .await
+            .unwrap()
     }
 
     async fn post(&self, body: Value) -> (u16, String) {
@@ -198,16 +204,16 @@ async fn error_texts_match_cosmjs() {
 }
 
 #[tokio::test]
-async fn cors_allows_all_origins() {
+async fn cors_allows_admitted_origins() {
     let faucet = open(Mining::Auto, |_| ()).await;
     let response = faucet.send(Method::POST, "/credit", "application/xml", String::new()).await;
     assert_eq!(
         (response.status().as_u16(), &response.headers()["access-control-allow-origin"]),
-        (415, &"http://page".parse().unwrap())
+        (415, &"http://localhost:5173".parse().unwrap())
     );
     let preflight = http::client()
         .request(Method::OPTIONS, format!("{}/credit", faucet.url))
-        .header("origin", "http://page")
+        .header("origin", "http://localhost:5173")
         .header("access-control-request-method", "POST")
         .header("access-control-request-headers", "content-type")
         .send()

@@ -49,9 +49,20 @@ async fn open(options: Options) -> Open {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let stop = CancellationToken::new();
-    let served = Some(tokio::spawn(grpc::serve(listener, node.clone(), options, stop.clone())));
+    let served = Some(tokio::spawn(grpc::serve(listener.into(), node.clone(), options, stop.clone())));
     let channel = Channel::from_shared(url.clone()).unwrap().connect().await.unwrap();
     Open { channel, node, url, stop, served, _code: code }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_foreign_authority_is_denied() {
+    let server = open(Options::default()).await;
+    let endpoint = Channel::from_shared(server.url.clone()).unwrap();
+    let channel = endpoint.origin("http://news.example:9090".parse().unwrap()).connect().await.unwrap();
+    let request = QueryBalanceRequest { address: minter(), denom: "umars".into() };
+    let status = BankClient::new(channel).balance(request).await.unwrap_err();
+    assert_eq!(status.code(), Code::PermissionDenied);
+    assert!(status.message().starts_with("the host \"news.example:9090\" is not localhost"), "{status}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -37,11 +37,16 @@ async fn blocks_transactions_and_requests_are_counted() {
     std::fs::write(file.path(), [0; 321]).unwrap();
     let (listener, address) = listen().await;
     let url = format!("http://{address}/metrics");
-    tokio::spawn(metrics::serve(listener, server.node.clone(), Some(file.path().to_owned()), stop.clone()));
+    tokio::spawn(metrics::serve(
+        listener.into(),
+        server.node.clone(),
+        Some(file.path().to_owned()),
+        stop.clone(),
+    ));
     let (listener, rest_server) = listen().await;
-    tokio::spawn(rest::serve(listener, server.node.clone(), rest::Options::default(), stop.clone()));
+    tokio::spawn(rest::serve(listener.into(), server.node.clone(), rest::Options::default(), stop.clone()));
     let (listener, grpc_server) = listen().await;
-    tokio::spawn(grpc::serve(listener, server.node.clone(), grpc::Options::default(), stop.clone()));
+    tokio::spawn(grpc::serve(listener.into(), server.node.clone(), grpc::Options::default(), stop.clone()));
 
     let before = scrape(&url).await;
     assert_eq!(before["cometbft_consensus_height"], "1");

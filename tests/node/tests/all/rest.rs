@@ -66,7 +66,7 @@ async fn open(options: Options) -> Open {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let stop = CancellationToken::new();
-    let served = Some(tokio::spawn(rest::serve(listener, node.clone(), options, stop.clone())));
+    let served = Some(tokio::spawn(rest::serve(listener.into(), node.clone(), options, stop.clone())));
     Open { url, node, stop, served, _code: code }
 }
 
@@ -199,7 +199,8 @@ async fn headers_have_the_height_and_cors() {
     let server = open(Options::default()).await;
     let client = http::client();
     let url = format!("{}/cosmos/bank/v1beta1/supply/by_denom?denom=umars", server.url);
-    let asked = client.get(&url).header("x-cosmos-block-height", "30").header("origin", "http://app.local");
+    let asked =
+        client.get(&url).header("x-cosmos-block-height", "30").header("origin", "http://app.localhost");
     let answer = asked.send().await.unwrap();
     assert_eq!(answer.headers()["access-control-allow-origin"], "*");
     assert_eq!(answer.headers()["grpc-metadata-x-cosmos-block-height"], "30");
@@ -212,7 +213,7 @@ async fn headers_have_the_height_and_cors() {
 
     let preflight = client
         .request(reqwest::Method::OPTIONS, &url)
-        .header("origin", "http://app.local")
+        .header("origin", "http://app.localhost")
         .header("access-control-request-method", "POST")
         .header("access-control-request-headers", "content-type,x-cosmos-block-height")
         .send()

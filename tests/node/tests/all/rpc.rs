@@ -74,7 +74,7 @@ impl Bench {
         let descriptor = PathBuf::from(format!("/proc/self/fd/{}", listener.as_raw_fd()));
         let listener_link = (fs::read_link(&descriptor).unwrap(), descriptor);
         let stop = CancellationToken::new();
-        let server = tokio::spawn(rpc::serve(listener, node.clone(), options, stop.clone()));
+        let server = tokio::spawn(rpc::serve(listener.into(), node.clone(), options, stop.clone()));
         Self { node, address, listener_link, stop, server, sender, _code: code }
     }
 
@@ -313,7 +313,7 @@ async fn the_index_page_lists_all_methods_and_cors_works() {
     let url = format!("http://{}/", bench.address);
     let asked = client
         .request(reqwest::Method::OPTIONS, &url)
-        .header("Origin", "http://wallet.example")
+        .header("Origin", "http://wallet.localhost")
         .header("Access-Control-Request-Method", "POST")
         .header("Access-Control-Request-Headers", "content-type")
         .send()
@@ -324,7 +324,7 @@ async fn the_index_page_lists_all_methods_and_cors_works() {
     assert_eq!(asked.headers()["access-control-allow-methods"], "POST");
     assert_eq!(asked.headers()["access-control-allow-headers"], "content-type");
     let answered =
-        client.get(format!("{url}health")).header("Origin", "http://a.example").send().await.unwrap();
+        client.get(format!("{url}health")).header("Origin", "http://a.localhost").send().await.unwrap();
     assert_eq!(answered.headers()["access-control-allow-origin"], "*");
     assert_eq!(answered.headers()["content-type"], "application/json");
     assert!(

@@ -1,5 +1,6 @@
 //! A node with all servers, for tests of several of them.
 
+use mars_node::admission::{Listener, Origins};
 use mars_node::{Chain, Genesis, Memory, Node, Retention, Settings, grpc, rest, rpc};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
@@ -37,20 +38,36 @@ pub fn genesis() -> Genesis {
     })
 }
 
+fn start(settings: Settings) -> (Node, tempfile::TempDir) {
+    let code = tempfile::tempdir().unwrap();
+    let chain = Chain::new(genesis(), code.path(), Box::new(Memory), Retention::default()).unwrap();
+    (Node::start(chain, settings).unwrap(), code)
+}
+
 impl Servers {
     pub async fn open(settings: Settings) -> Self {
-        Self::limited(settings, Limits::default()).await
+        let (node, code) = start(settings);
+        Self::admitting(Origins::Local, node, Limits::default(), Some(code)).await
     }
 
     pub async fn limited(settings: Settings, limits: Limits) -> Self {
-        let code = tempfile::tempdir().unwrap();
-        let chain = Chain::new(genesis(), code.path(), Box::new(Memory), Retention::default()).unwrap();
-        Self::of(Node::start(chain, settings).unwrap(), limits, Some(code)).await
+        let (node, code) = start(settings);
+        Self::of(node, limits, Some(code)).await
     }
 
+    /// They answer any host and origin, like the wasmd whose responses are recorded.
     pub async fn of(node: Node, limits: Limits, code: Option<tempfile::TempDir>) -> Self {
+        Self::admitting(Origins::All, node, limits, code).await
+    }
+
+    async fn admitting(
+        origins: Origins,
+        node: Node,
+        limits: Limits,
+        code: Option<tempfile::TempDir>,
+    ) -> Self {
         let stop = CancellationToken::new();
-        let bind = async || TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let bind = async || Listener::new(TcpListener::bind("127.0.0.1:0").await.unwrap(), origins.clone());
         let (rpc, rest, grpc) = (bind().await, bind().await, bind().await);
         let [rpc_at, rest_at, grpc_at] =
             [&rpc, &rest, &grpc].map(|listener| listener.local_addr().unwrap().to_string());

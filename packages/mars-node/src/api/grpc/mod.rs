@@ -14,14 +14,14 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{Request, State};
-use axum::http::HeaderMap;
+use axum::http::{HeaderMap, HeaderValue};
 use axum::response::Response;
 use axum::routing::any;
 use mars_codec::error::GrpcCode;
 use mars_codec::interface::Interface;
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
+use crate::api::admission::Listener;
 use crate::api::http::connections::{self, Limits, Protocol};
 use crate::api::service::{HEIGHT, QueryService, Reply, Status};
 use crate::node::Node;
@@ -56,7 +56,7 @@ impl Default for Options {
 /// # Errors
 /// The recorded interface of wasmd is damaged.
 pub fn serve(
-    listener: TcpListener,
+    listener: Listener,
     node: Node,
     options: Options,
     stop: CancellationToken,
@@ -74,6 +74,12 @@ pub fn serve(
         connections::serve(listener, router, limits, stop).await;
         Ok(())
     }
+}
+
+/// The response to a call that is not admitted.
+pub(super) fn permission_denied(message: String) -> Response {
+    let kind = HeaderValue::from_static("application/grpc");
+    wire::response(&kind, Err(Status { code: tonic::Code::PermissionDenied.into(), message }))
 }
 
 async fn answer(State((service, options)): State<(QueryService, Options)>, request: Request) -> Response {

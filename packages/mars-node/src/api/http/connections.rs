@@ -9,8 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use axum::http::{StatusCode, Version, header};
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use futures_util::TryFutureExt;
 use hyper::body::Incoming;
 use hyper::server::conn::{http1, http2};
@@ -18,15 +17,16 @@ use hyper::service::{Service, service_fn};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use super::gate::Gate;
 use super::open_files;
 use super::request_line::{MAX_HEAD_BYTES, Rewriter};
 use super::timeout::{RequestBody, ResponseBody, Writer};
-use super::uri::Target;
+use crate::api::admission::Listener;
 
 /// How long current requests may take when the server stops.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -64,12 +64,8 @@ pub struct Limits {
 }
 
 /// Serves `router` on `listener` until `stop`.
-pub(crate) async fn serve(
-    listener: TcpListener,
-    router: Router,
-    mut limits: Limits,
-    stop: CancellationToken,
-) {
+pub(crate) async fn serve(listener: Listener, router: Router, mut limits: Limits, stop: CancellationToken) {
+    let (listener, gate) = (listener.socket, Arc::new(Gate::new(listener.check)));
     let sockets = open_files::claim_share();
     let rejections = (sockets / 8).clamp(1, MAX_REJECTIONS);
     let connections = sockets.saturating_sub(rejections).max(1);
@@ -104,8 +100,14 @@ pub(crate) async fn serve(
             continue;
         };
         let (router, permit) = (TowerToHyperService::new(router.clone()), Arc::new(permit));
-        let connection =
-            Connection { stream, router, permit, read_timeout: limits.read_timeout, stop: stop.clone() };
+        let connection = Connection {
+            stream,
+            gate: gate.clone(),
+            router,
+            permit,
+            read_timeout: limits.read_timeout,
+            stop: stop.clone(),
+        };
         match limits.protocol {
             Protocol::Http1 => connection.spawn_http1(&tasks),
             Protocol::Http2 { streams } => drop(tasks.spawn(connection.serve_http2(streams))),
@@ -119,6 +121,7 @@ pub(crate) async fn serve(
 /// An accepted connection. Its errors are ignored, because only the client is affected.
 struct Connection {
     stream: TcpStream,
+    gate: Arc<Gate>,
     router: TowerToHyperService<Router>,
     permit: Permit,
     read_timeout: Duration,
@@ -128,8 +131,8 @@ struct Connection {
 impl Connection {
     /// Not `async`, because such a function is compiled into the crate that runs it, and `marsd` is not optimised.
     fn spawn_http1(self, tasks: &TaskTracker) {
-        let Self { stream, router, permit, read_timeout, stop } = self;
-        let answer = service_fn(move |request| answer(&router, permit.clone(), read_timeout, request));
+        let Self { stream, gate, router, permit, read_timeout, stop } = self;
+        let answer = service_fn(move |request| answer(&gate, &router, permit.clone(), read_timeout, request));
         let (read, write) = stream.into_split();
         let stream = tokio::io::join(Rewriter::new(read), Writer::new(write, read_timeout));
         let connection = http1::Builder::new()
@@ -142,13 +145,13 @@ impl Connection {
     }
 
     async fn serve_http2(self, streams: u32) {
-        let Self { stream, router, permit, read_timeout, stop } = self;
+        let Self { stream, gate, router, permit, read_timeout, stop } = self;
         let stalled = CancellationToken::new();
         let answer = service_fn({
             let stalled = stalled.clone();
             move |request| {
                 let stalled = stalled.clone();
-                answer(&router, permit.clone(), read_timeout, request).map_ok(move |response| {
+                answer(&gate, &router, permit.clone(), read_timeout, request).map_ok(move |response| {
                     response.map(|body| ResponseBody { body, timeout: read_timeout, stalled })
                 })
             }
@@ -179,6 +182,7 @@ async fn run_until<C: Future>(stop: CancellationToken, connection: C, shut_down:
 }
 
 fn answer(
+    gate: &Gate,
     router: &TowerToHyperService<Router>,
     permit: Permit,
     timeout: Duration,
@@ -186,21 +190,16 @@ fn answer(
 ) -> impl Future<Output = Result<Response, Infallible>> + use<> {
     request.extensions_mut().insert(permit);
     let request = request.map(|body| RequestBody::new(body, timeout));
-    let result = validate(&request).map(|()| router.call(request));
+    let result = match gate.refusal(&request) {
+        None => Ok(router.call(request)),
+        Some(refusal) => Err(refusal),
+    };
     async {
         match result {
             Ok(answer) => answer.await,
-            Err(reason) => Ok((StatusCode::BAD_REQUEST, format!("400 Bad Request{reason}")).into_response()),
+            Err(refusal) => Ok(refusal),
         }
     }
-}
-
-/// Checks that Go's server would accept a request.
-fn validate<B>(request: &hyper::Request<B>) -> Result<(), &'static str> {
-    if request.version() == Version::HTTP_11 && !request.headers().contains_key(header::HOST) {
-        return Err(": missing required Host header");
-    }
-    if Target::of(request.uri(), request.headers()).is_valid() { Ok(()) } else { Err("") }
 }
 
 /// Waits for the HTTP/2 preface. Returns a stream that includes it.

@@ -2,6 +2,7 @@
 
 pub mod body;
 pub mod connections;
+mod gate;
 mod open_files;
 mod request_line;
 mod timeout;

@@ -20,10 +20,10 @@ use mars_codec::error::GrpcCode;
 use mars_codec::interface::Interface;
 use mars_codec::json::Codec;
 use routes::{Found, Routes};
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, Any, CorsLayer};
 
+use crate::api::admission::Listener;
 use crate::api::grpc::web;
 use crate::api::http::body;
 use crate::api::http::connections::{self, Limits, Protocol};
@@ -66,7 +66,7 @@ struct Gateway {
 /// # Errors
 /// The recorded interface of wasmd is damaged.
 pub fn serve(
-    listener: TcpListener,
+    listener: Listener,
     node: Node,
     options: Options,
     stop: CancellationToken,

@@ -25,11 +25,11 @@ use envelope::{Code, Id, Request as Call, Response};
 use futures_util::future::join_all;
 use methods::{Answer, Failure, METHODS, SUBSCRIPTIONS};
 use params::Params;
-use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowMethods, Any, CorsLayer};
 
+use crate::api::admission::Listener;
 use crate::api::http::body::{self, BodyError};
 use crate::api::http::connections::{self, Limits, Permit, Protocol};
 use crate::api::http::uri::Target;
@@ -102,7 +102,7 @@ impl RpcServer {
 /// # Errors
 /// The listener has no address.
 pub fn serve(
-    listener: TcpListener,
+    listener: Listener,
     node: Node,
     options: Options,
     stop: CancellationToken,

@@ -1,6 +1,7 @@
 use std::net::{IpAddr, SocketAddr};
 
 use clap::Args;
+use mars_node::admission::{Listener, Origins};
 use serde_json::json;
 use tokio::net::TcpListener;
 
@@ -26,9 +27,11 @@ impl App {
     pub async fn run(self, context: &Context) -> Outcome {
         let chain_id = &context.network()?.chain_id;
         let address = SocketAddr::new(self.host, self.port);
-        let listener = TcpListener::bind(address).await.map_err(|error| {
+        let socket = TcpListener::bind(address).await.map_err(|error| {
             Failure::config(format!("{address}: {error}; choose another one with --port"))
         })?;
+        // It serves only public files, often behind a proxy that passes on a public host name.
+        let listener = Listener::new(socket, Origins::All);
         let url = ports::url(&listener)?;
         if !app::is_built_in() {
             say(app::MISSING);

@@ -13,9 +13,9 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use mars_client::network::{Api, Network};
+use mars_node::admission::Listener;
 use reqwest::Url;
 use serde_json::{Map, Value};
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use self::files::File;
@@ -133,7 +133,7 @@ pub fn is_built_in() -> bool {
 }
 
 /// Serves the app until the process ends.
-pub async fn serve(listener: TcpListener, site: Site) -> io::Result<()> {
+pub async fn serve(listener: Listener, site: Site) -> io::Result<()> {
     let router = Router::new().fallback_service(get(respond).with_state(site));
     mars_node::site::serve(listener, router, CancellationToken::new()).await;
     Ok(())

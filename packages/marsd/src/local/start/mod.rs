@@ -22,7 +22,7 @@ use tokio_util::sync::CancellationToken;
 
 use self::ready_file::ReadyFile;
 use self::show::Announcement;
-use super::ports::url;
+use super::ports::{AllowedOrigin, url};
 use super::test_accounts;
 use crate::cli::{Globals, signal};
 use crate::context;
@@ -46,7 +46,7 @@ pub struct Start {
     /// Keep the chain in memory only
     #[arg(long)]
     pub memory: bool,
-    /// Make it safe to expose: no developer controls and no faucet
+    /// Make it safe to expose: no developer controls and no faucet. Web pages of any origin may call it
     #[arg(long, conflicts_with_all = ["faucet_port", "faucet_credit", "faucet_cooldown"])]
     pub public: bool,
     /// Produce blocks at this interval instead of one for each transaction
@@ -80,6 +80,10 @@ pub struct Ports {
     /// Address to listen on
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1")]
     pub host: IpAddr,
+    /// Also answer web pages of this origin, like https://app.example.org, or of any with '*', and accept any
+    /// host name. Such pages can control the chain. May be repeated
+    #[arg(long, value_name = "ORIGIN")]
+    pub allow_origin: Vec<AllowedOrigin>,
     /// Port of the CometBFT RPC; 0 picks a free port, here and for the others
     #[arg(long, value_name = "PORT", default_value_t = 26_657)]
     pub rpc_port: u16,
@@ -170,7 +174,16 @@ impl Start {
     /// Opens or creates the chain, and starts its servers.
     pub async fn launch(&self, globals: &Globals, retention: Retention) -> Result<Running, Failure> {
         let genesis = self.read_genesis()?;
-        let ports = &self.ports;
+        if let Some(asked) = globals.chain_id.as_ref().filter(|asked| **asked != genesis.chain_id) {
+            return Err(Failure::usage(format!(
+                "--chain-id {asked:?} differs from {:?} in the genesis; set the id in a file for --genesis",
+                genesis.chain_id
+            )));
+        }
+        let mut ports = self.ports.clone();
+        if self.public {
+            ports.allow_origin.push(AllowedOrigin::Any);
+        }
         let (rpc_listener, rest_listener, grpc_listener, metrics_listener) = (
             ports.listen(ports.rpc_port).await?,
             ports.listen(ports.rest_port).await?,

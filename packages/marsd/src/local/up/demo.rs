@@ -51,6 +51,7 @@ impl Setup<'_> {
     async fn private_chain(&self, globals: &Globals) -> Result<Running, Failure> {
         let ports = Ports {
             host: Ipv4Addr::LOCALHOST.into(),
+            allow_origin: Vec::new(),
             rpc_port: 0,
             rest_port: 0,
             grpc_port: 0,

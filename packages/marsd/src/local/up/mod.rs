@@ -17,8 +17,8 @@ use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::GAS_ADJUSTMENT;
 use mars_keeper::{Config, Job, Keeper, price_list};
+use mars_node::admission::Listener;
 use serde_json::json;
-use tokio::net::TcpListener;
 
 use self::chain::LocalChain;
 use self::show::Ready;
@@ -26,6 +26,7 @@ use super::app::{self, Site};
 use super::ports;
 use super::start::ready_file::ReadyFile;
 use super::start::{CHAIN_FOLDER, Log, Ports, access};
+use super::test_accounts::LOCAL_CHAIN_ID;
 use crate::cli::{Globals, signal};
 use crate::context::{self, Context};
 use crate::failure::{Failure, Outcome};
@@ -96,6 +97,12 @@ struct Setup<'a> {
 
 impl Up {
     pub async fn run(self, user: &Globals) -> Outcome {
+        if let Some(id) = &user.chain_id {
+            return Err(Failure::usage(format!(
+                "marsd up always runs {LOCAL_CHAIN_ID}, so leave out --chain-id {id:?}; for a chain with another \
+                 id, use marsd start --genesis FILE"
+            )));
+        }
         let mut stop = std::pin::pin!(signal::stop()?);
         let built_in = built_in::unpack()
             .map_err(|error| Failure::config(format!("cannot write to a temporary folder: {error}")))?;
@@ -205,7 +212,7 @@ impl<'a> Setup<'a> {
     }
 
     /// Sets up the protocol, and then runs until something fails.
-    async fn serve(&self, chain: &mut LocalChain, app: TcpListener) -> Outcome {
+    async fn serve(&self, chain: &mut LocalChain, app: Listener) -> Outcome {
         // Only now, because another `marsd up` with the same ports or home may own these files.
         if let Some(path) = &self.up.ready_file {
             ReadyFile::clear(path)?;
