@@ -49,14 +49,19 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   await phone.goto(`${stage().url}/send`);
   await phone.getByLabel(/^To\b/).fill(friend);
   await press(phone, "Max");
-  await sign(phone, /^Send 35\.[23]\d* USDM$/);
+  await press(phone, /^Send 35\.[23]\d* USDM$/);
+  const reviewed = await phone
+    .getByRole("dialog")
+    .getByText(/^Network fee0\.0\d+ USDM$/)
+    .textContent();
+  await press(phone, "Confirm");
   await phone.locator(".note.good").waitFor();
   expect(await usdm(friend)).toBeGreaterThan(35_200_000n);
   expect(await usdm(newcomer)).toBeGreaterThan(120_000n);
   expect(await usdm(newcomer)).toBeLessThan(160_000n);
   await phone.getByRole("link", { name: /^Block/ }).click();
   await sees(phone, `Sender${newcomer}`);
-  expect(await phone.locator(".receipt").textContent()).toMatch(
-    new RegExp(`^Sender${newcomer}Recipient${friend}Fee paid0\\.0\\d+ USDM`),
+  expect(await phone.locator(".receipt").textContent()).toContain(
+    `Sender${newcomer}Recipient${friend}${reviewed?.replace("Network fee", "Fee paid")}`,
   );
 });

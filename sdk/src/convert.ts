@@ -8,8 +8,6 @@ import { attributesOf, type Event } from "./transaction.js";
 /** A token that has a coin, and how much of it the sender has in each form. */
 export type Holding = { token: string; denom: string; tokens: bigint; coins: bigint; paysFees: boolean };
 
-/** The sender pays the gas of each `top_up`. Keepers look after any further recipients. */
-const MAX_TOP_UPS = 3;
 /** The coins that an account keeps for fees while it has tokens to spend instead: one whole coin. */
 const FEE_COINS = 1_000_000n;
 
@@ -129,23 +127,19 @@ export const inCoins = (
   return [...all, ...after];
 };
 
-/** The calls that give the people whom `events` pay in tokens enough coins for their own fees, if they keep coins. */
-export async function topUps(
+/** For each token whose coin pays fees, the other people whom `events` pay in it, in the order of their payments. */
+export const payees = (
   messages: Message[],
   holdings: Holding[],
   sender: string,
   events: Event[],
-  keepsCoins: (account: string) => Promise<boolean>,
-): Promise<Call[]> {
-  const calls: Call[] = [];
-  for (const { token } of convertible(messages, holdings).filter(({ paysFees }) => paysFees)) {
-    const people = [...recipientsOf(events, token)].filter((each) => each !== sender && isKeyAddress(each));
-    for (const account of people.slice(0, MAX_TOP_UPS)) {
-      if (await keepsCoins(account)) calls.push({ contract: token, msg: { top_up: { account } } });
-    }
-  }
-  return calls;
-}
+): [Holding, string[]][] =>
+  convertible(messages, holdings)
+    .filter(({ paysFees }) => paysFees)
+    .map((holding) => [
+      holding,
+      [...recipientsOf(events, holding.token)].filter((each) => each !== sender && isKeyAddress(each)),
+    ]);
 
 function asBankSend(message: Message, { token, denom }: Holding): Message {
   const { recipient = "", amount = "" } = spending(message, token).transfer ?? {};

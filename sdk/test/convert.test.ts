@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/conversions.json" with { type: "json" };
-import { coinsNeeded, funded, inCoins, keepingCoins, prefersCoins, topUps } from "../src/convert.js";
+import { coinsNeeded, funded, inCoins, keepingCoins, payees, prefersCoins } from "../src/convert.js";
 import { pay, send } from "../src/index.js";
 import { withCoins } from "./network.js";
 
@@ -46,7 +46,7 @@ test("people are paid in coins, contracts in tokens", () => {
   ]);
 });
 
-test("people whom a contract pays in tokens are topped up once, if they keep coins", async () => {
+test("people whom a contract pays in tokens are listed once", () => {
   const paid = (contract: string) =>
     [vault, you, you, me].map((to) => ({
       type: "wasm",
@@ -57,10 +57,9 @@ test("people whom a contract pays in tokens are topped up once, if they keep coi
     }));
   const inFunds = { ...sale, funds: coins("10") };
   expect(inCoins([sale], holds(0n), me, paid("mars1usdm"))).toEqual([inFunds, token({ to_coins: {} })]);
-  const given = (contract: string, keepsCoins: boolean) =>
-    topUps([sale], holds(0n), me, paid(contract), async () => keepsCoins);
-  expect(await given("mars1usdm", true)).toEqual([token({ top_up: { account: you } })]);
-  expect([await given("mars1usdm", false), await given("mars1other", true)]).toEqual([[], []]);
+  const people = (contract: string) =>
+    payees([sale], holds(0n), me, paid(contract)).flatMap(([, all]) => all);
+  expect([people("mars1usdm"), people("mars1other")]).toEqual([[you], []]);
   expect(inCoins([sale], holds(0n), me, paid("mars1other"))).toEqual([inFunds]);
 });
 

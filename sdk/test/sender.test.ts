@@ -1,6 +1,6 @@
 import { DirectSecp256k1Wallet, decodeTxRaw, type OfflineDirectSigner } from "@cosmjs/proto-signing";
 import { AuthInfo, TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
-import { expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 
 import vectors from "../../tests/vectors/retries.json" with { type: "json" };
 import { Mars, parseUnits } from "../src/index.js";
@@ -22,6 +22,14 @@ import { message } from "./protobuf.js";
 const wallet = await DirectSecp256k1Wallet.fromKey(new Uint8Array(32).fill(1), "mars");
 const payment = [{ to: "mars1you", coins: [{ denom: "umars", amount: "1" }] }];
 const feeEvent = { type: "tx", attributes: [] };
+
+/** Fixes the next random numbers. All later ones are 0. */
+function draws(...numbers: number[]): void {
+  vi.spyOn(crypto, "getRandomValues").mockImplementation((array) =>
+    Object.assign(array as Uint32Array<ArrayBuffer>, [numbers.shift() ?? 0]),
+  );
+}
+beforeEach(() => draws());
 
 /** A chain without an index. `broadcast` gives the response, and puts the account's transactions into blocks. */
 async function chain(
@@ -74,6 +82,7 @@ test("a dropped transaction is broadcast again, byte for byte, before the next i
   const { sender, sent } = await chain(
     (tx, blocks, count) => (count === 1 || blocks.push(tx)) && { code: 0 },
   );
+  draws(1, 2, 3);
   expect(await Promise.all([sender.send(payment), sender.send(payment)])).toMatchObject([
     { height: 2 },
     { height: 3 },
@@ -178,6 +187,7 @@ test("an old state under too high a height does not make the search skip the blo
 });
 
 const feeOf = (tx: string) => Number(decodeTxRaw(fromBase64(tx)).authInfo.fee?.amount[0]?.amount);
+const gasOf = (tx: string) => Number(decodeTxRaw(fromBase64(tx)).authInfo.fee?.gasLimit);
 const quote = (price: string) => abci(message([1, message([1, "umars"], [2, `${parseUnits(price, 18)}`])]));
 const accept = (raise: Raise) => raise.accept();
 
@@ -327,6 +337,46 @@ test("the first signature keeps to the gas price that was shown", async () => {
   const shown = await plan(mars, sender.address, payment);
   for (price of ["0.4", "0.032"]) await sender.send(payment, { maxGasPrices: shown.gasPrices });
   expect([Number(shown.fee.amount), ...sent.map(feeOf)]).toEqual([4_900, 4_900, 3_920]);
+});
+
+test("of two senders that sign an equal payment at once, only the one in the block reports success", async () => {
+  const { mars, sender, sent } = await chain((_, blocks, count) => {
+    if (count === 2) blocks.push(sent[0] ?? "");
+    return { code: 0 };
+  });
+  const senders = [sender, await Sender.of(mars, wallet)];
+  draws(1, 2);
+  const outcomes = await Promise.allSettled(senders.map((each) => each.send(payment)));
+  const paid = outcomes.flatMap((each) => (each.status === "fulfilled" ? each.value.hash : []));
+  const lost = outcomes.flatMap((each) => (each.status === "rejected" ? each.reason : []));
+  expect(paid).toHaveLength(1);
+  expect(lost).toMatchObject([{ name: "OutcomeUnknown", lookalike: paid[0] }]);
+});
+
+test("the fee covers the random gas, which a replacement keeps", async () => {
+  const { sender, sent } = await congested(1);
+  draws(29_999, 1, 2);
+  await sender.send(payment, { onOutbid: accept });
+  expect(sent.map((tx) => [gasOf(tx), feeOf(tx)])).toEqual([
+    [107_999, 5_400],
+    [107_999, 54_000],
+  ]);
+});
+
+test("the fee that was shown is signed, even if the balance covers nothing more", async () => {
+  const { mars, sender, sent } = await chain(includes({ code: 0 }));
+  draws(2_000, 9_000, 9_000);
+  const { fee, extraGas } = await plan(mars, sender.address, payment);
+  const rest = [{ to: "mars1you", coins: [{ denom: "umars", amount: `${1_000_000n - fee.amount}` }] }];
+  await expect(sender.send(rest)).rejects.toMatchObject({ reason: "no fee" });
+  await sender.send(rest, { extraGas });
+  expect([Number(fee.amount), ...sent.map(feeOf)]).toEqual([3_000, 3_000]);
+});
+
+test.each([-1, 0.5, 10_000, Number.NaN])("an extraGas of %d is refused", async (extraGas) => {
+  await expect(plan(new Mars(file), "mars1me", payment, { extraGas })).rejects.toThrow(
+    `extraGas is ${extraGas}, but must be a whole number from 0 to 9999.`,
+  );
 });
 
 test("a plan reads balances from the account's block, even if another has come", async () => {

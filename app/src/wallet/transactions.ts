@@ -121,7 +121,7 @@ export class Transactions {
   }
 
   private async sign(
-    { Sender }: Library,
+    { Sender, extraGas }: Library,
     place: string,
     address: string,
     calls: Calls,
@@ -139,6 +139,7 @@ export class Transactions {
       onPlanned: ({ fee }) => this.set(place, { stage: "signing", fee }),
       onUnclear: (pending) => this.set(place, { ...waiting(pending), unclear: true }),
       maxGasPrices,
+      extraGas,
       memo,
       ...this.bidding(place),
     });

@@ -7,6 +7,7 @@ import { feeFor, gasPrices, listedGasPrices, maxBid } from "../fees.js";
 import { runQuery } from "../node.js";
 import { fromBase64 } from "../wire.js";
 import { unpack } from "./encode.js";
+import type { Fee } from "./fee.js";
 import {
   broadcast,
   type Checked,
@@ -17,7 +18,7 @@ import {
   type Pending,
   track,
 } from "./follow.js";
-import type { Chain, Fee } from "./plan.js";
+import type { Chain } from "./plan.js";
 import type { SendOptions } from "./sender.js";
 import { sign } from "./sign.js";
 import { accountOf, simulate } from "./simulate.js";

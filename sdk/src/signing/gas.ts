@@ -4,6 +4,10 @@
 
 import { attributesOf, type Event } from "../transaction.js";
 
+/** Max gas accepted from a node's simulation: half a block. */
+export const MAX_GAS = 25_000_000;
+/** The random part of a gas limit is below this. */
+const EXTRA_GAS = 10_000;
 /** Allows for changes of state between the simulation and the block, in percent. */
 const MARGIN = 140;
 /** The cost of a close for a call that already queries the oracle. */
@@ -17,6 +21,17 @@ const MAX_ASSETS = 20;
 const PER_CLAIM = 30_000;
 const MAX_SETTLE = 30;
 const SETTLE_BEFORE_REDEEM = 5;
+
+/**
+ * A random amount to add to a gas limit. Without it, two senders with one key would sign the same bytes for equal
+ * payments, and both would report the success of that one transaction.
+ */
+export const randomExtraGas = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % EXTRA_GAS;
+
+export function checkExtraGas(gas: number): void {
+  if (Number.isInteger(gas) && gas >= 0 && gas < EXTRA_GAS) return;
+  throw new RangeError(`extraGas is ${gas}, but must be a whole number from 0 to ${EXTRA_GAS - 1}.`);
+}
 
 /** The simulated gas with a margin, or plus the cost of a close and of further claims if that is more. */
 export async function gasLimit(

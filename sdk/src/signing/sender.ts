@@ -10,7 +10,8 @@ import { followBidding, type Raise } from "./bidding.js";
 import { encode } from "./encode.js";
 import { NotSent, WouldFail } from "./errors.js";
 import { type Included, type Pending, submit } from "./follow.js";
-import { type Chain, type Plan, plan, rehearse, VALID_FOR } from "./plan.js";
+import { type Chain, type Plan, plan, VALID_FOR } from "./plan.js";
+import { rehearse } from "./rehearse.js";
 import { sign } from "./sign.js";
 
 export type SendOptions = {
@@ -18,6 +19,11 @@ export type SendOptions = {
   memo?: string;
   /** The first signature offers at most these prices, even if the fee market asks for more. */
   maxGasPrices?: GasPrice[] | undefined;
+  /**
+   * The random part of the gas limit, from the `plan` whose fee you have shown. Default: a new draw. It tells apart
+   * the equal payments of senders that share a key, so never give two of them the same.
+   */
+  extraGas?: number | undefined;
   /** Called while an earlier transaction of the account is still pending. */
   onQueued?(): void;
   /** Called before requesting the signature. Throw to send nothing, for example if the fee is too high. */
@@ -85,8 +91,8 @@ export class Sender {
    *
    * The fee is paid in the first accepted fee denom with a sufficient balance. USDM comes first if the network
    * file has `"convert": true`. The gas price is chosen as in `marsd`. The gas limit is 1.4 times the simulated
-   * gas, or more for a call that may close an epoch or pay queued claims. The result has the `fee` that was
-   * paid.
+   * gas, or more for a call that may close an epoch or pay queued claims, plus a random amount below 10,000. The
+   * result has the `fee` that was paid.
    *
    * If the gas price rises while the transaction waits, `onOutbid` gets a higher `fee` and a function `accept`,
    * which signs and broadcasts a replacement. Without that option, the transaction waits at its first fee. If a
@@ -138,12 +144,13 @@ export class Sender {
     return included;
   }
 
-  private async planInTurn(calls: Calls, { memo, maxGasPrices, onQueued }: SendOptions): Promise<Plan> {
+  private async planInTurn(calls: Calls, options: SendOptions): Promise<Plan> {
+    const { memo, maxGasPrices, extraGas, onQueued } = options;
     for (let tries = 0; tries < PATIENCE; tries++) {
       // Only for a while, because a test chain can be reset to an earlier block.
       const since = Date.now() - this.last.seen < 30_000 ? this.last.height : 0;
       try {
-        return await plan(this.chain, this.address, calls, { memo, since, maxGasPrices });
+        return await plan(this.chain, this.address, calls, { memo, since, maxGasPrices, extraGas });
       } catch (error) {
         if (!(error instanceof NodeError && /sequence mismatch|height in the future/.test(error.message)))
           throw error;

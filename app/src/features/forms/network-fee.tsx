@@ -38,9 +38,9 @@ export function useRehearsal(
     return () => clearTimeout(timer);
   }, [key]);
   const simulate = async (): Promise<Rehearsal> => {
-    const { plan, calledContract, failure, willRecur } = await import("../../wallet/sign");
+    const { plan, extraGas, calledContract, failure, willRecur } = await import("../../wallet/sign");
     try {
-      const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? [], { memo });
+      const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? [], { memo, extraGas });
       return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
     } catch (error) {
       const why = failure(error, calledContract(network, calls ?? []));

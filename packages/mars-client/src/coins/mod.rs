@@ -7,6 +7,7 @@ mod fee;
 mod funding;
 mod payouts;
 mod price_limit;
+mod top_ups;
 
 use std::collections::BTreeMap;
 
@@ -143,7 +144,7 @@ impl<'a> Coins<'a> {
 
     /// Whether an account's USDM and XMS are kept as coins. Those of a contract never are.
     pub async fn converts_for(self, chain: &Chain, account: &str, lookup: Lookup) -> Result<bool> {
-        if !account.parse::<AccountId>().is_ok_and(|id| id.to_bytes().len() == KEY_ADDRESS_BYTES) {
+        if !is_key_address(account) {
             return Ok(false);
         }
         let convert = self.convert()?;
@@ -209,6 +210,10 @@ impl<'a> Coins<'a> {
             ))),
         }
     }
+}
+
+fn is_key_address(account: &str) -> bool {
+    account.parse::<AccountId>().is_ok_and(|id| id.to_bytes().len() == KEY_ADDRESS_BYTES)
 }
 
 async fn coin_balance(chain: &Chain, account: &str, denom: &str) -> Result<Uint128> {

@@ -4,80 +4,84 @@
 use std::collections::BTreeSet;
 
 use cosmrs::Any;
-use cosmwasm_std::Uint128;
-use mars_types::token::{ExecuteMsg, TOP_UP};
+use mars_types::token::ExecuteMsg;
 
-use super::{Coins, Lookup, Pair, coin_balance, token_balance};
+use super::top_ups::{TopUps, is_short};
+use super::{Coins, Lookup, Pair, coin_balance, is_key_address, token_balance};
 use crate::chain::Event;
 use crate::tx::Signer;
-use crate::{Kind, Result, message};
+use crate::{Error, Kind, Result, message};
 
-/// An account with fewer coins is topped up. Otherwise every fee would be followed by a top-up.
-const LOW: Uint128 = Uint128::new(TOP_UP.u128() / 2);
-/// The signer pays for top-ups, so neither a contract nor a node may ask for more. A settlement of the redemption
-/// queue, the largest payout, has fewer payees.
-const MAX_PAYEES: usize = 40;
+/// Max payees whose balances are read.
+const MAX_PAYEES: usize = 100;
+/// Top-ups may not take a transaction beyond half a block.
+const MAX_GAS: u64 = 25_000_000;
 
 /// Appends `to_coins` if the signer is paid, and `top_up` for accounts that have tokens and are short of coins.
 pub async fn follow_up(coins: Coins<'_>, signer: &Signer, messages: &mut Vec<Any>) -> Result<()> {
-    // Fee estimation reports any rejection.
-    let Some(events) = simulate(signer, messages).await? else { return Ok(()) };
+    let events = match signer.simulate_events(messages).await {
+        // Fee estimation reports any rejection.
+        Err(error) if error.kind() == Kind::Rejected => return Ok(()),
+        events => events?,
+    };
     let (chain, own) = (signer.chain(), signer.address().as_ref());
     let converts_own = coins.converts_for(chain, own, Lookup::Balances).await?;
-    let mut top_ups = Vec::new();
-    for pair in coins.pairs() {
-        let mut payees = payees(pair, &events);
-        let (is_paid, lock) = (payees.remove(own), pair.lock(own, None)?);
-        if converts_own && is_paid {
-            messages.push(lock.clone());
+    for pair in coins.pairs().filter(|_| converts_own) {
+        if payees(pair, &events).any(|payee| payee == own) {
+            messages.push(pair.lock(own, None)?);
         }
-        if coins.network.fees.fee_tokens.iter().all(|fee| fee.denom != pair.denom) {
-            continue;
-        }
+    }
+    let pays_fees = |pair: &Pair| coins.network.fees.fee_tokens.iter().any(|fee| fee.denom == pair.denom);
+    for pair in coins.pairs().filter(pays_fees) {
         if converts_own
-            && !messages.contains(&lock)
+            && !messages.contains(&pair.lock(own, None)?)
             && !token_balance(chain, own, pair.token).await?.is_zero()
         {
-            payees.insert(own);
+            top_up(coins, signer, pair, vec![own], messages).await?;
         }
-        for account in payees.into_iter().take(MAX_PAYEES) {
-            if coins.converts_for(chain, account, Lookup::Balances).await?
-                && coin_balance(chain, account, pair.denom).await? < LOW
-            {
-                let top_up = ExecuteMsg::TopUp { account: account.into() };
-                top_ups.push(message::execute(own, pair.token, &top_up, vec![])?);
-            }
-        }
-    }
-    append_accepted(signer, messages, top_ups).await
-}
-
-/// The bank refuses to pay the chain's modules. A payee with such an address must not block the transaction.
-async fn append_accepted(signer: &Signer, messages: &mut Vec<Any>, top_ups: Vec<Any>) -> Result<()> {
-    if top_ups.len() > 1 && simulate(signer, &[messages.as_slice(), &top_ups].concat()).await?.is_some() {
-        messages.extend(top_ups);
-        return Ok(());
-    }
-    for top_up in top_ups {
-        messages.push(top_up);
-        if simulate(signer, messages).await?.is_none() {
-            messages.pop();
-        }
+        let others = payees(pair, &events).filter(|payee| *payee != own && is_key_address(payee));
+        top_up(coins, signer, pair, others.take(MAX_PAYEES).collect(), messages).await?;
     }
     Ok(())
 }
 
-/// None if the chain would reject it.
-async fn simulate(signer: &Signer, messages: &[Any]) -> Result<Option<Vec<Event>>> {
-    match signer.simulate_events(messages).await {
-        Err(error) if error.kind() == Kind::Rejected => Ok(None),
-        events => events.map(Some),
+/// Appends a `top_up` for those `accounts` that keep coins and are short of them, as far as the chain accepts it.
+async fn top_up(
+    coins: Coins<'_>,
+    signer: &Signer,
+    pair: Pair<'_>,
+    accounts: Vec<&str>,
+    messages: &mut Vec<Any>,
+) -> Result<()> {
+    let (chain, own) = (signer.chain(), signer.address().as_ref());
+    let mut wanted = Vec::new();
+    for account in accounts {
+        if coins.converts_for(chain, account, Lookup::Balances).await?
+            && is_short(coin_balance(chain, account, pair.denom).await?)
+        {
+            let top_up = ExecuteMsg::TopUp { account: account.into() };
+            wanted.push(message::execute(own, pair.token, &top_up, vec![])?);
+        }
     }
+    let mut top_ups = TopUps::after(messages.len(), wanted);
+    while !top_ups.batch().is_empty() {
+        match signer.simulate(&[messages.as_slice(), top_ups.batch()].concat(), "").await {
+            Ok(gas) if gas <= MAX_GAS => break,
+            Ok(_) => top_ups.shrink(),
+            Err(Error::Rejected(refused)) => top_ups.reject(&refused.log),
+            Err(error) => return Err(error),
+        }
+    }
+    messages.extend_from_slice(top_ups.batch());
+    Ok(())
 }
 
-/// The accounts to which the token contract has minted or moved tokens.
-fn payees<'a>(pair: Pair<'_>, events: &'a [Event]) -> BTreeSet<&'a str> {
-    let of_token =
-        |event: &&Event| event.kind == "wasm" && event.attribute("_contract_address") == Some(pair.token);
-    events.iter().filter(of_token).filter_map(|event| event.attribute("to")).collect()
+/// The accounts to which the token contract has minted or moved tokens, in the order of their first payments.
+fn payees<'a>(pair: Pair<'a>, events: &'a [Event]) -> impl Iterator<Item = &'a str> {
+    let mut seen = BTreeSet::new();
+    events
+        .iter()
+        .filter(move |event| event.kind == "wasm" && event.attribute("_contract_address") == Some(pair.token))
+        .filter_map(|event| event.attribute("to"))
+        .filter(move |payee| seen.insert(*payee))
 }
