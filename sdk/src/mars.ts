@@ -9,7 +9,7 @@ import { type Calls, type Message, send } from "./message.js";
 import { Network, type NetworkFile } from "./network.js";
 import { nextTime, runQuery } from "./node.js";
 import { bankBalances, type Query } from "./query.js";
-import { lossAt } from "./recipient.js";
+import { type GiftOptions, lossAt } from "./recipient.js";
 import { Refused } from "./refusal.js";
 import { Rpc } from "./rpc.js";
 import type { Choice } from "./schema/governance.js";
@@ -43,8 +43,8 @@ export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
   tolerance?: bigint;
   /**
-   * The largest `loss` to accept, in basis points; beyond it, the quote throws `PoorPrice`. Only `trade` has a default.
-   * It cannot bind a loss that is unknown, so also check the quote's `warnings` for `unpriced`.
+   * The largest `loss` to accept, in basis points; beyond it, the quote throws `PoorPrice`. Default: 500, which is 5%,
+   * and no limit for `exit`. A quote with the warning `unpriced` may lose more than it shows.
    */
   maxLoss?: bigint;
 };
@@ -130,9 +130,7 @@ export class Mars {
 
   /**
    * What backs USDM, at the last reported prices.
-   *
-   * The treasury's own `solvency` counts an asset as 0 while its price is late or paused, so do not show that to
-   * holders.
+   * The treasury's own `solvency` is a lower bound, which counts an asset as 0 while its price is late or paused.
    */
   async backing(): Promise<Backing> {
     // Assets and supply from different blocks could be a large exit apart.
@@ -181,7 +179,7 @@ export class Mars {
     const request = { ...this.sale(amount, options), get: this.network.asset(symbol) };
     const { market, ...comparison } = await compareWays(this, this.network, request);
     const { unavailable } = comparison;
-    const choice = chooseWay(comparison, { purpose: "trade", maxLoss: request.maxLoss, way });
+    const choice = chooseWay(comparison, { maxLoss: request.maxLoss, way });
     const explained = (error: Error) => withAlternatives(this, this.network, error, comparison);
     if (choice === undefined) {
       const { refusal } = unavailable.find((each) => each.refusal && each.way === (way ?? each.way)) ?? {};
@@ -195,7 +193,7 @@ export class Mars {
   }
 
   /**
-   * Mints USDM with an asset that the treasury accepts. Without `maxLoss`, it accepts any loss.
+   * Mints USDM with an asset that the treasury accepts.
    *
    * @example
    * ```ts
@@ -214,7 +212,7 @@ export class Mars {
   /**
    * Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. The values and the loss
    * are then those of the part that is paid now or, if there is none, of the whole at today's redemption price.
-   * Nothing limits the price of a queued claim, so with `maxLoss` the whole amount must be paid now.
+   * `maxLoss` applies to that loss; nothing limits the later price of a queued claim.
    *
    * @example
    * ```ts
@@ -225,10 +223,6 @@ export class Mars {
     const { queue = false } = options;
     const sale = this.sale(usdm, options, "USDM");
     const { offer, receipt } = await redemption(this, this.network, sale, queue);
-    if (queue && sale.maxLoss !== undefined) {
-      if (receipt.queued === "0") return this.redeem(usdm, { ...options, queue: false });
-      throw new RangeError("This redemption would be queued, and maxLoss cannot protect a queued claim.");
-    }
     const part = { ...offer, ...redemptionDeal(this.network, receipt) };
     return { ...(await acceptAlone(this, this.network, part, sale.maxLoss)), ...offer, otherAssets: false };
   }
@@ -252,8 +246,6 @@ export class Mars {
 
   /**
    * Sells an exact amount for the asset `symbol`, by the best route through the pools.
-   *
-   * Without `maxLoss`, it accepts any loss.
    *
    * @example
    * ```ts
@@ -308,7 +300,8 @@ export class Mars {
   }
 
   /**
-   * Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost.
+   * Sends to an address on this chain. Rejects a malformed address. Without `gift`, it also rejects a burn address, and
+   * the protocol's contracts in which funds would be lost.
    *
    * @example
    * ```ts
@@ -317,9 +310,9 @@ export class Mars {
    * await me.send(mars.transfer(recipient, "5 USDM"), { memo: "1001" });
    * ```
    */
-  transfer(recipient: string, amount: Amount): Message[] {
+  transfer(recipient: string, amount: Amount, { gift }: GiftOptions = {}): Message[] {
     const loss = lossAt(this.network, recipient);
-    if (loss !== undefined) throw new RangeError(loss);
+    if (loss !== undefined && !gift) throw new RangeError(`${loss} The option gift accepts that.`);
     if (!this.network.isAddress(recipient.toLowerCase())) {
       throw new RangeError(`${recipient} is not an address on ${this.network.file.chain_id}`);
     }

@@ -15,6 +15,9 @@ type Status = {
   sync_info: { latest_block_height: string; latest_block_time: string };
 };
 
+/** The chain ran a query, and it failed. Any other `NodeError` may be the fault of this node alone. */
+export class QueryFailed extends NodeError {}
+
 /** How often, and every how many milliseconds, a node is polled for a block that it does not have yet. */
 const LAG_RETRIES = 6;
 const LAG_WAIT = 300;
@@ -25,7 +28,7 @@ async function ask(rpc: Rpc, { path, data }: Query<unknown>, height: number): Pr
     const { response } = await rpc.batched<Abci>("abci_query", params);
     if (!response.code) return response;
     const log = response.log || `The node responded with code ${response.code}.`;
-    if (retries === 0 || !/height in the future/.test(log)) throw new NodeError(log);
+    if (retries === 0 || !/height in the future/.test(log)) throw new QueryFailed(log);
     await sleep(LAG_WAIT);
   }
 }

@@ -1,6 +1,7 @@
 // A deployment that answers from memory: a treasury with USDC, and one deep pool of USDC and USDM.
 
-import { type AssetId, Mars, type Query } from "../src/index.js";
+import { type AssetId, Mars, NodeError, type Query } from "../src/index.js";
+import { QueryFailed } from "../src/node.js";
 import { answered, withCoins } from "./network.js";
 
 export const network = withCoins();
@@ -18,8 +19,10 @@ const USUAL = {
   canMint: true,
   /** Of every contract. */
   version: "0.23.0",
-  /** The names of the queries that fail. */
+  /** The names of the queries that the node does not answer. */
   broken: [] as string[],
+  /** And of those that fail in their contract. */
+  failing: [] as string[],
 };
 export type State = Partial<typeof USUAL>;
 
@@ -76,7 +79,8 @@ export function marsWith(state: State): Mars {
   mars.query = async <T>(query: Query<T>) => {
     const [name = "", fields] = Object.entries(query.shownAs.message as object)[0] ?? [];
     const answer = answersOf(state)[name];
-    if (!answer || state.broken?.includes(name)) throw new Error(`no answer to ${name}`);
+    if (state.failing?.includes(name)) throw new QueryFailed("query wasm contract failed");
+    if (!answer || state.broken?.includes(name)) throw new NodeError(`no answer to ${name}`);
     return answered(query, answer(fields));
   };
   return mars;

@@ -55,14 +55,21 @@ describe.each(Object.entries({ ...MINTING, ...OTHERS }))("%s", (name, quote) => 
   });
 
   test("has a default", async () => {
-    if (name === "trade") await expect(quote(poor)).rejects.toThrow("maxLoss allows 5%");
-    else expect(await quote(poor)).toMatchObject(appraisal);
+    if (name === "exit") expect(await quote(poor)).toMatchObject(appraisal);
+    else await expect(quote(poor)).rejects.toThrow("can lose 20%; maxLoss allows 5%");
+    expect((await quote(marsWith({ treasury: 9_500n, pool: 9_500n })))?.loss).toBe(500n);
   });
 
   test("does not pass a limit because the node failed", () =>
     expect(quote(marsWith({ broken: ["inspect"] }), { maxLoss: 1n })).rejects.toThrow(
       "no answer to inspect",
     ));
+
+  test("nor its default", async () => {
+    const quoted = quote(marsWith({ broken: ["inspect"] }));
+    if (name === "exit") expect((await quoted)?.warnings).toEqual(["unpriced"]);
+    else await expect(quoted).rejects.toThrow("no answer to inspect");
+  });
 
   test.each<State>([{ coverage: 9_899n }, { broken: ["solvency"] }])(
     "warns of %o only if it mints",
@@ -89,8 +96,8 @@ test("one variable holds a mint, an exit, a redemption, a swap or a payment", as
   expect(quote.way).toBe("mint");
 });
 
-test("without a limit, redemptions and gateway payments need neither prices nor pools", async () => {
-  const mars = marsWith({ broken: ["inspect", "pools"] });
+test("redemptions and gateway payments need neither an oracle nor pools", async () => {
+  const mars = marsWith({ failing: ["inspect", "pools"] });
   expect((await mars.redeem("1 USDM")).warnings).toEqual(["unpriced"]);
   expect((await quoteGatewayPayment(mars, network, signed, usdc)).action).toEqual({ pay: bill });
 });
@@ -106,18 +113,12 @@ test.each([
   [2_500n, "20 XMS"],
 ])("queued USDM is not lost, with %s bp paid now", async (paidNow, paid) => {
   const mars = marsWith({ treasury: 8_000n, paidNow });
-  expect(await mars.redeem("100 USDM", { queue: true })).toMatchObject({
+  expect(await mars.redeem("100 USDM", { queue: true, maxLoss: 2_000n })).toMatchObject({
     pays: network.amount("100 USDM"),
     gets: [network.amount(paid)],
     loss: 2_000n,
   });
-  await expect(mars.redeem("100 USDM", { queue: true, maxLoss: 9_000n })).rejects.toThrow("queued claim");
-});
-
-test("with maxLoss, a redemption that needs no queue works, and cannot be queued later", async () => {
-  const { calls } = await marsWith({}).redeem("100 USDM", { queue: true, maxLoss: 100n });
-  const messages = (of: typeof calls) => (Array.isArray(of) ? of : of(1));
-  expect(messages(calls)).toEqual(messages((await marsWith({}).redeem("100 USDM")).calls));
+  await expect(mars.redeem("100 USDM", { queue: true })).rejects.toThrow("maxLoss allows 5%");
 });
 
 test.each(vectors.orders)(
@@ -146,11 +147,15 @@ test.each<[State, object | undefined]>([
   [{}, { mint: { min_out: "99500000" } }],
   [{ pool: 10_050n }, { mint: { min_out: "99500000" } }],
   [{ pool: 10_100n }, { buy: { route, min_out: "100495000" } }],
-  [{ canMint: false, pool: 9_899n }, undefined],
   [{ canMint: false }, { buy: { route, min_out: "99500000" } }],
 ])("the gateway's order for USDM with %o", async (state, action) => {
   expect((await quoteGateway(marsWith(state), network, purchase)).best?.action).toEqual(action);
 });
+
+test("the gateway waits for the treasury instead of losing more than 1%", () =>
+  expect(quoteGateway(marsWith({ canMint: false, pool: 9_899n }), network, purchase)).rejects.toThrow(
+    "can lose 1.01%; maxLoss allows 1%. The treasury refuses to mint",
+  ));
 
 test("the gateway swaps for an invoice if that takes a smaller transfer", async () => {
   const quote = (state: State) => quoteGatewayPayment(marsWith(state), network, signed, usdc);
@@ -162,5 +167,5 @@ test("the gateway swaps for an invoice if that takes a smaller transfer", async 
     change: network.amount("0.48 USDM"),
     loss: 400n,
   });
-  await expect(quote({ canMint: false, pool: 9_400n })).rejects.toThrow("paused");
+  await expect(quote({ canMint: false, pool: 9_400n })).rejects.toThrow("maxLoss allows 5%");
 });

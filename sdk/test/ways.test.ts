@@ -5,6 +5,8 @@ import {
   appraiseAlone,
   basketTerms,
   chooseWay,
+  lossLimit,
+  type Policy,
   PoorPrice,
   type Refusal,
   smallerHelps,
@@ -47,6 +49,20 @@ test.each(vectors.choices)("$name", (vector) => {
   expect(quotes[0]?.warnings).toEqual(vector.warnings);
   expect(takes ? undefined : smallerHelps({ quotes, unavailable }, limit)).toBe(vector.smaller_helps);
 });
+
+test.each(vectors.limits)(
+  "the limit of $name",
+  ({ purpose, quote, forfeits, treasury, way, max_loss, limit }) => {
+    const unavailable = treasury ? [{ way: "mint" as const, refusal: { code: treasury } as Refusal }] : [];
+    const figures = {
+      way: quote as Way,
+      distance: 1_000n,
+      forfeits: forfeits ? [amount(["c", forfeits])] : [],
+    };
+    const policy = { purpose, way, maxLoss: max_loss === undefined ? undefined : BigInt(max_loss) } as Policy;
+    expect(lossLimit({ quotes: [], unavailable }, figures, policy)).toBe(BigInt(limit ?? 10_000));
+  },
+);
 
 test.each(vectors.fits)("$name", (vector) => {
   const [[code, value, limit], tried] = [vector.refusal, amount(vector.pays)];

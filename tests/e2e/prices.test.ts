@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { MAX_LOSS } from "mars-sdk";
+
 import { enterStageTwo, feed, mars, marsd, result, revertAfter } from "./mainnet.ts";
 import { type Purpose, type Quoter, quoters, type Request } from "./quoters.ts";
 
@@ -41,9 +43,9 @@ async function check({ name, ways, defaults, quote }: Quoter, trade: Trade, requ
     return loss;
   }
 
-  const usual = defaults && trade.by_default?.[defaults];
-  await takes(usual === undefined ? best : usual);
   const [least, most] = appraisal(best);
+  const usual = trade.by_default?.[defaults];
+  await takes(usual !== undefined ? usual : least > MAX_LOSS && defaults !== "exit" ? null : best);
   const loss = await takes(best, most);
   if (least === 0) return;
   await takes(null, loss - 1);

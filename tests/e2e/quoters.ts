@@ -11,12 +11,12 @@ import {
   quotePayment,
   quoteSwap,
   quoteTrade,
-  Refused,
 } from "mars-sdk";
 
 import { mars, result } from "./mainnet.ts";
 
-export type Purpose = "trade" | "order" | "payment" | "gateway_payment";
+/** `way` is a command or function for one way, and `exit` a plain exit. */
+export type Purpose = "trade" | "order" | "payment" | "way" | "exit";
 /** A payment pays the invoice in `link`, with the asset of `pays`. */
 export type Request = { pays: string; symbol: string; wants: string; link: string };
 type Figures = { loss?: number | bigint; warnings?: string[] };
@@ -25,8 +25,8 @@ export type Quoter = {
   name: string;
   /** The ways among which it chooses for a request. None if it does not take such requests. */
   ways: (request: Request) => string[];
-  /** Whose default limits it has. Without any, it accepts every loss. */
-  defaults: Purpose | undefined;
+  /** Whose default limits it has. */
+  defaults: Purpose;
   /** Undefined if it declines the price. */
   quote: (request: Request, maxLoss?: number) => Promise<Figures | undefined>;
 };
@@ -35,7 +35,7 @@ function command(
   name: string,
   ways: Quoter["ways"],
   args: (request: Request) => string,
-  defaults?: Purpose,
+  defaults: Purpose = "way",
 ): Quoter {
   const who = name.startsWith("tx") ? "--from minter --dry-run" : "--owner minter";
   const quote: Quoter["quote"] = (request, maxLoss) => {
@@ -54,7 +54,7 @@ function command(
 
 type Call = (request: Request, options: { maxLoss?: bigint }) => Promise<Figures | undefined>;
 
-function call(name: string, ways: Quoter["ways"], run: Call, defaults?: Purpose): Quoter {
+function call(name: string, ways: Quoter["ways"], run: Call, defaults: Purpose = "way"): Quoter {
   const quote: Quoter["quote"] = (request, maxLoss) =>
     run(request, maxLoss === undefined ? {} : { maxLoss: BigInt(maxLoss) }).catch((error) => {
       if (error instanceof PoorPrice) return undefined;
@@ -92,8 +92,8 @@ export const quoters: Quoter[] = [
   ),
   command("tx treasury mint", only("mint"), paid),
   command("tx treasury redeem", only("redeem"), paid),
-  command("tx treasury exit", only("exit"), paid),
-  command("tx treasury claim-basket", only("exit"), paid),
+  command("tx treasury exit", only("exit"), paid, "exit"),
+  command("tx treasury claim-basket", only("exit"), paid, "exit"),
   command("tx payments pay", payment, (it) => `${it.link} --with 9000${it.symbol}`, "payment"),
   command("tx gateway order", order, pair, "order"),
   command("query gateway mint-memo", purchase, paid, "order"),
@@ -104,31 +104,31 @@ export const quoters: Quoter[] = [
   call("Mars.swap", only("swap"), (it, options) => mars.swap(it.pays, it.wants, options)),
   call("Mars.mint", only("mint"), (it, options) => mars.mint(it.pays, options)),
   call("Mars.redeem", only("redeem"), (it, options) => mars.redeem(it.pays, options)),
-  call("Mars.exit", only("exit"), (it, options) => mars.exit(it.pays, options)),
-  call("Mars.payInvoice", payment, (it, options) =>
-    mars.payInvoice(it.link, { with: it.symbol, ...options }),
+  call("Mars.exit", only("exit"), (it, options) => mars.exit(it.pays, options), "exit"),
+  call(
+    "Mars.payInvoice",
+    payment,
+    (it, options) => mars.payInvoice(it.link, { with: it.symbol, ...options }),
+    "payment",
   ),
-  call("quoteTrade", any, (it, options) => quoteTrade(mars, network, trade(it, options)).then(best)),
+  call("quoteTrade", any, (it, options) => quoteTrade(mars, network, trade(it, options)).then(best), "trade"),
   call("quoteSwap", only("swap"), (it, options) => quoteSwap(mars, network, trade(it, options))),
-  call("quotePayment", payment, (it, options) => quotePayment(mars, network, ...invoice(it), options)),
-  call("quoteGateway, selling", sale, (it, options) =>
-    quoteGateway(mars, network, trade(it, options)).then(best),
+  call(
+    "quotePayment",
+    payment,
+    (it, options) => quotePayment(mars, network, ...invoice(it), options),
+    "payment",
   ),
   call(
-    "quoteGateway, buying",
-    purchase,
-    (it, options) => quoteGateway(mars, network, trade(it, options)).then(({ best }) => best),
+    "quoteGateway",
+    order,
+    (it, options) => quoteGateway(mars, network, trade(it, options)).then(best),
     "order",
   ),
   call(
     "quoteGatewayPayment",
     purchase,
-    (it, options) =>
-      quoteGatewayPayment(mars, network, ...invoice(it), options).catch((error) => {
-        // In place of a poor purchase, the caller gets the mint's refusal.
-        if (error instanceof Refused && options.maxLoss === undefined) return undefined;
-        throw error;
-      }),
-    "gateway_payment",
+    (it, options) => quoteGatewayPayment(mars, network, ...invoice(it), options),
+    "payment",
   ),
 ];

@@ -41,6 +41,7 @@ pub mod pauses;
 pub mod pools;
 pub mod proposal;
 pub mod queue;
+pub mod recipient;
 pub mod reserve_risk;
 mod response;
 pub mod route;

@@ -1,7 +1,8 @@
-//! When to warn of a loss that the contracts allow.
+//! When to warn of a loss that the contracts allow, and when to refuse it.
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_math::{NotePool, bps_of_ceil};
+use mars_types::Bps;
 use mars_types::fixed_income::DateResponse;
 use mars_types::oracle::Market;
 
@@ -9,6 +10,8 @@ use mars_types::oracle::Market;
 const MAX_PREMIUM: Decimal = Decimal::percent(102);
 /// In basis points. A smaller gap may be noise.
 const MIN_COVERAGE: Uint128 = Uint128::new(9_900);
+/// In uusdm. Liquidating worthless collateral loses a little by rounding.
+const HARMLESS_LOSS: Uint128 = Uint128::new(1_000_000);
 
 /// Whether XMS has fallen, so that a redemption values it well above the market.
 pub fn redemption_lags(market: &Market) -> bool {
@@ -24,6 +27,23 @@ pub fn is_undercovered(coverage: Uint128) -> bool {
 pub fn bad_debt(loans: impl IntoIterator<Item = (Uint128, Option<Uint128>)>) -> Uint128 {
     let gaps = loans.into_iter().filter_map(|(debt, value)| Some(debt.saturating_sub(value?)));
     gaps.fold(Uint128::zero(), Uint128::saturating_add)
+}
+
+/// The basis points that a maturity's `notes` lose if the loss reserve is too small for its bad debt.
+pub fn uncovered_loss(bad_debt: Uint128, reserve: Uint128, notes: Uint128) -> Option<i64> {
+    (bad_debt > reserve).then(|| points_ceil(bad_debt.saturating_sub(reserve), notes))
+}
+
+/// The basis points that a liquidator loses by paying for collateral of this value, unless the loss is harmless.
+pub fn liquidation_loss(paid: Uint128, value: Uint128) -> Option<i64> {
+    let lost = paid.saturating_sub(value);
+    (lost > HARMLESS_LOSS).then(|| points_ceil(lost, paid))
+}
+
+fn points_ceil(part: Uint128, whole: Uint128) -> i64 {
+    let all = Uint128::new(Bps::ONE.u128());
+    let points = all.checked_mul_ceil((part, whole)).unwrap_or(all).min(all);
+    points.u128().try_into().unwrap_or(i64::MAX)
 }
 
 /// How much less than face value `debt` would cost to repay if its notes traded, in uusdm. The repayment buys notes
@@ -61,7 +81,18 @@ mod tests {
             assert_eq!(case["warns"], is_undercovered(field(&case, "coverage")), "{case}");
         }
         for case in cases("warnings", "lending") {
-            assert_eq!(case["bad_debt"], bad_debt(field::<Vec<_>>(&case, "loans")).to_string(), "{case}");
+            let bad_debt = bad_debt(field::<Vec<_>>(&case, "loans"));
+            assert_eq!(case["bad_debt"], bad_debt.to_string(), "{case}");
+            let loss = uncovered_loss(bad_debt, field(&case, "reserve"), Uint128::new(1_000));
+            assert_eq!(case["refused"], loss.is_some(), "{case}");
         }
+    }
+
+    #[test]
+    fn refused_losses_are_rounded_up() {
+        assert_eq!(uncovered_loss(Uint128::new(36), Uint128::new(35), Uint128::new(1_000_000)), Some(1));
+        let paid = Uint128::new(10_000_000);
+        assert_eq!(liquidation_loss(paid, Uint128::new(9_000_000)), None);
+        assert_eq!(liquidation_loss(paid, Uint128::new(8_999_999)), Some(1_001));
     }
 }

@@ -28,7 +28,7 @@ pub use crate::describe::{Description, Facts, chain_params, decisions, legend, s
 pub use crate::failure::meaning::hint;
 pub use crate::failure::{Failure, chain_codes, refusal};
 pub use crate::input::percent;
-pub use crate::input::terms::ImpactArgs;
+pub use crate::input::terms::{LossArgs, PriceArgs};
 pub use crate::local::start::access;
 pub use crate::local::start::show::Announcement;
 pub use crate::local::up::show as up;

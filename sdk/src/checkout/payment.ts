@@ -8,8 +8,8 @@ import { type Message, pay as payContract } from "../message.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
-import { accept, marketUnder, maxLossOf, withoutPoorPurchase } from "../trade/accept.js";
-import { type Appraisal, appraiseAlone } from "../trade/appraise.js";
+import { accept, maxLossOf } from "../trade/accept.js";
+import { type Appraisal, appraiseAlone, readMarket } from "../trade/appraise.js";
 import type { Ways } from "../trade/choose.js";
 import { compareWays, type TradeQuote, type Unavailable } from "../trade/compare.js";
 import { assertCoin, gatewayFeatures } from "../trade/gateway.js";
@@ -154,7 +154,7 @@ export async function paymentWays(
 
 /**
  * Pays with an asset other than USDM in one transaction: by minting, unless a swap costs less. It does not check the
- * invoice or its details. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond `maxLoss`.
+ * invoice or its details. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond the limit.
  */
 export async function quotePayment(
   chain: Querier,
@@ -165,7 +165,7 @@ export async function quotePayment(
 ): Promise<PaymentQuote & Appraisal> {
   const maxLoss = maxLossOf(options);
   const ways = await paymentWays(chain, network, signed, pay, options);
-  return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
+  return accept(ways, { purpose: "payment", maxLoss }) ?? unpayable(network, pay, ways);
 }
 
 /** Throws unless the gateway can pay this invoice now, and returns its verified details. */
@@ -195,7 +195,7 @@ export async function gatewayPaymentWays(
   network: Network,
   signed: SignedInvoice,
   pay: Asset,
-  options: Options = {},
+  options: Pick<Options, "tolerance"> = {},
 ): Promise<Ways<GatewayPurchase>> {
   const { invoice, signature } = signed;
   const details = await checkInvoice(chain, network, signed, pay);
@@ -215,7 +215,7 @@ export async function gatewayPaymentWays(
   const offers = cheapestFirst(
     [mint, maySwap ? await inPools() : undefined].filter((each) => each !== undefined),
   );
-  const market = await marketUnder(chain, network, offers, options.maxLoss);
+  const market = await readMarket(chain, network, offers);
   const quotes = offers.map((offer) => ({
     ...appraiseAlone(market, offer),
     action:
@@ -229,7 +229,7 @@ export async function gatewayPaymentWays(
 
 /**
  * What to send to the gateway to pay an invoice: USDM, which has no `way`, or a coin that mints or buys it. Throws
- * `Refused` if the payment would fail now, `PoorPrice` beyond `maxLoss`, and `CheckoutError` if the link's details
+ * `Refused` if the payment would fail now, `PoorPrice` beyond the limit, and `CheckoutError` if the link's details
  * were tampered with.
  *
  * `pays` is the amount to transfer, `change` goes to the order's owner, and `details` are verified.
@@ -256,9 +256,8 @@ export async function quoteGatewayPayment(
 ): Promise<GatewayPayment & Appraisal & { way?: Way }> {
   const [maxLoss, tolerance] = [maxLossOf(options), toleranceOf(options)];
   if (pay.key !== network.asset("USDM").key) {
-    const all = await gatewayPaymentWays(chain, network, signed, pay, { maxLoss, tolerance });
-    const ways = withoutPoorPurchase(all, { purpose: "payment", maxLoss });
-    return accept(ways, { maxLoss }) ?? unpayable(network, pay, ways);
+    const ways = await gatewayPaymentWays(chain, network, signed, pay, { tolerance });
+    return accept(ways, { purpose: "payment", maxLoss }) ?? unpayable(network, pay, ways);
   }
   const { invoice, signature } = signed;
   const details = await checkInvoice(chain, network, signed, pay);

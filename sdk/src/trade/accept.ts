@@ -6,10 +6,10 @@ import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import type { Refusal } from "../refusal.js";
 import { type Appraised, appraiseAlone, type Market, readMarket } from "./appraise.js";
-import { chooseWay, lossLimit, type Policy, treasuryRefusal, type Ways } from "./choose.js";
+import { chooseWay, type Policy, treasuryRefusal, type Ways } from "./choose.js";
 import type { TradeQuote, Unavailable } from "./compare.js";
 import { lossOf } from "./loss.js";
-import type { Deal, Offer } from "./ways.js";
+import type { Offer } from "./ways.js";
 
 /** An order for the gateway has no calls. */
 type AnyQuote = Omit<TradeQuote, "calls"> & { calls?: Calls };
@@ -30,39 +30,24 @@ export function accept<Q extends Appraised<AnyQuote>>(ways: Ways<Q>, policy: Pol
   return choice?.quote;
 }
 
-/**
- * Without a `maxLoss`, the gateway buys USDM only within the default limit. Such a caller may know only a gateway that
- * mints or refuses, and check no price.
- */
-export function withoutPoorPurchase<Q extends Appraised>(ways: Ways<Q>, policy: Policy): Ways<Q> {
-  if (policy.maxLoss !== undefined) return ways;
-  const quotes = ways.quotes.filter(
-    (each) => each.way !== "swap" || each.loss <= lossLimit(ways, each, policy),
-  );
-  return { ...ways, quotes };
-}
-
-/** Without a limit to enforce, prices that cannot be read only cause warnings. */
-export const marketUnder = (
-  chain: Querier,
-  network: Network,
-  deals: Deal[],
-  maxLoss: bigint | undefined,
-): Promise<Market> =>
-  readMarket(chain, network, deals).catch((error) => {
-    if (maxLoss !== undefined) throw error;
-    return { prices: new Map(), coverage: "unknown" };
-  });
-
-/** Appraises the one way that a caller has asked for. Throws `PoorPrice` beyond `maxLoss`. */
+/** Appraises the one way that a caller has asked for. Throws `PoorPrice` beyond its limit. */
 export async function acceptAlone(
   chain: Querier,
   network: Network,
   offer: Offer,
   maxLoss: bigint | undefined,
 ): Promise<Appraised<Offer>> {
-  const quote = appraiseAlone(await marketUnder(chain, network, [offer], maxLoss), offer);
-  accept({ quotes: [quote], unavailable: [] }, { maxLoss, way: offer.way });
+  const isExit = offer.way === "exit";
+  const market = await readMarket(chain, network, [offer]).catch((error): Market => {
+    // A node that fails to answer lifts no limit, but it does not stop an exit that has none.
+    if (!isExit || maxLoss !== undefined) throw error;
+    return { prices: new Map() };
+  });
+  const quote = appraiseAlone(market, offer);
+  accept(
+    { quotes: [quote], unavailable: [] },
+    { purpose: isExit ? "exit" : "trade", maxLoss, way: offer.way },
+  );
   return quote;
 }
 

@@ -5,22 +5,18 @@ import type { Unavailable } from "./compare.js";
 import { type Figures, WARN_LOSS } from "./loss.js";
 import type { Way } from "./ways.js";
 
-/** The usual limit on a loss, in basis points. */
+/** The default limit on a loss, in basis points. */
 export const MAX_LOSS = 500n;
-
-const DEFAULT_LIMITS = {
-  /** An exit that leaves assets in the treasury. */
-  forfeit: 50n,
-  /** A trade's swap that the client chose, while `shouldWait`. */
-  hastySwap: 100n,
-  trade: MAX_LOSS,
-  payment: MAX_LOSS,
-};
+/** The default limit for a swap that the client chose, while `shouldWait`. */
+const MAX_HASTY_LOSS = 100n;
+/** The default limit for an exit that forfeits assets. */
+const MAX_FORFEIT = 50n;
+const ANY_LOSS = 10_000n;
 
 export type Policy = {
-  /** Selects the default limits. Without it, any loss passes. */
-  purpose?: "trade" | "payment";
-  /** Binds every way, and overrides the defaults. */
+  /** Default: "trade". A payment cannot wait for the treasury, and a plain exit has no default limit. */
+  purpose?: "trade" | "payment" | "exit";
+  /** Replaces the default limit of every way. */
   maxLoss?: bigint | undefined;
   /** The only way to consider. */
   way?: Way | undefined;
@@ -54,12 +50,12 @@ function shouldWait(ways: Ways<Doubts>, distance: bigint | undefined): boolean {
 export function lossLimit(
   ways: Ways<Doubts>,
   quote: Pick<Figures, "way" | "distance" | "forfeits">,
-  { purpose, maxLoss, way }: Policy = { purpose: "trade" },
+  { purpose = "trade", maxLoss, way }: Policy = {},
 ): bigint {
-  if (maxLoss !== undefined || purpose === undefined) return maxLoss ?? 10_000n;
-  if (quote.forfeits?.length) return DEFAULT_LIMITS.forfeit;
-  const isHasty = purpose === "trade" && !way && quote.way === "swap" && shouldWait(ways, quote.distance);
-  return DEFAULT_LIMITS[isHasty ? "hastySwap" : purpose];
+  if (maxLoss !== undefined || purpose === "exit") return maxLoss ?? ANY_LOSS;
+  if (quote.forfeits?.length) return MAX_FORFEIT;
+  const mayWait = purpose === "trade" && !way && quote.way === "swap";
+  return mayWait && shouldWait(ways, quote.distance) ? MAX_HASTY_LOSS : MAX_LOSS;
 }
 
 /** The best way that passes its own limit, or else the best. Undefined if no way pays the wanted asset. */

@@ -5,7 +5,7 @@ import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { assertGatewayRunsOrders } from "../older.js";
-import { accept, maxLossOf, withoutPoorPurchase } from "./accept.js";
+import { accept, maxLossOf } from "./accept.js";
 import { type Appraisal, appraise } from "./appraise.js";
 import { chooseWay } from "./choose.js";
 import { compareWays, type TradeQuote, type Unavailable } from "./compare.js";
@@ -58,7 +58,7 @@ function waysFor(network: Network, { pay, get }: TradeRequest): Way[] {
 }
 
 /**
- * Compares the pools with a mint or an exit. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`.
+ * Compares the pools with a mint or an exit. `best` is within the limit on loss; if no way is, it throws `PoorPrice`.
  * The treasury's way comes first if it forfeits nothing, and trails by at most the tolerance and 0.5%.
  * Show its `warnings` and `forfeits`.
  * An order spends all that it is sent, so with `exact: "get"` its output may fall short by the tolerance.
@@ -104,11 +104,8 @@ export async function quoteGateway(
   const orders = appraise(here.market, get, offers, request.exact).map((quote) =>
     withLimits(network, request, quote),
   );
-  const ranked = surestFirst(orders, request);
+  const quotes = surestFirst(orders, request);
   const unavailable = here.unavailable.filter(({ way }) => ways.includes(way));
-  const { quotes } = ways.includes("mint")
-    ? withoutPoorPurchase({ quotes: ranked, unavailable }, { purpose: "trade", maxLoss })
-    : { quotes: ranked };
   const best = accept({ quotes, unavailable }, { maxLoss });
   const local = chooseWay(here, { maxLoss });
   const direct =

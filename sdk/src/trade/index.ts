@@ -32,7 +32,7 @@ export type Comparison = {
 };
 
 /**
- * Quotes every way that applies to a pair of assets. `best` is within `maxLoss`; if no way is, it throws `PoorPrice`.
+ * Quotes every way that applies to a pair of assets. `best` is within the limit on loss; if no way is, it throws `PoorPrice`.
  *
  * It suits a form, because it returns every way with what it pays or why it is unavailable.
  *
@@ -57,7 +57,7 @@ export async function quoteTrade(
   return { best: accept(ways, { maxLoss }), ...ways };
 }
 
-/** Quotes the best route through the pools alone. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond `maxLoss`. */
+/** Quotes the best route through the pools alone. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond the limit. */
 export async function quoteSwap(
   chain: Querier,
   network: Network,

@@ -75,7 +75,9 @@ export function rank<T extends Exchanged>(
         Number(amountOf(wanted, b.gets) - amountOf(wanted, a.gets)),
     );
   const [best, next] = quotes;
-  if (best?.way === "swap" && next && !next.otherAssets) {
+  // Without a price, beating the delivered part of a basket proves nothing.
+  const isComparable = best?.getsValue !== undefined || !next?.forfeits?.length;
+  if (best?.way === "swap" && next && !next.otherAssets && isComparable) {
     const [own, other] = [amountOf(wanted, best.gets), amountOf(wanted, next.gets)];
     const [amount, value, unitsAhead] =
       exact === "get"

@@ -33,7 +33,7 @@ export type TradeRequest = {
   exact?: "pay" | "get" | undefined;
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
   tolerance?: bigint | undefined;
-  /** The largest `loss` to accept, in basis points. Default: any. */
+  /** The largest `loss` to accept, in basis points. Default: 500, which is 5%; see `lossLimit`. */
   maxLoss?: bigint | undefined;
   /** The account that earns rewards for a swap. */
   miner?: string | undefined;

@@ -2,7 +2,7 @@
 
 import { type AssetAmount, parseUnits } from "../amount.js";
 import { type Asset, assetKey, type Network } from "../network.js";
-import { type Querier, unlessRefused } from "../node.js";
+import { type Querier, QueryFailed } from "../node.js";
 import type { Query } from "../query.js";
 import type { InspectResponse } from "../schema/oracle.js";
 
@@ -116,7 +116,11 @@ export async function oraclePrices(chain: Querier, network: Network, assets: Ass
   await Promise.all(
     [...distinct].map(async ([key, asset]) => {
       if (prices.has(key) || !network.has("oracle")) return;
-      const found = await unlessRefused(chain.query(lastPrice(network, asset)));
+      const found = await chain.query(lastPrice(network, asset)).catch((error) => {
+        // A missing price lifts a trade's limit, so a faulty node must not pass for one.
+        if (error instanceof QueryFailed) return undefined;
+        throw error;
+      });
       if (!found?.price) return;
       // The treasury may have listed an asset after the network file was written.
       const known =

@@ -16,6 +16,7 @@ use mars_types::{AssetUnchecked, Contract, Refusal, RefusalCode, Simulation};
 use crate::chain::Chain;
 use crate::coins::Coins;
 use crate::network::Network;
+use crate::recipient::is_burn_address;
 use crate::{Error, Result, message};
 
 /// The contract's name in the network file.
@@ -79,8 +80,25 @@ impl Hyperlane {
         })
     }
 
-    /// Asks the contract about a transfer to an address as a person typed it.
+    /// Asks the contract about a transfer to an address as a person typed it. Refuses a burn address.
     pub async fn quote(
+        &self,
+        chain: &Chain,
+        route: &RouteResponse,
+        recipient: &str,
+        amount: Uint128,
+    ) -> Result<Result<Quote, Refusal>> {
+        if is_burn_address(recipient) {
+            return Err(Error::Usage(format!(
+                "{} is a burn address, so this USDM would be lost; quote_gift accepts that",
+                recipient.trim()
+            )));
+        }
+        self.quote_gift(chain, route, recipient, amount).await
+    }
+
+    /// Like [`Self::quote`], but accepts a burn address.
+    pub async fn quote_gift(
         &self,
         chain: &Chain,
         route: &RouteResponse,

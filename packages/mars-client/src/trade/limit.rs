@@ -1,4 +1,4 @@
-//! The limits on a trade's price, and the choice of a way within them.
+//! The limit on a trade's loss, and the choice of a way within it.
 
 use std::cmp::Reverse;
 
@@ -11,28 +11,25 @@ use super::{Comparison, Quote, Unavailable, Way, floors};
 
 /// The loss beyond which a trade gets a warning, in basis points.
 pub const WARN_LOSS: i64 = 100;
-/// The loss beyond which a trade needs the user's consent, in basis points. [`Comparison::loss_limit`] can be lower.
+/// The default limit on a trade's loss, in basis points.
 pub const MAX_LOSS: i64 = 500;
-/// The default limit on the loss of an exit that forfeits assets, in basis points.
+/// The default limit for a swap that the client chose while the treasury is worth waiting for.
+const MAX_HASTY_LOSS: i64 = 100;
+/// The default limit for an exit that forfeits assets.
 const MAX_FORFEIT: i64 = 50;
-/// The slippage on top of `max_loss`, for a user who gives a minimum in place of a tolerance.
+/// The slippage on top of the limit, for a user who gives a minimum in place of a tolerance.
 const USUAL_SLIPPAGE: Decimal = Decimal::permille(5);
 /// The most that a gateway swap or exit may slip if the client chose it.
 pub(super) const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
 
-/// What the user asked for, which decides the default limits.
+/// What the user asked for, which decides the default limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
-    /// The best trade on this chain.
     Trade,
-    /// An order for the gateway that gets USDM.
-    Purchase,
-    /// An order for the gateway that cashes USDM out.
-    Sale,
-    /// The payment of an invoice, here or through the gateway.
+    /// The payment of an invoice, which cannot wait for the treasury.
     Payment,
-    /// A swap, mint, exit or redemption, by the command of that name.
-    Direct,
+    /// A plain exit or a repayment. It has no default limit, because nobody is kept from leaving.
+    Exit,
 }
 
 /// What the user accepts. Figures are in basis points.
@@ -42,21 +39,20 @@ pub struct Limits {
     pub purpose: Purpose,
     /// Allows only this way.
     pub way: Option<Way>,
-    /// Limits every way, and replaces all defaults.
+    /// Replaces the default limit of every way.
     pub max_loss: Option<i64>,
-    /// Limits a swap's price impact. In a sale or a payment, it also changes the default limit on loss.
+    /// Limits the price impact. Above [`MAX_LOSS`], it also replaces a swap's default limit, because profitable
+    /// arbitrage has a large impact.
     pub max_impact: Option<i64>,
-    /// The least amount to receive, in base units. A sale's swap that meets it has no default limit on loss.
+    /// The least amount that an order must receive, in base units. It lifts no limit.
     pub min_out: Option<Uint128>,
-    /// Set if the user has a minimum that `min_out` does not give. A sale then takes the way that pays most.
-    pub has_minimum: bool,
 }
 
 /// Why no quote was chosen. Figures are in basis points.
 #[derive(Debug, thiserror::Error)]
 pub enum Declined {
     #[error("the trade can lose {loss} basis points, and the maximum is {max_loss}")]
-    PoorPrice { loss: i64, max_loss: i64 },
+    PoorPrice { loss: i64, max_loss: i64, by_impact: bool },
     #[error("{0}")]
     Refused(Box<Refusal>),
     #[error("no way leads to the wanted asset for this amount")]
@@ -65,88 +61,96 @@ pub enum Declined {
     Impact { impact: i64, max_impact: i64 },
 }
 
+/// What a trade with one pool loses, in basis points: one-sided liquidity, or notes. An unknown figure is None.
+#[derive(Debug, Clone, Copy)]
+pub struct PoolLoss {
+    /// Against the oracle's prices. Negative for a gain.
+    pub distance: Option<i64>,
+    pub impact: Option<i64>,
+}
+
+impl PoolLoss {
+    /// The greater of the two figures.
+    pub fn loss(self) -> i64 {
+        self.distance.max(self.impact).unwrap_or(0).max(0)
+    }
+}
+
 impl Limits {
     /// The defaults.
     pub fn of(purpose: Purpose) -> Self {
-        Self { purpose, way: None, max_loss: None, max_impact: None, min_out: None, has_minimum: false }
+        Self { purpose, way: None, max_loss: None, max_impact: None, min_out: None }
+    }
+
+    /// The one rule: the most that a trade may lose. None accepts any loss.
+    fn on_loss(&self, default: i64, is_swap: bool) -> Option<i64> {
+        let raised = self.max_impact.filter(|max| is_swap && *max > MAX_LOSS);
+        self.max_loss.or((self.purpose != Purpose::Exit).then_some(raised.unwrap_or(default)))
+    }
+
+    fn on_quote(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
+        let is_swap = quote.offer.way == Way::Swap;
+        let may_wait = is_swap && self.purpose == Purpose::Trade && self.way.is_none();
+        let default = if !quote.offer.forfeits.is_empty() {
+            MAX_FORFEIT
+        } else if may_wait && (all.is_exit_in_doubt() || all.is_treasury_worth_waiting_for(quote)) {
+            MAX_HASTY_LOSS
+        } else {
+            MAX_LOSS
+        };
+        // A large `max_impact` must not buy a poor swap in place of a better way that is over its own limit.
+        let is_best = quote.lead.is_some() || all.candidates(self.way).next() == Some(quote);
+        self.on_loss(default, is_swap && is_best)
+    }
+
+    fn check(&self, loss: i64, impact: Option<i64>, max_loss: Option<i64>) -> Result<(), Declined> {
+        match (impact.zip(self.max_impact), max_loss) {
+            (Some((impact, max_impact)), _) if impact > max_impact => {
+                Err(Declined::Impact { impact, max_impact })
+            }
+            (_, Some(max_loss)) if loss > max_loss => {
+                Err(Declined::PoorPrice { loss, max_loss, by_impact: impact == Some(loss) })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Applies a swap's limits to a trade with one pool.
+    pub fn check_pool(&self, trade: PoolLoss) -> Result<(), Declined> {
+        self.check(trade.loss(), trade.impact, self.on_loss(MAX_LOSS, true))
+    }
+
+    /// The least of the `quoted` output that keeps such a trade within its limit. Raise the user's minimum to this.
+    pub fn pool_floor(&self, trade: PoolLoss, quoted: Uint128) -> Uint128 {
+        let slippage = self.max_slippage(trade.distance.unwrap_or(trade.loss()), true);
+        slippage.map(|it| quoted.mul_floor(Decimal::one().saturating_sub(it))).unwrap_or_default()
+    }
+
+    /// The minimums that keep a quote within its limit. Raise the user's own to these.
+    pub fn loss_floors(&self, quote: &Quote) -> Vec<AssetFloor> {
+        self.max_slippage(quote.distance.unwrap_or(quote.loss()), quote.offer.way == Way::Swap)
+            .map(|slippage| floors(&quote.offer.gets, quote.offer.shortfall.as_ref(), slippage))
+            .unwrap_or_default()
+    }
+
+    /// How far a trade that is quoted at this loss may slip, to its limit and then by the usual slippage.
+    fn max_slippage(&self, loss: i64, is_swap: bool) -> Option<Decimal> {
+        let [allowed, quoted] = [self.on_loss(MAX_LOSS, is_swap)?, loss]
+            .map(|loss| TOTAL_LOSS.saturating_sub(loss).max(0).unsigned_abs());
+        let kept = Decimal::checked_from_ratio(allowed, quoted).unwrap_or_default();
+        Some(
+            Decimal::one().saturating_sub(kept.saturating_mul(Decimal::one().saturating_sub(USUAL_SLIPPAGE))),
+        )
     }
 
     /// The least that a gateway order must demand. Other traders can move a pool's price and an exit's basket, so a
     /// loose minimum or slippage never exposes a swap or an exit that the client chose.
-    pub fn order_floor(&self, _all: &Comparison, quote: &Quote) -> Uint128 {
-        let mut floors =
-            if self.has_minimum || self.min_out.is_some() { self.loss_floors(quote) } else { vec![] };
+    pub fn order_floor(&self, quote: &Quote) -> Uint128 {
+        let mut floors = if self.min_out.is_some() { self.loss_floors(quote) } else { vec![] };
         if quote.offer.way != Way::Mint && self.way.is_none() {
             floors.extend(quote.floors(MAX_UNASKED_SLIPPAGE));
         }
         floors.iter().map(|floor| floor.least).max().unwrap_or_default()
-    }
-
-    /// The minimums that keep a quote within `max_loss` and the usual slippage. Raise the user's own to these.
-    pub fn loss_floors(&self, quote: &Quote) -> Vec<AssetFloor> {
-        let Some(max_loss) = self.max_loss else { return vec![] };
-        let [allowed, quoted] = [max_loss, quote.distance.unwrap_or(quote.loss())]
-            .map(|loss| TOTAL_LOSS.saturating_sub(loss).max(0).unsigned_abs());
-        let kept = Decimal::checked_from_ratio(allowed, quoted).unwrap_or_default();
-        let slippage =
-            Decimal::one().saturating_sub(kept.saturating_mul(Decimal::one().saturating_sub(USUAL_SLIPPAGE)));
-        floors(&quote.offer.gets, quote.offer.shortfall.as_ref(), slippage)
-    }
-
-    fn meets_minimum(&self, quote: &Quote) -> bool {
-        self.min_out.map_or(self.has_minimum, |least| least <= output(quote))
-    }
-
-    /// The table of defaults. None accepts any loss.
-    fn default_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
-        let for_swap =
-            |should_wait: bool| if should_wait && self.way.is_none() { WARN_LOSS } else { MAX_LOSS };
-        match (self.purpose, quote.offer.way) {
-            (Purpose::Direct, _) | (Purpose::Purchase, Way::Mint) => None,
-            (Purpose::Trade | Purpose::Purchase, Way::Swap) => {
-                Some(for_swap(all.is_exit_in_doubt() || all.is_treasury_worth_waiting_for(quote)))
-            }
-            (Purpose::Sale, Way::Swap) => Some(for_swap(all.is_exit_in_doubt())),
-            _ if !quote.offer.forfeits.is_empty() => Some(MAX_FORFEIT),
-            _ => Some(MAX_LOSS),
-        }
-    }
-
-    /// Sales and payments had `max_impact` and a minimum before they had `max_loss`, so those override defaults too.
-    fn on_loss(&self, all: &Comparison, quote: &Quote) -> Option<i64> {
-        if self.max_loss.is_some() {
-            return self.max_loss;
-        }
-        let default = self.default_loss(all, quote)?;
-        let named = self.max_impact.unwrap_or(default);
-        let is_second = all.candidates(self.way).next() != Some(quote);
-        match (self.purpose, quote.offer.way) {
-            (Purpose::Payment, Way::Swap) if is_second => Some(default.min(named)),
-            (Purpose::Sale | Purpose::Payment, Way::Swap) => {
-                (!self.meets_minimum(quote)).then_some(self.max_impact.map_or(default, |it| it.max(MAX_LOSS)))
-            }
-            (Purpose::Payment, _) => Some(named),
-            _ if !quote.offer.forfeits.is_empty() => Some(default.min(named)),
-            _ => Some(default),
-        }
-    }
-
-    fn on_impact(&self) -> Option<i64> {
-        self.max_impact.or((self.purpose != Purpose::Trade && self.max_loss.is_none()).then_some(MAX_LOSS))
-    }
-
-    fn check(&self, all: &Comparison, quote: &Quote) -> Result<(), Declined> {
-        if let Some((impact, max_impact)) = quote.offer.impact.zip(self.on_impact())
-            && impact > max_impact
-        {
-            return Err(Declined::Impact { impact, max_impact });
-        }
-        match self.on_loss(all, quote) {
-            Some(max_loss) if quote.loss() > max_loss => {
-                Err(Declined::PoorPrice { loss: quote.loss(), max_loss })
-            }
-            _ => Ok(()),
-        }
     }
 }
 
@@ -156,14 +160,10 @@ fn output(quote: &Quote) -> Uint128 {
 }
 
 impl Comparison {
-    /// The candidates in the order in which they are tried. An order's sure way loses its place if it may miss the minimum.
+    /// The candidates in the order in which they are tried. An order's sure way loses its place if it misses the minimum.
     pub fn preferred(&self, limits: &Limits) -> Vec<&Quote> {
         let mut quotes: Vec<_> = self.candidates(limits.way).collect();
-        let may_miss = |first: &&Quote| match limits.min_out {
-            Some(least) => output(first) < least,
-            None => limits.has_minimum && limits.purpose == Purpose::Sale,
-        };
-        if quotes.first().is_some_and(may_miss) {
+        if quotes.first().zip(limits.min_out).is_some_and(|(first, least)| output(first) < least) {
             quotes.sort_by_key(|quote| Reverse(quote.lead));
         }
         quotes
@@ -173,24 +173,14 @@ impl Comparison {
     pub fn within(&self, limits: &Limits) -> Result<&Quote, Declined> {
         let mut declined = None;
         for quote in self.preferred(limits) {
-            match limits.check(self, quote) {
-                Ok(()) => return Ok(self.exit_instead_of(quote, limits).unwrap_or(quote)),
+            match limits.check(quote.loss(), quote.offer.impact, limits.on_quote(self, quote)) {
+                Ok(()) => return Ok(quote),
                 Err(reason) => declined = declined.or(Some(reason)),
             }
         }
         let mut asked = self.unavailable.iter().filter(|each| limits.way.is_none_or(|way| each.way == way));
         let refused = asked.find_map(|each| Some(Declined::Refused(Box::new(each.refusal.clone()?))));
         Err(declined.or(refused).unwrap_or(Declined::NoWay))
-    }
-
-    /// A seller whose own limits accept a poor swap gets the exit if that pays more, even after its forfeit.
-    fn exit_instead_of(&self, swap: &Quote, limits: &Limits) -> Option<&Quote> {
-        let is_poor = limits.purpose == Purpose::Sale
-            && swap.offer.way == Way::Swap
-            && limits.max_loss.is_none()
-            && limits.min_out.is_none_or(|least| least <= output(swap))
-            && Limits::of(Purpose::Sale).check(self, swap).is_err();
-        self.candidates(limits.way).find(|exit| is_poor && output(exit) > output(swap))
     }
 
     /// The quote of `way`, or else all that mainly pay the wanted asset, the best first.
@@ -201,11 +191,6 @@ impl Comparison {
     /// The best quote within the default limits of a trade.
     pub fn best(&self) -> Result<&Quote, Declined> {
         self.within(&Limits::of(Purpose::Trade))
-    }
-
-    /// The quote of `way`, or else the best, that loses at most `max_loss` basis points.
-    pub fn choose(&self, way: Option<Way>, max_loss: i64) -> Result<&Quote, Declined> {
-        self.within(&Limits { way, max_loss: Some(max_loss), ..Limits::of(Purpose::Trade) })
     }
 
     /// Whether an exit may be worth more than it seems, because one of its assets has no current price.
@@ -288,35 +273,48 @@ mod tests {
             };
             let taken = all.within(&limits).ok().map(|quote| quote.offer.way);
             assert_eq!(json!(taken), case["takes"], "{case}");
-            let max_loss = limits.on_loss(&all, &all.quotes[0]).unwrap();
+            let max_loss = limits.on_quote(&all, &all.quotes[0]).unwrap();
             let helps = all.quotes.iter().any(|quote| quote.smaller_helps(max_loss));
             assert_eq!(json!(taken.is_none().then_some(helps)), case["smaller_helps"], "{case}");
         }
     }
 
     #[test]
-    fn only_max_loss_lets_an_exit_forfeit_more_or_a_purchase_lose_more() {
-        for (purpose, offer, max_loss) in [
-            (Purpose::Sale, json!({"way": "exit", "gets": {"b": "92"}, "forfeits": {"c": "8"}}), 50),
-            (Purpose::Purchase, json!({"way": "swap", "gets": {"b": "92"}}), 500),
-        ] {
+    fn shared_vectors_of_limits() {
+        for case in cases("ways", "limits") {
             let prices = json!({"a": [6, "1"], "b": [6, "1"], "c": [6, "1"]});
-            let all =
-                comparison(&json!({"prices": prices, "pays": ["a", "100"], "wants": "b", "offers": [offer]}));
-            let loose = Limits { max_impact: Some(9_000), has_minimum: true, ..Limits::of(purpose) };
-            let expected = Declined::PoorPrice { loss: 800, max_loss };
-            assert_eq!(all.within(&loose).unwrap_err().to_string(), expected.to_string());
+            let forfeits = case["forfeits"].as_str().map(|amount| json!({"c": amount}));
+            let offer = json!({"way": case["quote"], "gets": {"b": "90"}, "forfeits": forfeits});
+            let all = comparison(&json!({
+                "prices": prices, "pays": ["a", "100"], "wants": "b", "offers": [offer], "treasury": case["treasury"],
+            }));
+            let purpose = match case["purpose"].as_str().unwrap() {
+                "payment" => Purpose::Payment,
+                "exit" => Purpose::Exit,
+                _ => Purpose::Trade,
+            };
+            let limits =
+                Limits { way: way(&case["way"]), max_loss: field(&case, "max_loss"), ..Limits::of(purpose) };
+            assert_eq!(json!(limits.on_quote(&all, &all.quotes[0])), case["limit"], "{case}");
         }
     }
 
     #[test]
-    fn a_limit_on_impact_does_not_turn_a_payments_mint_into_a_poorer_swap() {
-        let all = comparison(&json!({
-            "prices": {"a": [6, "1"], "b": [6, "1"]}, "pays": ["a", "100"], "wants": "b",
-            "offers": [{"way": "mint", "gets": {"b": "98"}}, {"way": "swap", "gets": {"b": "96"}}],
-        }));
-        let limits = Limits { max_impact: Some(100), ..Limits::of(Purpose::Payment) };
-        assert!(matches!(all.within(&limits), Err(Declined::PoorPrice { loss: 200, max_loss: 100 })));
+    fn a_trade_with_one_pool_has_the_limits_of_a_swap() {
+        let check = |limits: Limits, distance, impact| {
+            limits.check_pool(PoolLoss { distance, impact }).map_err(|reason| reason.to_string())
+        };
+        let (usual, leaving) = (Limits::of(Purpose::Trade), Limits::of(Purpose::Exit));
+        let refused = Err("the trade can lose 501 basis points, and the maximum is 500".into());
+        assert_eq!(check(usual, Some(500), Some(500)), Ok(()));
+        assert_eq!(check(usual, None, None), Ok(()));
+        assert_eq!(check(usual, Some(501), Some(0)), refused);
+        assert_eq!(check(usual, Some(-900), Some(501)), refused);
+        assert_eq!(check(Limits { max_impact: Some(600), ..usual }, Some(600), Some(0)), Ok(()));
+        assert_eq!(check(leaving, None, Some(9_000)), Ok(()));
+        assert_eq!(check(Limits { max_loss: Some(500), ..leaving }, None, Some(501)), refused);
+        let fair = PoolLoss { distance: Some(0), impact: Some(0) };
+        assert_eq!(usual.pool_floor(fair, Uint128::new(100_000)).u128(), 94_525);
     }
 
     /// The way and the minimum of a case's order, or why there is none.
@@ -333,17 +331,16 @@ mod tests {
         let slippage = Decimal::bps(case["tolerance"].as_u64().unwrap_or(50));
         surest_first(&mut all.quotes, slippage);
         let limits = Limits {
-            purpose: if case["exit"].is_null() { Purpose::Purchase } else { Purpose::Sale },
+            purpose: Purpose::Trade,
             way: way(&case["way"]),
             max_loss: field(case, "max_loss"),
             max_impact: field(case, "max_impact"),
             min_out: field(case, "min_out"),
-            has_minimum: case["has_minimum"] == true,
         };
         match all.within(&limits) {
             Ok(quote) => {
                 let own = limits.min_out.unwrap_or(quote.floors(slippage)[0].least);
-                format!("{} {}", quote.offer.way, own.max(limits.order_floor(&all, quote)))
+                format!("{} {}", quote.offer.way, own.max(limits.order_floor(quote)))
             }
             Err(Declined::PoorPrice { max_loss, .. }) => format!("loss above {max_loss}"),
             Err(Declined::Impact { max_impact, .. }) => format!("impact above {max_impact}"),

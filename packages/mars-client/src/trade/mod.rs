@@ -21,11 +21,11 @@ use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
 pub use self::gateway::{compare_gateway_payments, compare_orders, order_action, payment_action};
-pub use self::limit::{Declined, Limits, MAX_LOSS, Purpose, WARN_LOSS};
+pub use self::limit::{Declined, Limits, MAX_LOSS, PoolLoss, Purpose, WARN_LOSS};
 pub use self::offer::{Coverage, Deal, Offer};
 pub use self::order::Order;
 pub use self::payment::{compare_payments, with_margin};
-pub use self::pools::{SwapQuote, provide_impact, quote_swap, withdraw_impact};
+pub use self::pools::{SwapQuote, deposit_loss, points, quote_swap, withdrawal_loss};
 pub use self::slippage::{Shortfall, floors};
 pub use self::value::{Quote, Warning, rank};
 use crate::amount::Amount;

@@ -2,10 +2,11 @@
 
 use cosmwasm_std::{Decimal, Decimal256, Uint128, Uint256};
 use mars_types::swap::{Hop, HopReceipt, PoolResponse, QueryMsg, SwapReceipt};
-use mars_types::{AssetUnchecked, Simulation};
+use mars_types::{AssetAmount, AssetUnchecked, Simulation};
 use serde::Serialize;
 
-use super::{Attempt, Deal, Offer, Way, offered};
+use super::value::distance;
+use super::{Attempt, Deal, Offer, PoolLoss, Prices, Way, offered};
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::route::{self, Goal};
@@ -36,7 +37,8 @@ impl SwapQuote {
     }
 }
 
-fn points(share: Decimal) -> i64 {
+/// A fraction of 1 in basis points, rounded down.
+pub fn points(share: Decimal) -> i64 {
     Uint128::new(10_000).mul_floor(share).u128().try_into().unwrap_or(i64::MAX)
 }
 
@@ -100,15 +102,42 @@ fn hop_ratio(pool: &PoolResponse, hop: &HopReceipt) -> Option<Decimal256> {
     worth(pool, ask_for, gross)?.checked_div(worth(pool, offer, hop.offer.amount)?).ok()
 }
 
+/// What a deposit of `amounts` for `lp` tokens loses. LP tokens are worth the assets behind them.
+pub fn deposit_loss(prices: &Prices, pool: &PoolResponse, amounts: &[Uint128], lp: Uint128) -> PoolLoss {
+    let distance = || {
+        let paid = dollars(prices, pool, amounts)?;
+        let held = dollars(prices, pool, &pool.reserves)?.checked_add(paid).ok()?;
+        let got = held.checked_multiply_ratio(lp, pool.lp_supply.checked_add(lp).ok()?).ok()?;
+        distance(paid, got)
+    };
+    PoolLoss { distance: distance(), impact: provide_impact(pool, amounts, lp).map(points) }
+}
+
+/// What a withdrawal of `amounts` for `lp` tokens loses, beside one that is pro rata.
+pub fn withdrawal_loss(prices: &Prices, pool: &PoolResponse, lp: Uint128, amounts: &[Uint128]) -> PoolLoss {
+    let distance = || {
+        let paid = dollars(prices, pool, &pool.reserves)?.checked_multiply_ratio(lp, pool.lp_supply).ok()?;
+        distance(paid, dollars(prices, pool, amounts)?)
+    };
+    PoolLoss { distance: distance(), impact: withdraw_impact(pool, lp, amounts).map(points) }
+}
+
+/// The oracle's value of amounts of all assets of a pool, in µUSD. None unless all have a price.
+fn dollars(prices: &Prices, pool: &PoolResponse, amounts: &[Uint128]) -> Option<Uint128> {
+    pool.assets.iter().zip(amounts).try_fold(Uint128::zero(), |sum, (entry, &amount)| {
+        sum.checked_add(prices.value(&AssetAmount { asset: entry.asset.clone(), amount })?).ok()
+    })
+}
+
 /// Share of the deposited value that is lost because the amounts are not in proportion to the reserves.
-pub fn provide_impact(pool: &PoolResponse, amounts: &[Uint128], lp: Uint128) -> Option<Decimal> {
+fn provide_impact(pool: &PoolResponse, amounts: &[Uint128], lp: Uint128) -> Option<Decimal> {
     let fair = total(pool, amounts)?.checked_div(total(pool, &pool.reserves)?).ok()?;
     let got = Decimal256::checked_from_ratio(lp.checked_add(Uint128::one()).ok()?, pool.lp_supply).ok()?;
     loss(got.checked_div(fair).ok()?)
 }
 
 /// Share of the LP tokens' value that a withdrawal does not pay out.
-pub fn withdraw_impact(pool: &PoolResponse, lp: Uint128, amounts: &[Uint128]) -> Option<Decimal> {
+fn withdraw_impact(pool: &PoolResponse, lp: Uint128, amounts: &[Uint128]) -> Option<Decimal> {
     let paid: Vec<Uint128> = amounts.iter().map(|amount| amount.saturating_add(Uint128::one())).collect();
     let got = total(pool, &paid)?.checked_div(total(pool, &pool.reserves)?).ok()?;
     loss(got.checked_div(Decimal256::checked_from_ratio(lp, pool.lp_supply).ok()?).ok()?)
@@ -141,7 +170,7 @@ mod tests {
     use cosmwasm_std::Addr;
     use mars_types::price::PriceBand;
     use mars_types::swap::{Fee, PoolAsset, PoolKind};
-    use mars_types::{Asset as AssetId, AssetAmount, Bps};
+    use mars_types::{Asset as AssetId, Bps};
 
     use super::*;
     use crate::vectors::{cases, field};
@@ -182,6 +211,24 @@ mod tests {
                 "{case}"
             );
         }
+    }
+
+    #[test]
+    fn only_one_sided_liquidity_loses_in_a_mispriced_pool() {
+        let mut prices = Prices::default();
+        prices.insert(AssetId::Native("usdc".into()), 6, Decimal::one());
+        let (pool, lp) = (pool(), Uint128::new(2_000_000_000));
+        let usdc = [Uint128::zero(), Uint128::new(2_000_000_000)];
+        assert_eq!(deposit_loss(&prices, &pool, &usdc, lp).distance, None);
+
+        // XMS is worth half of its price in the pool.
+        prices.insert(AssetId::Native("xms".into()), 6, Decimal::permille(125));
+        let both = [Uint128::new(4_000_000_000), Uint128::new(1_000_000_000)];
+        assert_eq!(deposit_loss(&prices, &pool, &both, lp).loss(), 0);
+        assert_eq!(deposit_loss(&prices, &pool, &usdc, lp).loss(), 2_498);
+        let xms = [Uint128::new(8_000_000_000), Uint128::zero()];
+        assert_eq!(withdrawal_loss(&prices, &pool, lp, &xms).loss(), 3_333);
+        assert_eq!(withdrawal_loss(&prices, &pool, lp, &usdc).distance, Some(-3_333));
     }
 
     #[test]

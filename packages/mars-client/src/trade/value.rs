@@ -69,14 +69,7 @@ impl Quote {
             amounts.iter().filter_map(|each| prices.value(each)).reduce(Uint128::saturating_add)
         };
         let (pays_value, gets_value) = (prices.value(pays), total(&offer.gets));
-        let points = |value: Uint128| {
-            let points = value.checked_multiply_ratio(Bps::ONE.u128(), pays_value?).ok()?;
-            i64::try_from(points.u128()).ok()
-        };
-        let distance = pays_value.zip(gets_value).and_then(|(paid, got)| {
-            let points = points(paid.abs_diff(got))?;
-            Some(if got > paid { points.saturating_neg() } else { points })
-        });
+        let distance = pays_value.zip(gets_value).and_then(|(paid, got)| distance(paid, got));
         let with = |is_so: &dyn Fn(&Asset) -> bool| -> Vec<Asset> {
             [&pays.asset].into_iter().chain(offer.assets()).filter(|asset| is_so(asset)).cloned().collect()
         };
@@ -92,7 +85,7 @@ impl Quote {
             unpriced: offer.assets().filter(|asset| prices.get(asset).is_none()).cloned().collect(),
             // Without a price, the part of a basket that is delivered may be worth nothing.
             distance: distance.or((!offer.forfeits.is_empty()).then_some(TOTAL_LOSS)),
-            at_risk: total(&unwanted).and_then(points).unwrap_or(0),
+            at_risk: total(&unwanted).zip(pays_value).and_then(|(part, paid)| share(part, paid)).unwrap_or(0),
             stale,
             held: with(&|asset| prices.status(asset) == Status::Held),
             fixed: with(&|asset| prices.is_fixed(asset)),
@@ -152,6 +145,17 @@ impl Quote {
     }
 }
 
+/// The basis points lost by paying one value for another. Negative for a gain.
+pub(super) fn distance(paid: Uint128, got: Uint128) -> Option<i64> {
+    let points = share(paid.abs_diff(got), paid)?;
+    Some(if got > paid { points.saturating_neg() } else { points })
+}
+
+/// In basis points, rounded down.
+fn share(part: Uint128, whole: Uint128) -> Option<i64> {
+    i64::try_from(part.checked_multiply_ratio(Bps::ONE.u128(), whole).ok()?.u128()).ok()
+}
+
 impl Deal {
     /// Appraises it at these prices.
     pub fn at(self, prices: &Prices) -> Quote {
@@ -170,6 +174,8 @@ pub fn rank(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offers: Vec<Off
     if let [best, next, ..] = quotes.as_mut_slice()
         && best.offer.way == Way::Swap
         && !next.other_assets
+        // Without a price, beating the delivered part of a basket proves nothing.
+        && (best.gets_value.is_some() || next.offer.forfeits.is_empty())
     {
         let [own, other] = [&*best, &*next].map(|it| it.gets_value.unwrap_or(it.offer.amount_of(wanted)));
         let lead = best.offer.amount_of(wanted).checked_multiply_ratio(own.saturating_sub(other), own);

@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use mars_client::chain::Chain;
-use mars_client::trade::{self, Comparison, Limits, Purpose, Quote, SwapQuote, Way};
+use mars_client::trade::{self, Comparison, Purpose, Quote, SwapQuote, Way};
 use mars_types::{Asset, AssetAmount};
 use serde_json::json;
 
@@ -15,8 +15,7 @@ use super::treasury::show::{minted, redeemed};
 use super::treasury::warn;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::input::percent::Percent;
-use crate::input::terms::Terms;
+use crate::input::terms::{PriceArgs, Terms};
 use crate::output::table::{fields, list};
 use crate::output::{Output, json_of};
 use crate::submit::max::submit_spending;
@@ -31,10 +30,8 @@ pub struct Trade {
     /// Take this way instead of the best
     #[arg(long)]
     way: Option<WayArg>,
-    /// Maximum loss against the oracle's prices, and maximum price impact, in percent [default: 5; without --way, 1 for
-    /// a swap while the treasury refuses or an exit's prices are not current]
-    #[arg(long, value_name = "PERCENT")]
-    max_loss: Option<Percent>,
+    #[command(flatten)]
+    price: PriceArgs,
     #[command(flatten)]
     terms: Terms,
 }
@@ -59,8 +56,7 @@ impl Trade {
         let order = self.terms.order(context).await?;
         let comparison = trade::trade(&context.chain()?, context.network()?, &pays, &wanted).await?;
         say_ways(context, &comparison, &wanted.symbol);
-        let mut limits = Limits::of(Purpose::Trade);
-        limits.max_loss = self.max_loss.map(Percent::points);
+        let mut limits = self.price.limits(Purpose::Trade);
         limits.way = self.way.map(|way| match way {
             WayArg::Mint => Way::Mint,
             WayArg::Exit => Way::Exit,

@@ -14,15 +14,8 @@ pub const SLIPPAGE: Percent = Percent(Decimal::permille(5));
 /// Upper limit for `--slippage`, because someone who means half a percent could type 50. A higher tolerance
 /// has to be given as an amount.
 pub const MAX_SLIPPAGE: Percent = Percent(Decimal::percent(20));
-/// Default maximum price impact.
-pub const MAX_IMPACT: Percent = Percent(Decimal::percent(5));
 
 impl Percent {
-    /// From a fraction of 1.
-    pub fn of(part: Decimal) -> Self {
-        Self(part)
-    }
-
     /// As a fraction of 1.
     pub fn fraction(self) -> Decimal {
         self.0
@@ -30,7 +23,7 @@ impl Percent {
 
     /// In basis points, rounded down.
     pub fn points(self) -> i64 {
-        Uint128::new(10_000).mul_floor(self.0).u128().try_into().unwrap_or(i64::MAX)
+        mars_client::trade::points(self.0)
     }
 
     /// `expected` reduced by this percentage, rounded down.

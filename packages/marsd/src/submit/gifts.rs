@@ -1,30 +1,43 @@
-//! Guards against paying contracts of the protocol and tokens, which would not credit anyone.
+//! Guards against paying burn addresses, and contracts that would not credit anyone.
 
-use mars_client::AccountId;
+use mars_client::coins::Lookup;
+use mars_client::recipient::is_burn_address;
+use mars_client::{AccountId, Kind};
 use mars_types::{AssetUnchecked, Contract};
 
 use crate::context::Context;
 use crate::context::names::{COLLECTOR, DAO, GATEWAY, HYPERLANE, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
 use crate::input::terms::Gift;
+use crate::submit::flags::TxFlags;
 
 /// The addresses of keys are shorter.
 pub const CONTRACT_ADDRESS_BYTES: usize = 32;
 
-/// The name of the contract at this address, if it can never claim assets assigned to it. The DAO can, by
-/// proposal.
-fn passive_contract(context: &Context, address: &str) -> Option<String> {
+/// The name of this address, if it can never claim assets assigned to it. The DAO can, by proposal.
+fn passive_account(context: &Context, address: &str) -> Option<String> {
+    if is_burn_address(address) {
+        return Some(burn_address(address));
+    }
     let name = context.name(address);
     if name != address {
         return (name != DAO).then_some(name);
     }
-    address.parse::<AccountId>().ok().filter(|id| id.to_bytes().len() == CONTRACT_ADDRESS_BYTES)?;
-    context.listed(&AssetUnchecked::cw20(address)).map(|token| format!("the contract of {}", token.symbol))
+    let token = may_be_contract(address).then(|| context.listed(&AssetUnchecked::cw20(address)))??;
+    Some(format!("the contract of {}", token.symbol))
 }
 
-/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them.
+fn may_be_contract(address: &str) -> bool {
+    address.parse::<AccountId>().is_ok_and(|id| id.to_bytes().len() == CONTRACT_ADDRESS_BYTES)
+}
+
+fn burn_address(address: &str) -> String {
+    format!("the burn address {}", address.trim())
+}
+
+/// The name of this address, if coins and tokens are lost in it. The collector distributes them.
 pub fn lost_in(context: &Context, address: &str) -> Option<String> {
-    passive_contract(context, &address.to_ascii_lowercase()).filter(|name| name != COLLECTOR)
+    passive_account(context, &address.to_ascii_lowercase()).filter(|name| name != COLLECTOR)
 }
 
 /// Like [`lost_in`], for a payment by the DAO, which funds its delegators by transfer.
@@ -32,7 +45,7 @@ pub fn lost_in_proposal(context: &Context, address: &str) -> Option<String> {
     lost_in(context, address).filter(|name| !is_delegator(name))
 }
 
-/// Like [`lost_in`], but only warns of a delegator, because released scripts fund one by transfer.
+/// Like [`lost_in`], but only warns of a delegator, which takes transfers on purpose.
 pub fn refused_payee(context: &Context, address: &str) -> Option<String> {
     let name = lost_in(context, address)?;
     if is_delegator(&name) {
@@ -56,7 +69,7 @@ impl Gift {
     /// Resolves an account that will hold what it has to claim or use itself: notes, grants, rewards, NFTs.
     pub fn holder(self, context: &Context, account: &str) -> Result<String, Failure> {
         let address = context.address(account)?;
-        self.check(passive_contract(context, &address)).map(|()| address)
+        self.check(passive_account(context, &address)).map(|()| address)
     }
 
     /// Resolves an account that will receive USDM or XMS as coins, which no contract of the protocol counts.
@@ -71,12 +84,49 @@ impl Gift {
         Ok(address)
     }
 
+    /// Checks a recipient on another chain.
+    pub fn abroad(self, address: &str) -> Result<(), Failure> {
+        self.check(is_burn_address(address).then(|| burn_address(address)))
+    }
+
+    /// Checks a plain transfer. A contract that the network file does not list is refused too, because nothing says
+    /// that it credits the sender.
+    pub async fn transfer(
+        self,
+        context: &Context,
+        flags: &TxFlags,
+        recipient: &str,
+        amounts: &str,
+    ) -> Result<(), Failure> {
+        if self.gift {
+            return Ok(());
+        }
+        assert_not_lost(context, recipient, amounts, "--gift")?;
+        if flags.lookup() == Lookup::Nothing
+            || !may_be_contract(recipient)
+            || context.name(recipient) != recipient
+        {
+            return Ok(());
+        }
+        match context.chain()?.contract_info(recipient).await {
+            Ok(_) => Err(Failure::Guarded {
+                message: format!(
+                    "{amounts} may be lost: {recipient} is a contract, and most credit nobody for a plain transfer"
+                ),
+                hint: "to deposit, send the contract's own message with marsd tx wasm execute, or tx token send --msg; \
+                       if it is a wallet, such as a multisig or a DAO, add --gift"
+                    .into(),
+            }),
+            Err(error) if error.kind() == Kind::Unreachable => Err(error.into()),
+            // Other accounts have long addresses too, such as interchain accounts.
+            Err(_) => Ok(()),
+        }
+    }
+
     fn check(self, contract: Option<String>) -> Result<(), Failure> {
         match contract {
             Some(contract) if !self.gift => Err(Failure::Guarded {
-                message: format!(
-                    "anything sent to {contract} would be lost: that contract does not credit anyone for it"
-                ),
+                message: format!("anything sent to {contract} would be lost: it does not credit anyone"),
                 hint: "choose another recipient; to proceed anyway, add --gift".into(),
             }),
             _ => Ok(()),
@@ -84,18 +134,9 @@ impl Gift {
     }
 }
 
-/// Fails if the amounts would be lost, and suggests the command that was probably intended. `allowed` is set
-/// if the caller used `flag` to send them anyway.
-pub fn assert_not_lost(
-    context: &Context,
-    recipient: &str,
-    amounts: &str,
-    allowed: bool,
-    flag: &str,
-) -> Result<(), Failure> {
-    if allowed {
-        return Ok(());
-    }
+/// Fails if the amounts would be lost, and suggests the command that was probably intended, or the `flag` that sends
+/// them anyway.
+pub fn assert_not_lost(context: &Context, recipient: &str, amounts: &str, flag: &str) -> Result<(), Failure> {
     if context.name(recipient) == DAO {
         context.say(format!(
             "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"
@@ -116,7 +157,7 @@ pub fn assert_not_lost(
             (HYPERLANE, "usdm") => {
                 "to send it to another chain: marsd tx hyperlane send; to donate it to an escrow: marsd tx hyperlane refill"
             }
-            _ => "the contract cannot use it",
+            _ => "nobody can use it there",
         };
         return Err(Failure::Guarded {
             message: format!("{amounts} would be lost: {contract} does not credit plain transfers"),

@@ -149,7 +149,9 @@ fn refuse_mistakes(mars: &Protocol) {
         // A fixed gas limit turns the chain's simulation off.
         refuses(mars, code, &format!("{} --gas 900000", transfer("1USDM").replace(right, wrong)), reason);
     }
-    says(mars, &format!("query hyperlane quote 1USDM ethereum 0x{:0>40}", "dEaD"), &["is a burn address"]);
+    let burn = format!("tx hyperlane send 1USDM ethereum 0x{:0>40} --from minter --yes", "dEaD");
+    refuses(mars, 6, &burn, "the burn address");
+    says(mars, &format!("{burn} --gift --dry-run"), &["dEaD"]);
     for group in ["bank", "token"] {
         refuses(mars, 6, &format!("tx {group} send hyperlane 1USDM --from minter"), "tx hyperlane send");
     }

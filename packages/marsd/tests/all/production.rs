@@ -2,6 +2,7 @@
 
 pub mod bad_days;
 pub mod failed_coin;
+mod losses;
 mod queue;
 mod released;
 mod reserve;

@@ -94,6 +94,7 @@ impl OrderArgs {
             memo: self.forward_memo.clone(),
         };
         forward.check().map_err(|error| Failure::usage(error.to_string()))?;
+        self.gift.abroad(receiver)?;
         check_owner(context.network()?, owner, receiver)?;
         // An IBC coin can arrive over only one channel. USDM can arrive over any.
         let inbound = way_home(chain, &quoted.pays.asset).await;

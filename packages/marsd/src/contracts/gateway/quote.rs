@@ -32,7 +32,7 @@ pub struct QuoteArgs {
     way: Option<WayArg>,
     #[command(flatten)]
     price: PriceArgs,
-    /// Minimum to receive, like 99USDM; a swap that sells USDM and meets it has no default limit on loss, but keeps the one on price impact [default: the quote minus slippage]
+    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     min_out: Option<String>,
 }
@@ -80,8 +80,7 @@ impl QuoteArgs {
     ) -> Result<Quoted, Failure> {
         require_all_orders(context, chain).await?;
         context.subject.trades(&pays.asset, &asset);
-        let buys = asset.base == usdm(context)?.base;
-        let mut limits = self.price.limits(if buys { Purpose::Purchase } else { Purpose::Sale });
+        let mut limits = self.price.limits(Purpose::Trade);
         limits.way = self.way.map(Way::from);
         limits.min_out = self
             .min_out
@@ -94,7 +93,7 @@ impl QuoteArgs {
         let goal = format!("turn {pays} into {} through the gateway", asset.symbol);
         let quote = price::choose(context, &all, &limits, &goal)?.clone();
         let gets = Amount { value: quote.offer.amount_of(&trusted((&asset).into())), asset };
-        let min_out = minimum(context, &all, &quote, &limits, slippage);
+        let min_out = minimum(context, &quote, &limits, slippage);
         if min_out > gets.value {
             context
                 .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
@@ -103,18 +102,12 @@ impl QuoteArgs {
     }
 }
 
-fn minimum(
-    context: &Context,
-    all: &Comparison,
-    quote: &Quote,
-    limits: &Limits,
-    slippage: Percent,
-) -> Uint128 {
+fn minimum(context: &Context, quote: &Quote, limits: &Limits, slippage: Percent) -> Uint128 {
     let own = match limits.min_out {
         Some(least) => price::strictest(context, least, quote, limits),
         None => quote.floors(slippage.fraction()).iter().map(|floor| floor.least).sum(),
     };
-    let floor = limits.order_floor(all, quote);
+    let floor = limits.order_floor(quote);
     if own < floor {
         context.say_before_asking(format!(
             "note: the minimum was raised against front-running; --way {} turns that off",

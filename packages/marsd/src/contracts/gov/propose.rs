@@ -41,8 +41,9 @@ impl Propose {
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {
                 let to = context.address(to)?;
-                let allowed = self.allow_failing || lost_in_proposal(context, &to).is_none();
-                assert_not_lost(context, &to, amount, allowed, "--allow-failing")?;
+                if !self.allow_failing && lost_in_proposal(context, &to).is_some() {
+                    assert_not_lost(context, &to, amount, "--allow-failing")?;
+                }
             }
         }
         warn_of_partial_upgrade(context, &file).await?;

@@ -4,14 +4,13 @@ use clap::Args;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::hyperlane::{Hyperlane, Quote, address, solana};
+use mars_client::recipient::is_burn_address;
 use mars_types::hyperlane::RouteResponse;
 use mars_types::{Refusal, RefusalCode};
 
 use crate::context::Context;
 use crate::failure::Failure;
-
-/// Nobody has a key for a padded address with so many leading zero bytes, like 0x000…dEaD.
-const BURN_PREFIX: [u8; 28] = [0; 28];
+use crate::input::terms::Gift;
 
 #[derive(Debug, Args)]
 pub struct Destination {
@@ -22,6 +21,8 @@ pub struct Destination {
     /// On Solana, accept a recipient that has no key, like the vault of a multisig
     #[arg(long)]
     pub allow_off_curve: bool,
+    #[command(flatten)]
+    pub gift: Gift,
 }
 
 impl Destination {
@@ -38,12 +39,6 @@ impl Destination {
                 route.terms.name
             ));
         }
-        if let Ok(recipient) = address::parse(&self.address, address::EVM_BYTES)
-            && recipient.starts_with(&BURN_PREFIX)
-        {
-            context
-                .warn(format!("{} is a burn address, so this USDM would be lost", address::show(&recipient)));
-        }
         Ok(route)
     }
 
@@ -54,7 +49,8 @@ impl Destination {
         route: &RouteResponse,
         amount: Uint128,
     ) -> Result<Quote, Failure> {
-        let quote = contract.quote(chain, route, &self.address, amount).await?;
+        self.gift.abroad(&self.address)?;
+        let quote = contract.quote_gift(chain, route, &self.address, amount).await?;
         let quote = quote.map_err(|refusal| explained(route, refusal))?;
         if route.terms.address_bytes != address::EVM_BYTES {
             self.require_solana_wallet(&quote)?;
@@ -66,7 +62,7 @@ impl Destination {
         let has_key = recipient.to_array().is_ok_and(|recipient| solana::is_on_curve(&recipient));
         let (problem, hint) = if *recipient == route.terms.tree {
             ("is Hyperlane's mailbox", "name the recipient's wallet")
-        } else if has_key || self.allow_off_curve {
+        } else if has_key || self.allow_off_curve || is_burn_address(&self.address) {
             return Ok(());
         } else {
             (

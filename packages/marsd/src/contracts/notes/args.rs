@@ -5,12 +5,16 @@ use mars_types::fixed_income::Switch;
 use super::date::NoteDate;
 use crate::contracts::standard::roles::Roles;
 use crate::input::percent::{Percent, slippage};
-use crate::input::terms::{Gift, ImpactArgs};
+use crate::input::terms::{Gift, PriceArgs};
 use crate::submit::flags::TxArgs;
+
+const LENDERS_MAX_LOSS: &str = "Maximum loss by price impact [default: 5], and from insolvent loans that the loss reserve \
+    does not cover [default: 0], in percent";
 
 #[derive(Debug, Subcommand)]
 pub enum Notes {
     /// Lend USDM until maturity, locking in the current rate
+    #[command(mut_arg("max_loss", |arg| arg.help(LENDERS_MAX_LOSS)))]
     Lend {
         /// Maturity, like 2027-06-01; marsd query notes maturities lists them
         #[arg(value_name = "MATURITY")]
@@ -70,6 +74,7 @@ pub enum Notes {
         tx: TxArgs,
     },
     /// Repay a loan; repaying early saves interest while the pool has notes to buy back
+    #[command(mut_arg("max_loss", |arg| arg.help("Maximum loss by price impact, in percent [default: any]")))]
     Repay {
         #[command(flatten)]
         loan: Loan,
@@ -109,6 +114,9 @@ pub enum Notes {
         /// than quoted]
         #[arg(long, value_name = "AMOUNT")]
         min_taken: Option<String>,
+        /// Maximum loss at the last reported price, in percent [default: up to 1 USDM]
+        #[arg(long, value_name = "PERCENT")]
+        max_loss: Option<Percent>,
         #[command(flatten)]
         call: Call,
     },
@@ -133,6 +141,7 @@ pub enum Notes {
     /// Provide liquidity to a maturity's pool, to earn fees and a variable rate
     ///
     /// The pool takes USDM and notes. Your own notes are used first; --dry-run shows how many.
+    #[command(mut_arg("max_loss", |arg| arg.help(LENDERS_MAX_LOSS)))]
     Provide {
         /// Maturity, like 2027-06-01
         #[arg(value_name = "MATURITY")]
@@ -245,7 +254,7 @@ pub struct PoolLimits {
     #[arg(long, value_name = "PERCENT", value_parser = slippage)]
     pub slippage: Option<Percent>,
     #[command(flatten)]
-    pub impact: ImpactArgs,
+    pub price: PriceArgs,
 }
 
 /// Identifies a loan.

@@ -1,6 +1,7 @@
 //! Slippage and price impact of trades in notes.
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_client::trade::{PoolLoss, Purpose, points};
 use mars_types::Bps;
 use mars_types::fixed_income::{DAY, DateResponse, QueryMsg};
 
@@ -8,7 +9,7 @@ use super::args::PoolLimits;
 use super::tx::tolerated;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
-use crate::contracts::swap::pools::check_impact;
+use crate::contracts::price;
 use crate::failure::Failure;
 
 pub const YEAR: u64 = 365 * DAY;
@@ -38,7 +39,7 @@ impl PoolLimits {
     }
 
     /// Prints the price impact of these trades together, and fails if it is above the maximum.
-    pub async fn check(&self, context: &Context, trades: &[Trade]) -> Result<(), Failure> {
+    pub async fn check(&self, context: &Context, purpose: Purpose, trades: &[Trade]) -> Result<(), Failure> {
         let mut impacts = Vec::new();
         // Trades at or above face value do not go through the pool.
         for trade in trades.iter().filter(|trade| trade.usdm < trade.notes) {
@@ -53,7 +54,8 @@ impl PoolLimits {
         if impacts.is_empty() {
             return Ok(());
         }
-        check_impact(context, impacts.into_iter().sum(), self.impact.max_impact)
+        let impact = impacts.into_iter().sum::<Option<Decimal>>().map(points);
+        price::check_pool(context, PoolLoss { distance: None, impact }, &self.price.limits(purpose))
     }
 }
 

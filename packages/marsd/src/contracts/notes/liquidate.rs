@@ -1,6 +1,7 @@
 //! Liquidates a loan, or bids in its auction.
 
 use mars_client::value::Prices;
+use mars_client::warnings::liquidation_loss;
 use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
 
@@ -10,7 +11,10 @@ use super::tx::{send_usdm, simulate, tolerated};
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
+use crate::contracts::price;
+use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
+use crate::input::percent::Percent;
 use crate::output::event::show_income;
 use crate::output::figures::usd;
 use crate::output::units::token;
@@ -21,6 +25,7 @@ pub async fn run(
     loan: &Loan,
     amount: &str,
     min_taken: Option<&str>,
+    max_loss: Option<Percent>,
     call: &Call,
 ) -> Outcome {
     let (usdm, date) = (of_token(context, amount, "usdm")?.value, loan.date.0);
@@ -51,7 +56,7 @@ pub async fn run(
         }
         None => receipt.taken.saturating_sub(tolerated(receipt.taken)),
     };
-    warn_of_loss(context, &collateral, &receipt).await?;
+    check_loss(context, &collateral, &receipt, max_loss).await?;
     let deadline = call.deadline(context).await?;
     let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient: None };
     let expected = Output::new(json_of(&receipt)?, liquidate_receipt(context, &collateral, &receipt)?);
@@ -60,17 +65,24 @@ pub async fn run(
 }
 
 /// In a crash, the speed limit keeps the contract's price above the one that the feeders report.
-async fn warn_of_loss(context: &Context, asset: &Asset, receipt: &LiquidateReceipt) -> Result<(), Failure> {
+async fn check_loss(
+    context: &Context,
+    asset: &Asset,
+    &LiquidateReceipt { paid, taken, .. }: &LiquidateReceipt,
+    max_loss: Option<Percent>,
+) -> Result<(), Failure> {
     let prices = Prices::query(&context.chain()?, context.network()?, std::slice::from_ref(asset)).await?;
-    let value = prices.value(&AssetAmount { asset: asset.clone(), amount: receipt.taken });
-    if let Some(value) = value.filter(|value| *value < receipt.paid) {
-        context.warn(format!(
-            "you would pay {} for collateral that is worth {} at the last reported price",
-            token(context, "usdm", receipt.paid)?,
-            usd(value)
-        ));
-    }
-    Ok(())
+    let Some(value) = prices.value(&AssetAmount { asset: asset.clone(), amount: taken }) else {
+        return Ok(());
+    };
+    let Some(loss) = liquidation_loss(paid, value) else { return Ok(()) };
+    let message = format!(
+        "you would pay {} for collateral that is worth {} at the last reported price, and lose {}",
+        token(context, "usdm", paid)?,
+        usd(value),
+        points(Some(loss))
+    );
+    price::require_consent(context, loss, max_loss, message, "wait until the oracle's price has caught up")
 }
 
 async fn is_auctioned(

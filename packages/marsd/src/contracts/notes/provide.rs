@@ -1,6 +1,7 @@
 //! Adds liquidity to a maturity's pool, with a limit on the sender's own notes that go with it.
 
 use cosmwasm_std::Uint128;
+use mars_client::trade::Purpose;
 use mars_types::events;
 use mars_types::fixed_income::{Cw20HookMsg, ProvideReceipt, QueryMsg};
 
@@ -33,9 +34,13 @@ pub async fn run(
     let buy = needed.bought.saturating_add(tolerated(needed.bought.min(needed.usdm)));
     let receipt: ProvideReceipt = simulate(context, &buying(Some(buy))).await?;
     limits
-        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
+        .check(
+            context,
+            Purpose::Trade,
+            &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }],
+        )
         .await?;
-    bad_debt::warn(context, date).await?;
+    bad_debt::check(context, date, limits.price.loss.max_loss).await?;
 
     let margin = |value: Uint128| match limits.slippage {
         Some(slippage) => value.saturating_sub(slippage.below(value)),

@@ -1,6 +1,7 @@
 //! Repays a loan, limiting the cost to the simulated amount plus a small margin.
 
 use cosmwasm_std::Uint128;
+use mars_client::trade::Purpose;
 use mars_client::{message, warnings};
 use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
@@ -55,7 +56,11 @@ pub async fn run(
         receipt = simulated(max.saturating_sub(margin)).await?;
     }
     limits
-        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
+        .check(
+            context,
+            Purpose::Exit,
+            &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }],
+        )
         .await?;
     warn_of_lost_interest(context, &pool, &receipt, now)?;
 

@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::trade::trusted;
+use mars_client::trade::{Purpose, trusted};
 use mars_types::fixed_income::{
     AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LoanResponse, QueryMsg,
     RepayReceipt, RollReceipt, SellReceipt, Size,
@@ -57,8 +57,8 @@ impl Notes {
             Self::Roll { date, to, asset, limits, call } => {
                 return roll(context, [date, to], &asset, &limits, &call).await;
             }
-            Self::Liquidate { loan, amount, min_taken, call } => {
-                return liquidate::run(context, &loan, &amount, min_taken.as_deref(), &call).await;
+            Self::Liquidate { loan, amount, min_taken, max_loss, call } => {
+                return liquidate::run(context, &loan, &amount, min_taken.as_deref(), max_loss, &call).await;
             }
             Self::Provide { date, amount, limits, call } => {
                 return provide::run(context, date, &amount, &limits, &call).await;
@@ -200,9 +200,13 @@ async fn lend(
         Failure::WouldRefuse { refusal: Box::new(refusal), advice }
     })?;
     limits
-        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
+        .check(
+            context,
+            Purpose::Trade,
+            &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }],
+        )
         .await?;
-    bad_debt::warn(context, date).await?;
+    bad_debt::check(context, date, limits.price.loss.max_loss).await?;
     let notes = receipt.notes.saturating_sub(limits.margin(receipt.notes, receipt.cost));
     let hook = Cw20HookMsg::Lend { date, notes, deadline: call.deadline(context).await?, recipient: None };
     let expected = Output::new(json_of(&receipt)?, lend_receipt(context, date, &receipt)?);
@@ -221,7 +225,7 @@ async fn sell(
     let query = QueryMsg::SimulateSell { date, address, size: Size::Usdm(usdm) };
     let receipt: SellReceipt = simulate(context, &query).await?;
     let SellReceipt { notes, usdm, .. } = receipt;
-    limits.check(context, &[Trade { date, side: Side::Sell, notes, usdm }]).await?;
+    limits.check(context, Purpose::Trade, &[Trade { date, side: Side::Sell, notes, usdm }]).await?;
     let min_out = usdm.saturating_sub(limits.margin(notes, usdm));
     let deadline = call.deadline(context).await?;
     let msg = ExecuteMsg::Sell { date, notes, min_out, deadline, recipient: None };
@@ -250,7 +254,9 @@ async fn borrow(
         };
         let receipt: BorrowReceipt = simulate(context, &query).await?;
         notes = receipt.notes;
-        limits.check(context, &[Trade { date, side: Side::Sell, notes, usdm: receipt.usdm }]).await?;
+        limits
+            .check(context, Purpose::Trade, &[Trade { date, side: Side::Sell, notes, usdm: receipt.usdm }])
+            .await?;
         min_out = receipt.usdm.saturating_sub(limits.margin(notes, receipt.usdm));
         let health = health::check(context, date, &trusted((&collateral.asset).into()), receipt.loan).await?;
         let quote = WithHealth { inner: receipt, health };
@@ -318,7 +324,7 @@ async fn roll(
         Trade { date: from, side: Side::Buy, notes: old.notes, usdm: receipt.cost },
         Trade { date: to, side: Side::Sell, notes: receipt.notes, usdm: receipt.usdm },
     ];
-    limits.check(context, &trades).await?;
+    limits.check(context, Purpose::Trade, &trades).await?;
     let pool = ask(context, &context.chain()?, FIXED_INCOME, &QueryMsg::Date { date: from }).await?;
     repay::warn_of_lost_interest(context, &pool, &old, context.now().await?)?;
     health::check(context, to, &trusted(asset.clone()), receipt.loan).await?;

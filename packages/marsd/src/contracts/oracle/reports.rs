@@ -61,7 +61,7 @@ impl Reports {
         let age = self.now.saturating_sub(report.time);
         let median = self.median().filter(|_| self.is_current(report));
         let distance = median.and_then(|median| median.abs_diff(report.price).checked_div(median).ok());
-        Some(distance.map_or(Ignored::TooOld(age), |distance| Ignored::OutOfBand(Percent::of(distance))))
+        Some(distance.map_or(Ignored::TooOld(age), |distance| Ignored::OutOfBand(Percent(distance))))
     }
 
     fn is_current(&self, report: &FeedEntry) -> bool {
@@ -84,7 +84,7 @@ impl Reports {
             .iter()
             .filter(|report| matches!(self.ignored(report), Some(Ignored::OutOfBand(_))));
         let out = u64::try_from(out.count()).ok().filter(|out| *out > 0)?;
-        let band = Percent::of(Decimal::bps(rules.deviation.0.into()));
+        let band = Percent(Decimal::bps(rules.deviation.0.into()));
         Some(format!(
             "{} outside the band of {band} % around the median of the current reports, {} USD; the price \
              returns once {} feeders agree, and marsd query oracle feeds shows which ones differ",

@@ -20,6 +20,7 @@ use super::price::PriceArgs;
 use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
+use crate::input::terms::Gift;
 use crate::output::Output;
 use crate::output::table::fields;
 use crate::output::units::token;
@@ -56,6 +57,8 @@ pub struct Invoice {
     /// Also write the QR code as an SVG image
     #[arg(long, value_name = "FILE")]
     pub qr: Option<PathBuf>,
+    #[command(flatten)]
+    pub gift: Gift,
 }
 
 impl Invoice {
@@ -81,7 +84,7 @@ impl Invoice {
         let Self { description, reference, return_url, .. } = self;
         let details = Details { description, reference, return_url, price };
         let issued = details.issue(&till, &status.chain_id, &contract, invoice)?;
-        assert_payable(context, &issued.signed, &self.till).await?;
+        assert_payable(context, &issued.signed, &self.till, self.gift).await?;
         if let Some(twin) = payment_of(context, &chain, self.merchant, &id).await?.payment {
             return Err(Failure::Guarded {
                 message: format!("the invoice {} has already been paid", twin.invoice),
@@ -109,7 +112,12 @@ impl Invoice {
 }
 
 /// Simulates a payment, so that the merchant sees any rejection before the customer does.
-async fn assert_payable(context: &Context, signed: &SignedInvoice, till: &str) -> Result<(), Failure> {
+async fn assert_payable(
+    context: &Context,
+    signed: &SignedInvoice,
+    till: &str,
+    gift: Gift,
+) -> Result<(), Failure> {
     let query = QueryMsg::SimulatePay {
         invoice: signed.invoice.clone(),
         signature: signed.signature.clone().into(),
@@ -131,9 +139,11 @@ async fn assert_payable(context: &Context, signed: &SignedInvoice, till: &str) -
         };
         Failure::WouldRefuse { refusal: Box::new(refusal), advice }
     })?;
-    if let Some(contract) = refused_payee(context, receipt.payout.as_str()) {
-        context
-            .say(format!("warning: payments to merchant {merchant} go to {contract}, where they are lost"));
+    match refused_payee(context, receipt.payout.as_str()).filter(|_| !gift.gift) {
+        Some(payout) => Err(Failure::Guarded {
+            message: format!("payments to merchant {merchant} go to {payout}, where they are lost"),
+            hint: "change the shop's payout address; to issue the invoice anyway, add --gift".into(),
+        }),
+        None => Ok(()),
     }
-    Ok(())
 }

@@ -16,7 +16,7 @@ pub(super) fn explain(
     limits: &Limits,
     goal: &str,
 ) -> Failure {
-    let mut options = if limits.purpose == Purpose::Direct { vec![] } else { alternatives(context, all) };
+    let mut options = if limits.purpose == Purpose::Exit { vec![] } else { alternatives(context, all) };
     let advice = (!options.is_empty()).then(|| options.join(", or "));
     match reason {
         Declined::Refused(refusal) => Failure::WouldRefuse { refusal, advice },
@@ -28,7 +28,7 @@ pub(super) fn explain(
             })
         }
         Declined::Impact { impact, max_impact } => high_impact(impact, max_impact, options),
-        Declined::PoorPrice { loss, max_loss } => {
+        Declined::PoorPrice { loss, max_loss, by_impact } => {
             let refused = all.treasury_refusal();
             if limits.purpose == Purpose::Payment {
                 options.push("pay with another asset".into());
@@ -37,22 +37,44 @@ pub(super) fn explain(
             {
                 options.push("try a smaller amount".into());
             }
-            options.push(format!("accept the loss with --max-loss {}", whole_percent(loss)));
             let refusal = refused.and_then(|it| {
                 Some(format!("; the treasury {} [{}]", cannot(context, it), it.refusal.as_ref()?.code))
             });
             let cause = refusal.or_else(|| doubt(all)).unwrap_or_default();
-            let [loss, max_loss] = [loss, max_loss].map(|figure| points(Some(figure)));
-            Failure::Guarded {
-                message: format!("the trade can lose {loss}, more than the maximum of {max_loss}{cause}"),
-                hint: options.join(", or "),
-            }
+            poor_price(loss, max_loss, by_impact, &cause, options)
         }
     }
 }
 
+/// Like [`explain`], for a trade with one pool.
+pub(super) fn explain_pool(reason: Declined) -> Failure {
+    match reason {
+        Declined::Impact { impact, max_impact } => high_impact(impact, max_impact, vec![]),
+        Declined::PoorPrice { loss, max_loss, by_impact } => {
+            let options = by_impact.then(|| "try a smaller amount".into());
+            poor_price(loss, max_loss, by_impact, "", Vec::from_iter(options))
+        }
+        other => Failure::internal(other),
+    }
+}
+
+fn poor_price(loss: i64, max_loss: i64, by_impact: bool, cause: &str, mut options: Vec<String>) -> Failure {
+    options.push(accept_loss(loss));
+    let [loss, max_loss] = [loss, max_loss].map(|figure| points(Some(figure)));
+    let measure = if by_impact { " by its price impact" } else { "" };
+    Failure::Guarded {
+        message: format!("the trade can lose {loss}{measure}, more than the maximum of {max_loss}{cause}"),
+        hint: options.join(", or "),
+    }
+}
+
+/// The hint that names the flag for a loss of this many basis points.
+pub(super) fn accept_loss(loss: i64) -> String {
+    format!("accept the loss with --max-loss {}", whole_percent(loss))
+}
+
 /// Both figures are in basis points, rounded down. `options` are other ways to trade.
-pub fn high_impact(impact: i64, max: i64, mut options: Vec<String>) -> Failure {
+fn high_impact(impact: i64, max: i64, mut options: Vec<String>) -> Failure {
     // Pieces in quick succession lose as much as the whole.
     options.push("trade a part and wait for the price to recover".into());
     options.push(format!("accept the impact with --max-impact {}", whole_percent(impact.saturating_add(1))));

@@ -5,12 +5,15 @@ pub mod show;
 mod warn;
 
 use cosmwasm_std::Uint128;
-use mars_client::trade::{self, Comparison, Deal, Limits, Prices, Quote};
+use mars_client::trade::{self, Comparison, Deal, Limits, PoolLoss, Prices, Purpose, Quote, WARN_LOSS};
+use mars_client::{Error, Kind};
+use mars_types::{Asset, AssetUnchecked};
 use serde_json::json;
 
 use self::show::{amounts, points};
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::input::percent::Percent;
 use crate::output::Output;
 
 /// Takes the best way within the limits, and prints its warnings. `goal` is for errors, like "turn 5USDM into USDC".
@@ -41,25 +44,67 @@ pub fn choose<'a>(
 /// Like [`choose`], for a command that has only one way.
 pub async fn check(context: &Context, deal: Deal, mut limits: Limits) -> Result<Quote, Failure> {
     limits.way = Some(deal.offer.way);
-    let quote = match limits.max_loss {
-        Some(_) => trade::appraise(&context.chain()?, context.network()?, &deal.pays, deal.offer).await?,
-        None => appraise_if_possible(context, deal).await?,
-    };
+    let quote = appraise(context, deal, &limits).await?;
     choose(context, &quote.into(), &limits, "make this trade").cloned()
 }
 
-/// The stricter of the user's minimum and the one that `--max-loss` implies, for a quote that pays one asset.
+/// Like [`choose`], for one-sided liquidity and notes.
+pub fn check_pool(context: &Context, trade: PoolLoss, limits: &Limits) -> Result<(), Failure> {
+    limits.check_pool(trade).map_err(declined::explain_pool)?;
+    if trade.distance > Some(WARN_LOSS) {
+        context.warn(format!("this loses {} at the oracle's prices", points(trade.distance)));
+    }
+    match trade.impact {
+        None => context.say("price impact unknown: a pool has no price yet"),
+        Some(impact) if impact > WARN_LOSS => context.warn(format!("price impact: {}", points(trade.impact))),
+        Some(_) => context.say(format!("price impact: {}", points(trade.impact))),
+    }
+    Ok(())
+}
+
+/// For a loss that no default allows: warns of it if `--max-loss` covers it, and refuses it otherwise.
+pub fn require_consent(
+    context: &Context,
+    loss: i64,
+    max_loss: Option<Percent>,
+    message: String,
+    alternative: &str,
+) -> Result<(), Failure> {
+    if max_loss.is_none_or(|max| loss > max.points()) {
+        let hint = format!("{alternative}, or {}", declined::accept_loss(loss));
+        return Err(Failure::Guarded { message, hint });
+    }
+    context.warn(message);
+    Ok(())
+}
+
+/// The prices that a check under these limits goes by.
+pub async fn prices(context: &Context, assets: &[Asset], limits: &Limits) -> Result<Prices, Failure> {
+    let prices = Prices::query(&context.chain()?, context.network()?, assets).await;
+    prices.or_else(|error| without_prices(context, error, limits))
+}
+
+/// The stricter of the user's minimum and the one that the limit on loss implies, for a quote that pays one asset.
 pub fn strictest(context: &Context, own: Uint128, quote: &Quote, limits: &Limits) -> Uint128 {
-    let Some(floor) = limits.loss_floors(quote).pop().filter(|floor| floor.least > own) else { return own };
-    let least = context.show_amount(&floor.asset, floor.least);
-    context.say(format!("note: --max-loss raises your minimum to {least}"));
-    floor.least
+    match limits.loss_floors(quote).pop() {
+        Some(floor) => raise_minimum(context, own, floor.least, &floor.asset),
+        None => own,
+    }
+}
+
+/// The greater of the user's minimum and the `least` that the limit on loss implies.
+pub fn raise_minimum(context: &Context, own: Uint128, least: Uint128, asset: &AssetUnchecked) -> Uint128 {
+    if least > own {
+        let least = context.show_amount(asset, least);
+        context.say(format!("note: the limit on loss raises your minimum to {least}; see --max-loss"));
+    }
+    own.max(least)
 }
 
 /// For a query that simulates a trade: prints its warnings, and adds them to the output. A refused one has no `deal`.
 pub async fn report(context: &Context, deal: Option<Deal>, output: Output) -> Result<Output, Failure> {
     let Some(deal) = deal else { return Ok(output) };
-    let quote = appraise_if_possible(context, deal).await?;
+    let quote = appraise(context, deal, &Limits::of(Purpose::Exit)).await?;
     warn::of(context, &quote);
     Ok(with_loss(output, Some(&quote)))
 }
@@ -70,11 +115,18 @@ pub fn with_loss(output: Output, quote: Option<&Quote>) -> Output {
     output.with_field("loss", json!(loss)).with_field("warnings", json!(warnings))
 }
 
-/// Without a limit on loss, prices only lead to warnings, so a failure to read them must not stop the trade.
-async fn appraise_if_possible(context: &Context, deal: Deal) -> Result<Quote, Failure> {
+async fn appraise(context: &Context, deal: Deal, limits: &Limits) -> Result<Quote, Failure> {
     let quote = trade::appraise(&context.chain()?, context.network()?, &deal.pays, deal.offer.clone()).await;
-    Ok(quote.unwrap_or_else(|error| {
-        context.warn(format!("the oracle's prices cannot be read: {error}"));
-        deal.at(&Prices::default())
-    }))
+    quote.or_else(|error| Ok(deal.at(&without_prices(context, error, limits)?)))
+}
+
+/// A broken oracle has no prices, and a missing price alone refuses nothing. But a node that fails to answer lifts no
+/// limit, and a user who names a limit relies on it.
+fn without_prices(context: &Context, error: Error, limits: &Limits) -> Result<Prices, Failure> {
+    let node_failed = error.kind() == Kind::Unreachable && !error.is_unexpected_contract_response();
+    if limits.max_loss.is_some() || (node_failed && limits.purpose != Purpose::Exit) {
+        return Err(error.into());
+    }
+    context.warn(format!("the oracle's prices cannot be read: {error}"));
+    Ok(Prices::default())
 }

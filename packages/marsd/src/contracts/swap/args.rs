@@ -4,7 +4,7 @@ use mars_types::Bps;
 use mars_types::swap::{Fee, Switch};
 
 use crate::contracts::standard::roles::Roles;
-use crate::input::terms::{ImpactArgs, Limits, PriceArgs, Terms};
+use crate::input::terms::{Limits, PriceArgs, Terms};
 use crate::submit::flags::TxArgs;
 
 #[derive(Debug, Subcommand)]
@@ -229,7 +229,7 @@ pub struct Provide {
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_lp: Option<String>,
     #[command(flatten)]
-    pub impact: ImpactArgs,
+    pub price: PriceArgs,
     #[command(flatten)]
     pub limits: Limits,
     #[command(flatten)]
@@ -244,11 +244,11 @@ pub struct Withdraw {
     /// the LP token's address. The unit is required
     #[arg(value_name = "AMOUNT")]
     pub lp: Option<String>,
-    /// Withdraw only this asset
+    /// Withdraw only this asset; a pro-rata withdrawal has no price limits
     #[arg(long, value_name = "ASSET")]
     pub one: Option<String>,
     #[command(flatten)]
-    pub impact: ImpactArgs,
+    pub price: PriceArgs,
     #[command(flatten)]
     pub terms: Terms,
 }

@@ -4,16 +4,18 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::deploy::provide_messages;
 use mars_client::message;
-use mars_client::trade::{provide_impact, withdraw_impact};
+use mars_client::trade::{Limits, Prices, Purpose, deposit_loss, withdrawal_loss};
+use mars_types::AssetUnchecked;
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg, PoolResponse, ProvideReceipt, QueryMsg, WithdrawReceipt};
 
 use super::args::{Provide, Withdraw};
-use super::pools::{check_impact, in_order, lp_amount};
+use super::pools::{in_order, lp_amount};
 use super::show::{collected, provide_receipt, provided, withdraw_receipt, withdrawn};
 use super::tx::{receipt_or_refusal, send};
 use crate::context::names::SWAP;
 use crate::context::{Context, ask};
-use crate::failure::Outcome;
+use crate::contracts::price;
+use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
@@ -34,8 +36,16 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
         sender: None,
     };
     let receipt: ProvideReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
-    check_impact(context, provide_impact(&pool, &values, receipt.lp), args.impact.max_impact)?;
-    let min_lp = requested.unwrap_or_else(|| args.limits.slippage.below(receipt.lp));
+    let limits = args.price.limits(Purpose::Trade);
+    let loss = deposit_loss(&prices_of(context, &pool, &limits).await?, &pool, &values, receipt.lp);
+    price::check_pool(context, loss, &limits)?;
+    let min_lp = match requested {
+        Some(own) => {
+            let (least, token) = (limits.pool_floor(loss, receipt.lp), AssetUnchecked::cw20(&pool.lp_token));
+            price::raise_minimum(context, own, least, &token)
+        }
+        None => args.limits.slippage.below(receipt.lp),
+    };
     let deadline = args.limits.deadline.after(context.now().await?);
     let sender = args.tx.sender(context)?;
     let swap = &context.network()?.contract(SWAP)?.address;
@@ -65,7 +75,9 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
     };
     let receipt: WithdrawReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
     if one.is_some() {
-        check_impact(context, withdraw_impact(&pool, lp, &receipt.amounts), args.impact.max_impact)?;
+        let limits = args.price.limits(Purpose::Trade);
+        let loss = withdrawal_loss(&prices_of(context, &pool, &limits).await?, &pool, lp, &receipt.amounts);
+        price::check_pool(context, loss, &limits)?;
     }
     let deadline = terms.limits.deadline.after(context.now().await?);
     let recipient = terms.recipient(context)?;
@@ -82,6 +94,11 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
     let expected = Some(Output::new(json_of(&receipt)?, withdraw_receipt(context, &pool, &receipt)));
     let receipt = Box::new(move |context: &Context, tx: &Included| withdrawn(context, &pool, tx));
     submit(context, chain, &terms.tx, Draft { messages: vec![message], expected, receipt }).await
+}
+
+async fn prices_of(context: &Context, pool: &PoolResponse, limits: &Limits) -> Result<Prices, Failure> {
+    let assets: Vec<_> = pool.assets.iter().map(|entry| entry.asset.clone()).collect();
+    price::prices(context, &assets, limits).await
 }
 
 pub async fn collect_fees(context: &Context, pools: Vec<u32>, tx: &TxArgs) -> Outcome {

@@ -1,12 +1,12 @@
 //! Pools of Mars Swap: quotes, the limit on price impact, and amounts.
 
-use cosmwasm_std::{Decimal, Uint128};
+use cosmwasm_std::Uint128;
 use mars_client::Error;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::route::Goal;
-use mars_client::trade::{SwapQuote, WARN_LOSS, quote_swap, trusted};
+use mars_client::trade::{SwapQuote, quote_swap, trusted};
 use mars_types::swap::{PoolResponse, QueryMsg};
 use mars_types::{AssetAmount, AssetUnchecked};
 
@@ -14,10 +14,8 @@ use super::args::Routing;
 use crate::context::names::SWAP;
 use crate::context::subject::Subject;
 use crate::context::{Context, ask};
-use crate::contracts::price::declined::high_impact;
 use crate::contracts::trade::advise;
 use crate::failure::Failure;
-use crate::input::percent::Percent;
 
 /// Finds the best route, simulates the swap, and says if the treasury pays more.
 pub async fn quote(
@@ -59,24 +57,6 @@ pub async fn quote(
              and --with-pool a pool of unknown tokens"
         ))
     })
-}
-
-/// For liquidity and notes, which the oracle does not price: prints the price impact, and fails if it is above the maximum.
-pub fn check_impact(context: &Context, impact: Option<Decimal>, max: Percent) -> Result<(), Failure> {
-    let Some(impact) = impact.map(Percent::of) else {
-        context.say("price impact unknown: a pool has no price yet");
-        return Ok(());
-    };
-    if impact > max {
-        return Err(high_impact(impact.points(), max.points(), vec![]));
-    }
-    let text = format!("price impact: {impact} %");
-    if impact.points() > WARN_LOSS {
-        context.warn(text);
-    } else {
-        context.say(text);
-    }
-    Ok(())
 }
 
 /// Parses an amount of LP tokens: `5LP` or `5MLP-1`, or in base units `5000000ulp` or `5000000cw20:ADDRESS`.

@@ -15,7 +15,7 @@ use crate::output::{Output, json_of};
 
 /// The simulated result of a swap, with its price impact.
 pub fn swap_receipt(context: &Context, receipt: &SwapReceipt, impact: Option<Decimal>) -> Table {
-    let impact = impact.map_or("unknown".into(), |impact| format!("{} %", Percent::of(impact)));
+    let impact = impact.map_or("unknown".into(), |impact| format!("{} %", Percent(impact)));
     let mut rows = vec![
         ("pays".into(), context.show_amount(&receipt.offer.asset, receipt.offer.amount)),
         ("gets".into(), context.show_amount(&receipt.ask.asset, receipt.ask.amount)),

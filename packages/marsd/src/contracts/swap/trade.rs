@@ -33,7 +33,7 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
     let quote =
         quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128()), &args.routing).await?;
     let receipt = receipt_or_refusal(quote.simulation.clone())?;
-    let limits = args.price.limits(Purpose::Direct);
+    let limits = args.price.limits(Purpose::Trade);
     let (appraised, expected) = checked(context, &quote, &receipt, limits).await?;
     let terms = &args.terms;
     let min_out = match requested {
@@ -59,7 +59,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let (terms, cost) = (&args.terms, receipt.offer.amount);
     // Converts between a maximum input and the minimum output at the same price.
     let inverse = |limit| cost.checked_multiply_ratio(target.value, limit).ok();
-    let limits = args.price.limits(Purpose::Direct);
+    let limits = args.price.limits(Purpose::Trade);
     let (appraised, expected) = checked(context, &quote, &receipt, limits).await?;
     let by_loss = limits.loss_floors(&appraised).pop().and_then(|floor| inverse(floor.least));
     let max = match requested {

@@ -11,7 +11,6 @@ use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
 use crate::input::terms::Gift;
 use crate::submit::flags::TxArgs;
-use crate::submit::gifts::assert_not_lost;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
 
@@ -24,7 +23,7 @@ pub enum Token {
         /// Message for the receiving contract, JSON
         #[arg(long, value_name = "JSON")]
         msg: Option<String>,
-        /// Send even if the recipient is a protocol contract that would not credit anyone
+        /// Accept a recipient where funds are lost: a burn address, or a contract that may credit nobody
         #[arg(long, conflicts_with = "msg")]
         gift: bool,
         #[command(flatten)]
@@ -123,7 +122,8 @@ impl Token {
             Self::Send { to, msg, gift, tokens } => {
                 let to = context.address(&to)?;
                 let draft = async |amount: &str| {
-                    assert_not_lost(context, &to, amount, gift || msg.is_some(), "--gift")?;
+                    let gift = Gift { gift: gift || msg.is_some() };
+                    gift.transfer(context, &tokens.tx.flags, &to, amount).await?;
                     tokens.send(context, to.clone(), amount, msg.as_deref()).await
                 };
                 tokens.submit(context, draft).await

@@ -7,6 +7,7 @@ use mars_types::Bps;
 use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};
 
 use crate::contracts::standard::roles::Roles;
+use crate::input::percent::Percent;
 use crate::input::terms::{Gift, LossArgs, Terms};
 use crate::submit::flags::TxArgs;
 
@@ -18,8 +19,8 @@ pub enum Treasury {
     Redeem {
         #[command(flatten)]
         trade: Trade,
-        /// Queue any amount that cannot be paid immediately; no limit applies to its later price
-        #[arg(long, conflicts_with = "max_loss")]
+        /// Queue any amount that cannot be paid immediately; --max-loss applies to today's price, and nothing limits the later one
+        #[arg(long)]
         queue: bool,
     },
     /// Settle queued redemptions, oldest first
@@ -398,8 +399,9 @@ pub struct BasketArgs {
     /// Forfeit your share of an asset that cannot be transferred
     #[arg(long, value_name = "ASSET")]
     pub skip: Vec<String>,
-    #[command(flatten)]
-    pub loss: LossArgs,
+    /// Maximum loss against the oracle's prices, in percent and before slippage [default: any]
+    #[arg(long, value_name = "PERCENT")]
+    pub max_loss: Option<Percent>,
     #[command(flatten)]
     pub terms: Terms,
 }

@@ -1,7 +1,7 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
-use mars_client::trade::{Deal, Order, Quote, Shortfall, floors};
+use mars_client::trade::{Deal, Order, Purpose, Quote, Shortfall, floors};
 use mars_types::Simulation;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, QueryMsg};
 
@@ -13,6 +13,7 @@ use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
+use crate::input::terms::LossArgs;
 use crate::output::{Output, json_of};
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
@@ -88,7 +89,7 @@ impl BasketArgs {
         terms: &mut BasketTerms,
         receipt: &BasketReceipt,
     ) -> Result<Quote, Failure> {
-        let limits = self.loss.limits();
+        let limits = LossArgs { max_loss: self.max_loss }.limits(Purpose::Exit);
         let quote = price::check(context, Deal::exit(context.network()?, terms, receipt)?, limits).await?;
         if !self.min_out.is_empty() {
             for floor in limits.loss_floors(&quote) {
@@ -121,7 +122,7 @@ impl BasketArgs {
         let skip = self.skip.iter().map(|asset| context.asset_id(asset)).collect::<Result<_, _>>()?;
         let mut basket = BasketTerms { min_out, skip, deadline, recipient: self.terms.recipient(context)? };
         let query = QueryMsg::SimulateClaimBasket { id, amount, basket: basket.clone() };
-        let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() || self.loss.max_loss.is_some() {
+        let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() || self.max_loss.is_some() {
             // Even with a fixed gas limit, or nothing would limit the slippage or the loss.
             let simulation: Simulation<_> = ask(context, &context.chain()?, TREASURY, &query).await?;
             Some(simulation.result().map_err(Failure::would_refuse)?)

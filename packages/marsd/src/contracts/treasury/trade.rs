@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::network::Asset;
-use mars_client::trade::{Deal, Quote};
+use mars_client::trade::{Deal, Purpose, Quote};
 use mars_client::{Any, message};
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Refusal, RefusalCode, Simulation};
@@ -46,7 +46,8 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
     }
     let expected = match &simulation.receipt {
         Some(receipt) => {
-            let quote = trade.check(context, Deal::mint(context.network()?, receipt)?, &mut min_out).await?;
+            let deal = Deal::mint(context.network()?, receipt)?;
+            let quote = trade.check(context, deal, amount.value, &mut min_out).await?;
             Some(price::with_loss(
                 Output::new(json_of(receipt)?, mint_receipt(context, receipt)?),
                 Some(&quote),
@@ -96,8 +97,8 @@ async fn draft_redemption(
     }
     let expected = match &simulation.receipt {
         Some(receipt) => {
-            let quote =
-                trade.check(context, Deal::redemption(context.network()?, receipt)?, &mut min_out).await?;
+            let deal = Deal::redemption(context.network()?, receipt)?;
+            let quote = trade.check(context, deal, amount.value, &mut min_out).await?;
             warn::of_claim(context, receipt).await;
             Some(price::with_loss(
                 Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?),
@@ -114,23 +115,34 @@ fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {
 }
 
 impl Trade {
-    /// Simulates the trade. Returns neither receipt nor refusal if simulation is turned off.
+    /// Simulates the trade. With a fixed gas limit and a minimum, a refusal is left to the block: the result then has
+    /// neither a receipt nor a refusal.
     async fn simulate<T: DeserializeOwned>(
         &self,
         context: &Context,
         query: &QueryMsg,
     ) -> Result<Simulation<T>, Failure> {
+        let mut simulation: Simulation<T> = ask(context, &context.chain()?, TREASURY, query).await?;
         if self.min_out.is_some() && self.loss.max_loss.is_none() && !self.terms.tx.flags.simulates() {
-            return Ok(Simulation { receipt: None, refusal: None });
+            simulation.refusal = None;
         }
-        ask(context, &context.chain()?, TREASURY, query).await
+        Ok(simulation)
     }
 
-    /// Applies `--max-loss` to the quote, and to a minimum that the caller gave.
-    async fn check(&self, context: &Context, deal: Deal, min_out: &mut Uint128) -> Result<Quote, Failure> {
-        let quote = price::check(context, deal, self.loss.limits()).await?;
-        if self.min_out.is_some() {
-            *min_out = price::strictest(context, *min_out, &quote, &self.loss.limits());
+    /// Applies the limit on loss to the quote, and to a minimum that the caller gave. That minimum is for the `whole`
+    /// payment, of which the deal may be a part.
+    async fn check(
+        &self,
+        context: &Context,
+        deal: Deal,
+        whole: Uint128,
+        min_out: &mut Uint128,
+    ) -> Result<Quote, Failure> {
+        let limits = self.loss.limits(Purpose::Trade);
+        let quote = price::check(context, deal, limits).await?;
+        if let Some(floor) = limits.loss_floors(&quote).pop().filter(|_| self.min_out.is_some()) {
+            let least = floor.least.checked_multiply_ratio(whole, quote.pays.amount).unwrap_or_default();
+            *min_out = price::raise_minimum(context, *min_out, least, &floor.asset);
         }
         Ok(quote)
     }

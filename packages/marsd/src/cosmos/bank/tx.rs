@@ -4,8 +4,8 @@ use mars_types::token::ExecuteMsg;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
+use crate::input::terms::Gift;
 use crate::submit::flags::TxArgs;
-use crate::submit::gifts::assert_not_lost;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, coin};
 
@@ -22,9 +22,8 @@ pub struct Send {
     /// Amounts separated by commas, like 5MARS,10USDC; maxUSDC on its own sends your whole balance minus the
     /// fee
     pub amount: String,
-    /// Send even if the recipient is a protocol contract that would not credit anyone
-    #[arg(long)]
-    pub gift: bool,
+    #[command(flatten)]
+    pub gift: Gift,
     #[command(flatten)]
     pub tx: TxArgs,
 }
@@ -32,14 +31,15 @@ pub struct Send {
 impl Bank {
     pub async fn run(self, context: &Context) -> Outcome {
         let Self::Send(send) = self;
-        submit_spending(context, &send.tx, &send.amount, async |amounts| send.draft(context, amounts)).await
+        submit_spending(context, &send.tx, &send.amount, async |amounts| send.draft(context, amounts).await)
+            .await
     }
 }
 
 impl Send {
-    fn draft(&self, context: &Context, amounts: &str) -> Result<Draft, Failure> {
+    async fn draft(&self, context: &Context, amounts: &str) -> Result<Draft, Failure> {
         let (from, to) = (self.tx.sender(context)?, context.address(&self.to)?);
-        assert_not_lost(context, &to, amounts, self.gift, "--gift")?;
+        self.gift.transfer(context, &self.tx.flags, &to, amounts).await?;
         let (mut coins, mut messages) = (Vec::new(), Vec::new());
         for amount in context.amounts(amounts)? {
             let coin = coin(context, &amount)?;

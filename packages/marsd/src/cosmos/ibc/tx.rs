@@ -14,6 +14,7 @@ use crate::context::names::BRIDGE;
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::transfer;
 use crate::failure::{Failure, Outcome};
+use crate::input::terms::Gift;
 use crate::output::event::show_event;
 use crate::output::figures::utc;
 use crate::output::table::fields;
@@ -46,6 +47,8 @@ pub struct Transfer {
     #[arg(long, value_name = "TEXT")]
     pub memo: Option<String>,
     #[command(flatten)]
+    pub gift: Gift,
+    #[command(flatten)]
     pub tx: TxArgs,
 }
 
@@ -59,6 +62,7 @@ impl Ibc {
 
 impl Transfer {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
+        self.gift.abroad(&self.to)?;
         let amount = context.amount(amount)?;
         match amount.asset.cw20_address() {
             Some(token) if !self.leaves_as_coin(context, token).await? => {

@@ -4,7 +4,7 @@ use std::{fs, panic};
 
 use serde_json::{Value, json};
 
-use super::{approve, failed_coin, queue, reserve};
+use super::{approve, failed_coin, losses, queue, reserve};
 use crate::bench::Home;
 use crate::keeper::service::Service;
 use crate::protocol::{Protocol, units};
@@ -54,7 +54,10 @@ fn stage_one_survives_bad_days() {
         a_keeper_holds_what_a_small_cap_cannot_take,
         the_guard_stops_queued_claims,
         the_guard_pauses_collateral_only_while_its_wrong_price_is_usable,
-        clients_warn_of_losses_in_a_crash,
+        losses::lenders_and_liquidators_name_their_loss,
+        losses::every_trade_has_the_price_limit,
+        losses::a_redemption_has_the_price_limit_even_with_the_queue,
+        losses::burn_addresses_and_unknown_contracts_need_a_gift,
         xms_sales_leave_minting_open,
         minting_reopens_within_hours_of_a_dip,
         a_second_asset_needs_other_settings,
@@ -74,7 +77,7 @@ fn stage_one_survives_bad_days() {
         reserve::other_limits_are_proposed,
         reserve::exits_in_stage_two_get_limited_xms,
     ];
-    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), [true; 24]);
+    assert_eq!(scenarios.map(|scenario| passes(&mars, scenario)), scenarios.map(|_| true));
     assert!(is_sale_safe);
     chain.stop();
 }
@@ -115,7 +118,7 @@ fn problem(mars: &Protocol, check: &str) -> String {
 }
 
 /// Nearly fills the debt cap with one loan, at nearly the highest ratio. Returns its maturity.
-fn borrow(mars: &Protocol) -> String {
+pub fn borrow(mars: &Protocol) -> String {
     let maturity = mars.run("query notes maturities")["can_open"][1].to_string();
     mars.run(&format!("tx notes provide {maturity} 1000000USDM --from minter"));
     mars.run(&format!("tx notes borrow {maturity} 245000USDM --collateral 6BTC --from trader"));
@@ -199,22 +202,8 @@ fn the_guard_stops_queued_claims(mars: &Protocol) {
     assert_says(mars, "tx treasury exit 1000USDM --from minter", "999.5 USDC");
 }
 
-fn clients_warn_of_losses_in_a_crash(mars: &Protocol) {
-    let maturity = borrow(mars);
-    let commands =
-        ["lend", "provide"].map(|it| format!("tx notes {it} {maturity} 1000USDM --from minter --dry-run"));
-    assert!(commands.iter().all(|line| !mars.text(line).contains("warning")));
-    let liquidate =
-        format!("tx notes liquidate {maturity} BTC 1000USDM --borrower trader --from minter --dry-run");
-    (0..5).for_each(|_| pass(mars, "115s", 40_000));
-    assert_says(mars, &liquidate, "warning: you would pay 1,000 USDM for collateral that is worth 8");
-    (0..13).for_each(|_| pass(mars, "115s", 40_000));
-    assert!(!mars.text(&liquidate).contains("warning"));
-    commands.iter().for_each(|line| assert_says(mars, line, "warning: insolvent loans"));
-}
-
 fn xms_sales_leave_minting_open(mars: &Protocol) {
-    let redeem = "tx treasury redeem 1000USDM --queue --from minter --dry-run";
+    let redeem = "tx treasury redeem 1000USDM --queue --max-loss 20 --from minter --dry-run";
     assert!(!mars.text(redeem).contains("warning"));
     // Worth 100,000 USD.
     mars.run("tx swap sell 400000XMS USDC --max-impact 10 --from deployer");
@@ -295,7 +284,7 @@ fn unlimited_deployment(mars: &Protocol) -> &'static str {
     let mut network = mars.home.network();
     network["network_type"] = "mainnet".into();
     fs::write(mars.path("main.json"), network.to_string()).unwrap();
-    "deploy deploy/unlimited.toml --dry-run --network main.json"
+    "deploy deploy/unlimited.toml --dry-run --network main.json --keyring-backend test"
 }
 
 #[test]

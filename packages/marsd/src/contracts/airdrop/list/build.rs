@@ -6,6 +6,7 @@ use mars_client::airdrop::{Layout, Published, Summary};
 use mars_client::amount::decimal_text;
 use mars_client::atomic_file;
 use mars_client::proposal::{Action, Proposal};
+use mars_client::recipient::is_burn_address;
 use mars_client::text::quoted;
 use mars_types::airdrop::MAX_LABEL;
 use serde_json::json;
@@ -29,9 +30,10 @@ impl Build {
             each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
         let table =
             input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
-        for deployed in context.network()?.mars.contracts.values() {
-            if table.entries.iter().any(|entry| entry.account == deployed.address) {
-                gift.holder(context, &deployed.address)?;
+        let contracts = &context.network()?.mars.contracts;
+        for account in table.entries.iter().map(|entry| entry.account.as_str()) {
+            if is_burn_address(account) || contracts.values().any(|deployed| deployed.address == account) {
+                gift.holder(context, account)?;
             }
         }
         let contract = &context.network()?.contract(AIRDROP)?.address;

@@ -1,7 +1,7 @@
 use cosmwasm_std::{Decimal, Uint128};
 use marsd::tested::note_limits::{Side, Trade, YEAR};
-use marsd::tested::percent::{MAX_IMPACT, SLIPPAGE};
-use marsd::tested::{ImpactArgs, PoolLimits};
+use marsd::tested::percent::SLIPPAGE;
+use marsd::tested::{LossArgs, PoolLimits, PriceArgs};
 
 #[test]
 fn impact_is_measured_against_the_rate_of_a_small_trade() {
@@ -18,7 +18,8 @@ fn impact_is_measured_against_the_rate_of_a_small_trade() {
 #[test]
 fn the_margin_is_a_hundredth_of_the_interest_or_the_slippage() {
     let margin = |slippage, usdm: u128| {
-        let limits = PoolLimits { slippage, impact: ImpactArgs { max_impact: MAX_IMPACT } };
+        let price = PriceArgs { loss: LossArgs { max_loss: None }, max_impact: None };
+        let limits = PoolLimits { slippage, price };
         limits.margin(Uint128::new(20_000_000), usdm.into()).u128()
     };
     assert_eq!(margin(None, 19_300_000), 7_000);

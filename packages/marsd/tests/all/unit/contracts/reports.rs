@@ -26,7 +26,7 @@ fn reports_outside_the_band_are_not_reported_as_old() {
         now: 1_000,
     };
     let ignored: Vec<_> = reports.feeds.feeds.iter().map(|report| reports.ignored(report)).collect();
-    let three = || Some(Ignored::OutOfBand(Percent::of(Decimal::percent(3))));
+    let three = || Some(Ignored::OutOfBand(Percent(Decimal::percent(3))));
     assert_eq!(ignored, [three(), three(), None, Some(Ignored::TooOld(990))]);
     let why = reports.out_of_band().unwrap();
     assert!(

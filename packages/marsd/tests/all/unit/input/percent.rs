@@ -1,11 +1,14 @@
 use cosmwasm_std::{Decimal, Uint128};
-use marsd::tested::percent::{MAX_IMPACT, MAX_SLIPPAGE, Percent, SLIPPAGE, slippage};
+use marsd::tested::percent::{MAX_SLIPPAGE, Percent, SLIPPAGE, slippage};
 
 #[test]
 fn percentages_are_parsed_and_applied() {
-    for (text, percent) in
-        [("0.5", SLIPPAGE), ("0.5%", SLIPPAGE), ("5 %", MAX_IMPACT), ("1.00", Percent(Decimal::percent(1)))]
-    {
+    for (text, percent) in [
+        ("0.5", SLIPPAGE),
+        ("0.5%", SLIPPAGE),
+        ("5 %", Percent(Decimal::percent(5))),
+        ("1.00", Percent(Decimal::percent(1))),
+    ] {
         assert_eq!(text.parse(), Ok(percent), "{text}");
     }
     assert_eq!("100".parse::<Percent>().unwrap().below(Uint128::new(7)), Uint128::zero());

@@ -1,0 +1,125 @@
+//! `marsd` refuses a loss that it can see, until a flag names it.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::bad_days::{as_dao, assert_says, borrow, pass};
+use crate::protocol::{Protocol, units};
+
+/// Asserts the refusal of a script's command, and returns the `--max-loss` that its hint names.
+#[track_caller]
+fn refused(mars: &Protocol, line: &str, reason: &str) -> String {
+    let error = mars.home.error(6, &format!("{line} --yes").split(' ').collect::<Vec<_>>());
+    assert!(error["message"].as_str().unwrap().contains(reason), "{line}: {error}");
+    let hint = error["hint"].as_str().unwrap();
+    hint[hint.rfind("--").unwrap()..].into()
+}
+
+/// The command is refused, and passes with the flag that its hint names.
+#[track_caller]
+fn needs_its_flag(mars: &Protocol, line: &str, reason: &str) -> Value {
+    let flag = refused(mars, line, reason);
+    mars.run(&format!("{line} {flag} --dry-run"))
+}
+
+pub fn lenders_and_liquidators_name_their_loss(mars: &Protocol) {
+    let maturity = borrow(mars);
+    let commands = ["lend", "provide"].map(|it| format!("tx notes {it} {maturity} 1000USDM --from minter"));
+    assert!(commands.iter().all(|line| !mars.text(&format!("{line} --dry-run")).contains("warning")));
+    let liquidate =
+        |amount| format!("tx notes liquidate {maturity} BTC {amount} --borrower trader --from minter");
+    (0..5).for_each(|_| pass(mars, "115s", 40_000));
+    let reason = "you would pay 1,000 USDM for collateral that is worth 8";
+    needs_its_flag(mars, &liquidate("1000USDM"), reason);
+    refused(mars, &liquidate("1000USDM --max-loss 1 --min-taken 0.001BTC"), reason);
+
+    // The loss reserve covers this bad debt.
+    (0..13).for_each(|_| pass(mars, "115s", 40_000));
+    assert!(!mars.text(&liquidate("1000USDM --dry-run")).contains("warning"));
+    commands
+        .iter()
+        .for_each(|line| assert_says(mars, &format!("{line} --dry-run"), "warning: insolvent loans"));
+
+    let source = json!({"fixed": {"price": "6000"}});
+    as_dao(mars, "oracle", &json!({"set_source": {"asset": {"native": "sats"}, "source": source}}));
+    for line in commands {
+        let reason = "the loss reserve holds 100,0";
+        assert_eq!(refused(mars, &format!("{line} --max-loss 40"), reason), "--max-loss 45");
+        refused(mars, &format!("{line} --max-impact 90"), reason);
+        needs_its_flag(mars, &line, reason);
+    }
+    mars.run(&format!("tx notes repay {maturity} BTC --amount 1000USDM --from minter --borrower trader"));
+}
+
+pub fn every_trade_has_the_price_limit(mars: &Protocol) {
+    mars.run("tx treasury exit 100000USDM --from minter");
+    mars.run("tx swap provide 2 10000USDM,10000USDC --from minter");
+    // A loose minimum is tightened to the limit.
+    for line in [
+        "swap sell 1000USDC XMS --min-out 1XMS",
+        "treasury mint 1000USDC --min-out 1USDM",
+        "swap provide 2 1000USDC --min-lp 0",
+    ] {
+        assert_says(mars, &format!("tx {line} --from minter --dry-run"), "raises your minimum");
+    }
+
+    // The pool still values USDC at $1.
+    let source = json!({"fixed": {"price": "0.8"}});
+    as_dao(mars, "oracle", &json!({"set_source": {"asset": {"native": "uusdc"}, "source": source}}));
+    for line in [
+        "swap sell 1000USDM USDC",
+        "swap sell 1000USDM USDC --min-out 990USDC --max-impact 5",
+        "swap buy 1000USDC USDM",
+        "swap provide 2 1000USDM",
+        "swap withdraw 2 --one USDC",
+    ] {
+        needs_its_flag(mars, &format!("tx {line} --from minter"), "more than the maximum of 5 %");
+    }
+    for line in ["swap provide 2 1000USDM,1000USDC", "swap withdraw 2", "swap sell 1000USDC USDM", "treasury exit 1000USDM"] {
+        mars.run(&format!("tx {line} --from minter"));
+    }
+}
+
+pub fn a_redemption_has_the_price_limit_even_with_the_queue(mars: &Protocol) {
+    mars.run("tx swap sell 800000XMS USDC --max-loss 20 --from deployer");
+    (0..4).for_each(|_| pass(mars, "10m", 60_000));
+    for options in ["", " --queue", " --min-out 1XMS --gas 900000"] {
+        let line = format!("tx treasury redeem 1000USDM --from minter{options}");
+        needs_its_flag(mars, &line, "more than the maximum of 5 %");
+    }
+    let line = "tx treasury redeem 2000000USDM --queue --min-out 1XMS --from minter";
+    let flag = refused(mars, line, "more than the maximum of 5 %");
+    let receipt = mars.run(&format!("{line} {flag}"))["receipt"].clone();
+    assert!(units(&receipt["xms"]) > 0, "{receipt}");
+    mars.run("tx treasury exit 1000USDM --from minter");
+}
+
+pub fn burn_addresses_and_unknown_contracts_need_a_gift(mars: &Protocol) {
+    mars.run("tx treasury exit 1000USDM --from minter");
+    let burn = mars_client::AccountId::new("mars", &[0; 20]).unwrap();
+    for line in [
+        format!("bank send {burn} 5USDC"),
+        format!("token send {burn} 5USDM"),
+        format!("treasury mint 5USDC --recipient {burn}"),
+    ] {
+        needs_its_flag(mars, &format!("tx {line} --from minter"), "the burn address");
+    }
+    let abroad = format!("tx ibc transfer 0x{:0>40} 5USDC --channel channel-0 --from minter", "dEaD");
+    assert_eq!(refused(mars, &abroad, "the burn address"), "--gift");
+
+    let (file, contract) =
+        (mars.path("network.json"), mars.network().contract("airdrop").unwrap().address.clone());
+    let listed = fs::read(&file).unwrap();
+    mars.home.edit_network(|network| {
+        network["mars"]["contracts"].as_object_mut().unwrap().remove("airdrop");
+    });
+    for line in [format!("bank send {contract} 5USDC"), format!("token send {contract} 5USDM")] {
+        needs_its_flag(mars, &format!("tx {line} --from minter"), "is a contract");
+    }
+    fs::write(file, listed).unwrap();
+    let interchain_account = mars_client::AccountId::new("mars", &[7; 32]).unwrap();
+    for payee in [interchain_account.as_ref(), "governance", "collector"] {
+        mars.run(&format!("tx bank send {payee} 5USDC --from minter"));
+    }
+}
