@@ -14,7 +14,7 @@ import { invoiceDetails, parseLink, readStatement, type Statement, statementFile
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
 import { listen } from "./loopback.ts";
-import { exit, failure, marsd, output, result } from "./marsd.ts";
+import { exit, failure, marsd, output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { type Order, ShopServer } from "./shop-server.ts";
 import { withUsdm } from "./stage.ts";
@@ -113,9 +113,8 @@ test("of two open orders with one id and amount, a payment settles only its own"
   assert.equal((await first.booked(unpaid)).taken, true);
 
   const query = ["query", "payments", "invoice"];
-  const isPaid = async ({ link }: Order) =>
-    (await result<{ payment: unknown }>(...query, first.merchant, link)).payment !== null;
-  assert.deepEqual([await isPaid(unpaid), await isPaid(paid)], [false, true]);
+  const check = async ({ link }: Order) => (await marsd([...query, first.merchant, link])).status;
+  assert.deepEqual([await check(unpaid), await check(paid)], [exit.notFound, exit.success]);
   assert.match((await failure(...query, "9999", paid.link)).message, /is for merchant \d+, not 9999/);
 });
 

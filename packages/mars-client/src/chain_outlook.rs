@@ -53,7 +53,9 @@ pub enum Gap {
     OutOfGas,
     /// The node does not run some of the messages.
     Unsupported,
-    /// The node did not answer, or refused for another reason.
+    /// The node refuses the messages before it runs them, or those that it can run fail.
+    Refused(String),
+    /// The node did not answer.
     NotSimulated(String),
     /// The messages ran, but the node tried nothing after them, like `marschaind` before 0.21.0.
     NotProbed,
@@ -116,7 +118,7 @@ impl Outlook {
             outlook.gap = Some(match outlook.gap {
                 Some(Gap::OutOfGas) => Gap::OutOfGas,
                 // The rest may have failed for lack of the others.
-                Some(Gap::Fails(reason)) => Gap::NotSimulated(format!(
+                Some(Gap::Fails(reason) | Gap::Refused(reason)) => Gap::Refused(format!(
                     "this node runs only some of its messages, and those fail: {reason}"
                 )),
                 _ => Gap::Unsupported,
@@ -162,11 +164,20 @@ impl fmt::Display for Obstacle {
 }
 
 impl Gap {
+    /// Whether the proposal was tried and did not get through. Other gaps say nothing about it.
+    pub fn is_failure(&self) -> bool {
+        match self {
+            Self::Fails(_) | Self::OutOfGas | Self::Refused(_) => true,
+            Self::Unsupported | Self::NotSimulated(_) | Self::NotProbed | Self::Unfinished(_) => false,
+        }
+    }
+
     fn of(error: &Error) -> Self {
         match error {
             Error::Rejected(refused) if refused.is_out_of_gas() => Self::OutOfGas,
             Error::Rejected(refused) if refused.is_of_a_message() => Self::Fails(refused.to_string()),
             Error::Rejected(refused) if refused.log.contains(UNSUPPORTED) => Self::Unsupported,
+            Error::Rejected(_) => Self::Refused(error.to_string()),
             _ => Self::NotSimulated(error.to_string()),
         }
     }
@@ -189,6 +200,7 @@ impl fmt::Display for Gap {
                 "{UNTRIED}: it ran out of gas; a passed proposal has no gas limit, so an endless call would halt the chain"
             ),
             Self::Unsupported => write!(f, "{UNTRIED}: this node does not simulate such messages"),
+            Self::Refused(reason) => write!(f, "fails its simulation: {}", escaped(reason)),
             Self::NotSimulated(reason) => write!(f, "{UNTRIED}: {}", escaped(reason)),
             Self::NotProbed => {
                 write!(f, "runs on today's state, but this node did not try whether the chain could go on")
@@ -275,6 +287,17 @@ mod tests {
             let outlook = read("outlook", &[(key, "a: b")]);
             assert!(!outlook.is_clear() && outlook.obstacles.is_empty(), "{key}");
         }
+    }
+
+    #[test]
+    fn a_refusal_is_a_failure_unless_the_node_cannot_simulate() {
+        let refusal = |log: &str| {
+            Gap::of(&Error::Rejected(crate::Refused { codespace: "sdk".into(), code: 6, log: log.into() }))
+        };
+        assert!(refusal("failed to execute message; message index: 0: quorum too large").is_failure());
+        assert!(refusal("empty code ids").is_failure());
+        assert!(!refusal(UNSUPPORTED).is_failure());
+        assert!(!Gap::of(&Error::Internal("no answer".into())).is_failure());
     }
 
     #[test]

@@ -123,7 +123,12 @@ impl Add {
         };
         let keyring = context.keyring()?;
         keyring.require_free(&self.name)?;
-        let words = if self.recover { read_mnemonic()? } else { Words::generate()? };
+        let words = if self.recover {
+            context.require_safe_import(&keyring)?;
+            read_mnemonic()?
+        } else {
+            Words::generate()?
+        };
         let (words, needed) = match self.bip39_passphrase {
             true => {
                 (words.with_passphrase(context.bip39_passphrase()?), "24 words and your BIP-39 passphrase")
@@ -200,6 +205,7 @@ impl Import {
     fn run(self, context: &Context) -> Outcome {
         let keyring = context.keyring()?;
         keyring.require_free(&self.name)?;
+        context.require_safe_import(&keyring)?;
         let text = text::read("key file", &self.file)?;
         let key = if self.raw.unarmored_hex {
             Key::from_hex(&text)?

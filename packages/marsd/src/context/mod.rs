@@ -3,6 +3,7 @@
 pub mod assets;
 mod clock;
 mod delegators;
+mod keyring;
 pub mod names;
 pub mod subject;
 
@@ -16,6 +17,7 @@ use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
 use mars_client::network::{Asset, Network};
 use mars_client::tx::Signer;
 use mars_client::{AccountId, Error, http};
+use rand::Rng;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -168,17 +170,6 @@ impl Context {
         }
     }
 
-    pub fn keyring(&self) -> Result<Keyring> {
-        let backend = match self.globals.keyring_backend {
-            Some(backend) => backend,
-            None => match self.network.as_ref().and_then(|network| network.mars.keyring_backend.as_deref()) {
-                Some(text) => text.parse().map_err(Failure::config)?,
-                None => Backend::File,
-            },
-        };
-        Ok(Keyring::new(&self.home, backend))
-    }
-
     /// Finds the key given by `--from`, by name or address.
     pub fn key(&self, from: &str) -> Result<KeyInfo> {
         Ok(self.keyring()?.find(from, self.prefix())?)
@@ -188,9 +179,9 @@ impl Context {
     pub fn signer(&self, chain: Chain, chain_id: &str, key: &KeyInfo) -> Result<Signer> {
         let signer = Signer::new(chain, chain_id, self.prefix(), self.open(key)?)?;
         let lock = self.lock(chain_id, signer.address());
-        // Through a node that lags, a repeated command would otherwise sign the same bytes, and take the first
-        // payment for its own.
-        let blocks = VALID_BLOCKS + std::process::id() % (VALID_BLOCKS / 2);
+        // On another machine, or through a node that lags, a repeated command would otherwise sign the same bytes,
+        // and take the first payment for its own.
+        let blocks = VALID_BLOCKS + rand::thread_rng().gen_range(0..VALID_BLOCKS / 2);
         Ok(signer.with_lock_file(lock).valid_for(blocks.into()))
     }
 
@@ -263,7 +254,11 @@ impl Context {
             ))),
             Err(_) => {
                 let contract = self.network.as_ref().and_then(|network| network.mars.contracts.get(who));
-                match (self.keyring()?.show(who), contract) {
+                let keyring = match (self.keyring(), contract) {
+                    (Err(_), Some(contract)) => return Ok(contract.address.clone()),
+                    (keyring, _) => keyring?,
+                };
+                match (keyring.show(who), contract) {
                     (Ok(key), None) => Ok(key.public.address(self.prefix())?.to_string()),
                     (Err(damaged @ KeyringError::Damaged { .. }), _) => Err(damaged.into()),
                     (Err(_), Some(contract)) => Ok(contract.address.clone()),

@@ -12,6 +12,7 @@ use serde_json::Value;
 use super::text::{quoted, raw};
 use super::{Description, Facts, chain_params};
 use crate::context::Context;
+use crate::failure::Failure;
 use crate::operate::doctor::chain_security::governance::known_plans;
 use crate::operate::doctor::chain_security::proposed::new_problems;
 use crate::output::figures::{grouped, utc};
@@ -23,10 +24,65 @@ const MAX_MESSAGES: usize = 50;
 /// Block times vary, so an upgrade should leave a tenth more blocks than the vote is expected to take.
 const MARGIN_DIVISOR: u64 = 10;
 
-/// A description, and those of its warnings that tell of an obstacle.
+/// What a chain proposal does, and what speaks against it.
 pub struct Review {
     pub description: Description,
+    /// The warnings that tell of an obstacle.
     pub obstacles: Vec<String>,
+    /// The warnings that only say what could not be tried.
+    pub untried: Vec<String>,
+}
+
+impl Review {
+    /// The number of warnings that are about the proposal itself.
+    pub fn problems(&self) -> usize {
+        self.description.warnings.len().saturating_sub(self.untried.len())
+    }
+
+    fn could_not_try(&mut self, warning: String) {
+        self.description.warnings.push(warning.clone());
+        self.untried.push(warning);
+    }
+
+    /// Adds the warnings of a check, or the reason why it could not be made.
+    fn add(&mut self, check: Result<Vec<String>, impl Into<Failure>>) {
+        match check {
+            Ok(warnings) => self.description.warnings.extend(warnings),
+            Err(error) => {
+                self.could_not_try(format!("the chain proposal cannot be checked: {}", error.into().text()));
+            }
+        }
+    }
+
+    fn add_outlook(&mut self, outlook: Outlook) {
+        let Self { description: found, obstacles, .. } = self;
+        // A simulation does not show what the other warnings are about.
+        if outlook.is_clear() && found.warnings.is_empty() {
+            found.details.push(
+                "its simulation succeeds on today's state; after it, a new account could pay, stake, and pass a proposal \
+                 with 99% of the stake"
+                    .into(),
+            );
+        }
+        for obstacle in outlook.obstacles {
+            // `fatal_names` has the node's own words for a known plan.
+            if !obstacles.contains(&format!("{}, because {}", obstacle.effect, obstacle.cause)) {
+                let warning = format!("if the chain proposal passes, {obstacle}");
+                found.warnings.push(warning.clone());
+                obstacles.push(warning);
+            }
+        }
+        found
+            .details
+            .extend(outlook.existing.iter().map(|obstacle| format!("with or without it, {obstacle}")));
+        match outlook.gap {
+            // An older node is no reason to distrust a proposal.
+            Some(gap @ Gap::NotProbed) => found.details.push(format!("it {gap}")),
+            Some(gap) if gap.is_failure() => found.warnings.push(format!("the chain proposal {gap}")),
+            Some(gap) => self.could_not_try(format!("the chain proposal {gap}")),
+            None => {}
+        }
+    }
 }
 
 /// `decided` is the earliest time at which the DAO can vote on the proposal, or submit it. Without one, the DAO's
@@ -69,61 +125,32 @@ pub async fn review(context: &Context, chain: &Chain, proposal: &Proposal, decid
             "the chain proposal has {count} messages, but only {MAX_MESSAGES} are shown; the others could do anything"
         )),
     }
-    let Some(decided) = decided else { return Review { description: found, obstacles: Vec::new() } };
+    let mut review = Review { description: found, obstacles: Vec::new(), untried: Vec::new() };
+    let Some(decided) = decided else { return review };
     if messages.iter().any(spends) {
-        found.warnings.push(
+        review.description.warnings.push(
             "the chain proposal spends coins, but governance's account holds the deposits of open proposals; it \
              fails without them, and the chain halts if it cannot refund one".into(),
         );
     }
-    let unchecked = |reason: String| vec![format!("the chain proposal cannot be checked: {reason}")];
     let condemned = |problem| format!("if the chain proposal passes, marsd doctor fails: {problem}");
-    found.warnings.extend(match new_problems(context, chain, &messages).await {
-        Ok(problems) => problems.into_iter().map(condemned).collect(),
-        Err(failure) => unchecked(failure.text()),
-    });
+    let problems = new_problems(context, chain, &messages).await;
+    review.add(problems.map(|problems| problems.into_iter().map(condemned).collect()));
     let plans: Vec<&Value> = decoded.iter().filter_map(upgrade_plan).collect();
-    let (late, fatal) = (lateness(chain, proposal, &plans, decided).await, fatal_names(chain, &plans).await);
-    let mut obstacles = fatal.as_ref().cloned().unwrap_or_default();
-    for check in [late, fatal] {
-        found.warnings.extend(check.unwrap_or_else(|error| unchecked(error.to_string())));
-    }
+    review.add(lateness(chain, proposal, &plans, decided).await);
+    let fatal = fatal_names(chain, &plans).await;
+    review.obstacles.extend(fatal.iter().flatten().cloned());
+    review.add(fatal);
     if !messages.is_empty() {
-        add_outlook(&mut found, &mut obstacles, Outlook::of(chain, context.network().ok(), proposal).await);
+        review.add_outlook(Outlook::of(chain, context.network().ok(), proposal).await);
     }
     if !plans.is_empty() {
-        found.details.push(
+        review.description.details.push(
             "the chain stops at the upgrade's height until its nodes run a program with a plan of that name; no such \
              program was tried".into(),
         );
     }
-    Review { description: found, obstacles }
-}
-
-fn add_outlook(found: &mut Description, obstacles: &mut Vec<String>, outlook: Outlook) {
-    // A simulation does not show what the other warnings are about.
-    if outlook.is_clear() && found.warnings.is_empty() {
-        found.details.push(
-            "its simulation succeeds on today's state; after it, a new account could pay, stake, and pass a proposal \
-             with 99% of the stake"
-                .into(),
-        );
-    }
-    for obstacle in outlook.obstacles {
-        // `fatal_names` has the node's own words for a known plan.
-        if !obstacles.contains(&format!("{}, because {}", obstacle.effect, obstacle.cause)) {
-            let warning = format!("if the chain proposal passes, {obstacle}");
-            found.warnings.push(warning.clone());
-            obstacles.push(warning);
-        }
-    }
-    found.details.extend(outlook.existing.iter().map(|obstacle| format!("with or without it, {obstacle}")));
-    match outlook.gap {
-        // An older node is no reason to distrust a proposal.
-        Some(gap @ Gap::NotProbed) => found.details.push(format!("it {gap}")),
-        Some(gap) => found.warnings.push(format!("the chain proposal {gap}")),
-        None => {}
-    }
+    review
 }
 
 async fn fatal_names(chain: &Chain, plans: &[&Value]) -> Result<Vec<String>, Error> {

@@ -50,6 +50,11 @@ pub enum Failure {
     },
     /// The user did not confirm.
     Declined,
+    /// A check did not find what it looked for. Its result still goes to standard output.
+    Missing {
+        message: String,
+        shown: Box<Output>,
+    },
     /// A check found problems. They are the command's result and go to standard output.
     Problems {
         found: usize,
@@ -116,6 +121,7 @@ impl Failure {
             | Self::Wasm { .. }
             | Self::Guarded { .. }
             | Self::Outdated { .. } => 6,
+            Self::Missing { .. } => 5,
             Self::Declined => 9,
             Self::Problems { .. } => 10,
         }
@@ -129,6 +135,7 @@ impl Failure {
             | Self::Wasm { .. }
             | Self::Guarded { .. }
             | Self::Outdated { .. } => Kind::Rejected.as_str(),
+            Self::Missing { .. } => Kind::NotFound.as_str(),
             Self::Declined => "declined",
             Self::Problems { .. } => "problems",
         }
@@ -180,7 +187,9 @@ impl Failure {
                 dry_run.text
             ),
             Self::Wasm { file, error } => format!("the chain would reject {}: {error}", file.display()),
-            Self::Guarded { message, .. } | Self::Outdated { message, .. } => message.clone(),
+            Self::Guarded { message, .. }
+            | Self::Outdated { message, .. }
+            | Self::Missing { message, .. } => message.clone(),
             Self::Declined => "declined; nothing was signed".into(),
             Self::Problems { found: 1, .. } => "1 problem found".into(),
             Self::Problems { found, .. } => format!("{found} problems found"),
@@ -278,11 +287,11 @@ impl Failure {
         }
     }
 
-    /// Prints the error to standard error, but problems found by a check to standard output.
+    /// Prints the error to standard error, but the result of a check to standard output.
     pub fn print(&self, style: Style, context: Option<&Context>) {
         let advice = context.and_then(|context| context.subject.advice_on(self.code().0.as_str()?));
         let hint = advice.or_else(|| self.hint(context.and_then(|context| context.subject.contract())));
-        if let Self::Problems { shown, .. } = self {
+        if let Self::Problems { shown, .. } | Self::Missing { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.
             let _ = shown.print(style);
         }

@@ -60,7 +60,7 @@ impl Home {
         });
         std::fs::write(home.folder.path().join("network.json"), network.to_string()).unwrap();
         for (name, index) in [("minter", "0"), ("trader", "1"), ("deployer", "9")] {
-            home.run(&["keys", "add", name, "--recover", "--index", index])
+            home.run(&["keys", "add", name, "--recover", "--index", index, "--keyring-backend", "test"])
                 .write_stdin(WORDS)
                 .assert()
                 .success();

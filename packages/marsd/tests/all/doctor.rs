@@ -83,7 +83,7 @@ fn kept_rights_are_problems_everywhere_and_test_settings_on_a_main_network() {
     home.edit_network(|network| network["network_type"] = json!("mainnet"));
     assert!(problems(&home)["guardians"].starts_with(&format!("{TRADER} has never signed")));
     // Its first transaction shows the guardian's key.
-    home.result(&["tx", "bank", "send", "minter", "1MARS", "--from", "trader", "--yes"]);
+    home.result(&["tx", "bank", "send", "minter", "1MARS", "--from", "trader", "--keyring-backend", "test"]);
     let found = problems(&home);
     assert_eq!(found["guardians"], format!("{TRADER} is a single key, not a multisig"));
     assert!(found["pace"].contains("\"test\""), "{found:?}");

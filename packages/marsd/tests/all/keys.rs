@@ -46,7 +46,7 @@ fn mnemonic_gives_the_published_addresses() {
     );
     assert_eq!(home.result(&["keys", "show", TRADER])["name"], "trader");
     let path = ["keys", "add", "same", "--recover", "--hd-path", "m/44'/118'/0'/0/1"];
-    home.run(&path).write_stdin(WORDS).assert().success();
+    home.run(&with(&path, TEST)).write_stdin(WORDS).assert().success();
     assert_eq!(home.result(&["keys", "show", "same", "--address"]), json!(TRADER));
 }
 
@@ -135,7 +135,7 @@ fn unencrypted_keys_need_the_unsafe_flag() {
     let hex = home.exits(0, &["keys", "export", "minter", "--unarmored-hex", "--unsafe"]);
     let hex = text(&hex.get_output().stdout);
     assert_eq!(hex.trim().len(), 64);
-    home.run(&["keys", "import", "copy", "-", "--unarmored-hex", "--unsafe"])
+    home.run(&with(&["keys", "import", "copy", "-", "--unarmored-hex", "--unsafe"], TEST))
         .write_stdin(hex)
         .assert()
         .success();
@@ -176,9 +176,43 @@ fn a_damaged_key_is_reported_and_hides_no_other() {
 #[test]
 fn a_bip39_passphrase_gives_another_key() {
     let home = Home::with_network();
-    let add = || home.run(&["keys", "add", "hidden", "--recover", "--bip39-passphrase"]);
+    let add = || home.run(&with(&["keys", "add", "hidden", "--recover", "--bip39-passphrase"], TEST));
     add().write_stdin(WORDS).assert().code(3);
     add().env("MARSD_BIP39_PASSPHRASE", "").write_stdin(WORDS).assert().code(2);
     add().env("MARSD_BIP39_PASSPHRASE", "olympus").write_stdin(WORDS).assert().success();
     assert_ne!(home.result(&["keys", "show", "hidden", "--address"]), MINTER);
+}
+
+#[test]
+fn an_existing_key_is_stored_unencrypted_only_on_request() {
+    let home = Home::with_network();
+    let recover = ["keys", "add", "savings", "--recover"];
+    let hex = ["keys", "import", "savings", "-", "--unarmored-hex", "--unsafe"];
+    for way in [&recover[..], &["keys", "import", "savings", "-"], &hex] {
+        let error = home.error(3, way);
+        assert!(error["message"].as_str().unwrap().contains("would be stored unencrypted"), "{error}");
+    }
+    assert!(!home.folder.path().join("keyring-test/savings.pem").exists());
+    home.run(&recover).env("MARSD_KEYRING_BACKEND", "test").write_stdin(WORDS).assert().success();
+}
+
+#[test]
+fn a_main_network_cannot_choose_the_test_keyring() {
+    let home = Home::with_network();
+    home.edit_network(|network| network["network_type"] = json!("mainnet"));
+    let send = |to, from| vec!["tx", "bank", "send", to, "1MARS", "--from", from, "--gas", "90000"];
+    let unsigned = |to| [send(to, MINTER), vec!["--generate-only"]].concat();
+    for command in
+        [vec!["keys", "add", "new"], vec!["keys", "list"], send(TRADER, "minter"), unsigned("trader")]
+    {
+        let error = home.error(3, &command);
+        assert!(error["message"].as_str().unwrap().contains("is not a test network, but"), "{error}");
+    }
+    assert_eq!(home.result(&with(&["keys", "show", "minter", "-a"], TEST)), json!(MINTER));
+    assert_eq!(home.result(&with(&["keys", "list"], FILE)), json!([]));
+
+    // Addresses and the names of contracts need no keyring.
+    home.exits(0, &unsigned(TRADER));
+    let query = home.error(4, &["query", "bank", "balances", "oracle", "--node", "http://127.0.0.1:1"]);
+    assert_eq!(query["kind"], "unreachable");
 }

@@ -5,6 +5,7 @@ mod airdrop;
 mod amounts;
 mod bench;
 mod chain;
+mod checks;
 mod coins;
 mod deadlines;
 mod deployed;

@@ -68,7 +68,7 @@ describe("the bond", () => {
       await propose(MsgSend.typeUrl, MsgSend.encode(send).finish()),
       /holds the deposits.*would fail today: .*insufficient funds/s,
     );
-    assert.match(await propose("/unknown.Msg", Uint8Array.of(1)), /cannot be read.*was not simulated/s);
+    assert.match(await propose("/unknown.Msg", Uint8Array.of(1)), /cannot be read.*fails its simulation/s);
   });
 
   test("an author learns before the deposit whether the chain could go on", async () => {
@@ -97,9 +97,9 @@ describe("the bond", () => {
       await check(change({ quorum: "0.7" })),
       /a new account could pay, stake, and pass a proposal/,
     );
-    assert.match(await check(change({ quorum: "0.967" })), /quorum .*0.667 → 0.967.*not known to be safe/);
+    assert.match(await fatal(change({ quorum: "0.967" })), /quorum .*0.667 → 0.967.*not known to be safe/);
     assert.match(
-      await check(change({ threshold: "0.0667" })),
+      await fatal(change({ threshold: "0.0667" })),
       /marsd doctor fails: threshold is 0.0667, less than 0.667/,
     );
     assert.match(await fatal(change({ expedited_voting_period: "1s" })), /before the DAO decides/);
@@ -125,6 +125,8 @@ describe("the bond", () => {
     ])
       assert.match(await fatal(payment), /refunding deposits could halt the chain/);
     const pin = { "@type": "/cosmwasm.wasm.v1.MsgPinCodes", authority, code_ids: ["1"] };
+    assert.match(await check(pin), /does not simulate such messages/);
+    assert.match(await fatal({ ...pin, code_ids: [] }), /empty code ids/);
     assert.match(await fatal(pin, send), /only some of its messages, and those fail: .*insufficient funds/);
     assert.match(
       await invalid({ ...send, from_address: gov.proposer, to_address: authority }),
@@ -132,7 +134,7 @@ describe("the bond", () => {
     );
 
     const trip = { "@type": "/cosmos.circuit.v1.MsgTripCircuitBreaker", authority };
-    assert.match(await check({ ...trip, msg_type_urls: [MsgSoftwareUpgrade.typeUrl] }), /disables messages/);
+    assert.match(await fatal({ ...trip, msg_type_urls: [MsgSoftwareUpgrade.typeUrl] }), /disables messages/);
     const reset = { "@type": "/cosmos.circuit.v1.MsgResetCircuitBreaker", authority };
     const msg_type_urls = ["/cosmos.group.v1.MsgSubmitProposal"];
     assert.match(await fatal({ ...reset, msg_type_urls }), /anyone could jam the chain/);

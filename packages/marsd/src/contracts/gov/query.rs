@@ -53,7 +53,7 @@ pub enum Gov {
     /// Show the open proposals of the chain's own governance, on which the DAO's bond votes
     ChainProposals {
         /// Check this file for 'marschaind tx gov submit-proposal' instead, before you pay its deposit. Exits
-        /// with 10 if the chain could not go on after it
+        /// with 10 on any warning, except that something could not be tried
         #[arg(long, value_name = "FILE")]
         file: Option<PathBuf>,
     },
@@ -225,11 +225,12 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
 
 async fn chain_draft(context: &Context, chain: &Chain, file: &Path) -> Outcome {
     let proposal = tx_file::proposal::load(file, context.prefix())?;
-    let Review { description: found, obstacles } =
-        chain_proposal::review(context, chain, &proposal, Some(context.now().await?)).await;
-    let json = json!({"would_do": found.details, "warnings": found.warnings, "obstacles": obstacles});
+    let review = chain_proposal::review(context, chain, &proposal, Some(context.now().await?)).await;
+    let Review { description: found, obstacles, untried } = &review;
+    let json = json!({"would_do": found.details, "warnings": found.warnings, "obstacles": obstacles,
+        "untried": untried});
     let shown = Output::new(json, found.to_string());
-    match obstacles.len() {
+    match review.problems() {
         0 => Ok(shown),
         found => Err(Failure::Problems { found, shown: Box::new(shown) }),
     }
@@ -238,14 +239,14 @@ async fn chain_draft(context: &Context, chain: &Chain, file: &Path) -> Outcome {
 async fn chain_proposals(context: &Context, chain: &Chain) -> Outcome {
     let (now, mut entries, mut texts) = (context.now().await?, Vec::new(), Vec::new());
     for proposal in chain.open_proposals().await? {
-        let Review { description: found, obstacles } =
+        let Review { description: found, obstacles, untried } =
             chain_proposal::review(context, chain, &proposal, Some(now)).await;
         texts.push(format!(
             "{found}\nthe bond's vote: marsd query delegator show bond\nto change it: marsd tx gov template delegator-vote {}",
             proposal.id
         ));
         entries.push(json!({"proposal": proposal.id, "title": proposal.title(), "ends": proposal.ends(),
-            "would_do": found.details, "warnings": found.warnings, "obstacles": obstacles}));
+            "would_do": found.details, "warnings": found.warnings, "obstacles": obstacles, "untried": untried}));
     }
     let text =
         if texts.is_empty() { "the chain is not voting on any proposal".into() } else { texts.join("\n\n") };

@@ -12,6 +12,7 @@ use crate::context::names::PAYMENTS;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
+use crate::output::units::token;
 use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
@@ -19,6 +20,8 @@ pub enum Payments {
     /// List merchants
     Merchants,
     /// Show whether an invoice was paid, by whom, and how much was refunded
+    ///
+    /// Exits with 5 if it is not paid, or was refunded in full.
     Invoice {
         /// Merchant id
         merchant: u32,
@@ -49,23 +52,7 @@ impl Payments {
                 let answer = MerchantsResponse { merchants: list::merchants(chain, contract).await? };
                 Ok(Output::new(json_of(&answer)?, merchants(context, &answer.merchants)?))
             }
-            Self::Invoice { merchant, id } => {
-                let answer = if id.contains("#pay=") {
-                    let signed =
-                        SignedInvoice::parse(&id).map_err(|error| Failure::usage(error.to_string()))?;
-                    check_network(context, chain, &signed).await?;
-                    let issuer = signed.invoice.merchant;
-                    if issuer != merchant {
-                        return Err(Failure::usage(format!(
-                            "the link is for merchant {issuer}, not {merchant}"
-                        )));
-                    }
-                    payment_of_link(context, chain, &signed).await?
-                } else {
-                    payment_of(context, chain, merchant, &id).await?
-                };
-                Ok(Output::new(json_of(&answer)?, payments(context, answer.payment.as_slice())?))
-            }
+            Self::Invoice { merchant, id } => check_invoice(context, chain, merchant, &id).await,
             Self::List { merchant, start_after, limit } => {
                 let contract = &context.network()?.contract(PAYMENTS)?.address;
                 let after = |last: Option<&PaymentResponse>| QueryMsg::Payments {
@@ -82,4 +69,29 @@ impl Payments {
             Self::Contract(query) => query.run(context, chain, PAYMENTS).await,
         }
     }
+}
+
+/// Succeeds only if the merchant has the invoice's payment, so that a script can deliver on success.
+async fn check_invoice(context: &Context, chain: &Chain, merchant: u32, id_or_link: &str) -> Outcome {
+    let (answer, id) = if id_or_link.contains("#pay=") {
+        let signed = SignedInvoice::parse(id_or_link).map_err(|error| Failure::usage(error.to_string()))?;
+        check_network(context, chain, &signed).await?;
+        let issuer = signed.invoice.merchant;
+        if issuer != merchant {
+            return Err(Failure::usage(format!("the link is for merchant {issuer}, not {merchant}")));
+        }
+        (payment_of_link(context, chain, &signed).await?, signed.invoice.id)
+    } else {
+        (payment_of(context, chain, merchant, id_or_link).await?, id_or_link.into())
+    };
+    let shown = Output::new(json_of(&answer)?, payments(context, answer.payment.as_slice())?);
+    let state = match answer.payment {
+        None => "is not paid".into(),
+        Some(PaymentResponse { usdm, refunded, .. }) if refunded >= usdm => {
+            format!("was refunded in full ({})", token(context, "usdm", refunded)?)
+        }
+        Some(_) => return Ok(shown),
+    };
+    let message = format!("the invoice {id} of merchant {merchant} {state}");
+    Err(Failure::Missing { message, shown: Box::new(shown) })
 }

@@ -9,7 +9,7 @@ pub mod query;
 pub mod queue;
 pub mod reserve_limits;
 pub mod show;
-mod solvency;
+pub mod solvency;
 pub mod trade;
 pub mod tx;
 pub mod warn;

@@ -19,9 +19,13 @@ type Rows = Vec<(&'static str, String)>;
 
 #[derive(Serialize)]
 pub struct Solvency {
-    /// The treasury's own figures, which count an asset at its lowest report, and as 0 without a current price.
+    /// The treasury's own figures, which count an asset at its lowest report, and as 0 without a current price. Only
+    /// the coverage is that of `backing`.
     #[serde(flatten)]
     response: SolvencyResponse,
+    /// The treasury's own coverage.
+    #[serde(skip)]
+    at_lowest_prices: Option<Uint128>,
     pub backing: Reserves,
     reserve_limits: Option<ReserveLimits>,
 }
@@ -29,9 +33,11 @@ pub struct Solvency {
 impl Solvency {
     pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
         let (network, chain) = (context.network()?, &chain.pinned().await?);
-        let response: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
+        let mut response: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
         let backing = Reserves::query(chain, network, response.usdm_supply).await?;
-        Ok(Self { response, backing, reserve_limits: reserve_limits::query(context, chain).await? })
+        let at_lowest_prices = std::mem::replace(&mut response.coverage, backing.coverage);
+        let reserve_limits = reserve_limits::query(context, chain).await?;
+        Ok(Self { response, at_lowest_prices, backing, reserve_limits })
     }
 
     /// The coverage and what it is computed from, followed by the details in groups.
@@ -56,10 +62,9 @@ impl Solvency {
 
     fn summary(&self, context: &Context) -> Result<Rows, Failure> {
         let Self { response, backing, .. } = self;
-        let coverage = if backing.unpriced.is_empty() { percent(backing.coverage) } else { "unknown".into() };
-        let mut rows = vec![("coverage", coverage)];
-        if self.is_complete() && response.coverage != backing.coverage {
-            rows.push(("  at the lowest prices", percent(response.coverage)));
+        let mut rows = vec![("coverage", coverage(backing))];
+        if self.is_complete() && self.at_lowest_prices != backing.coverage {
+            rows.push(("  at the lowest prices", percent(self.at_lowest_prices)));
         }
         rows.push(("external assets", total(backing.holdings.iter())));
         for Holding { asset, status, age, fixed, .. } in &backing.holdings {
@@ -134,7 +139,12 @@ impl Solvency {
     }
 }
 
-fn total<'a>(mut holdings: impl Iterator<Item = &'a Holding> + Clone) -> String {
+pub fn coverage(backing: &Reserves) -> String {
+    if backing.unpriced.is_empty() { percent(backing.coverage) } else { "unknown".into() }
+}
+
+/// The value of the holdings, or as much of it as is known.
+pub fn total<'a>(mut holdings: impl Iterator<Item = &'a Holding> + Clone) -> String {
     let sum = holdings.clone().filter_map(|each| each.value).fold(Uint128::zero(), Uint128::saturating_add);
     partial_sum(sum, holdings.all(|each| each.value.is_some()))
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Addr, Decimal, Uint128};
+use mars_client::value::Reserves;
 use mars_types::AssetUnchecked;
 use mars_types::oracle::{self, PriceResponse, SourceEntry};
 use mars_types::treasury::{self, EpochResponse, SolvencyResponse};
@@ -13,9 +14,10 @@ use super::reading::{Kind, Reading, is_worse};
 use super::replica::Replica;
 use super::report::{Finding, Report};
 use crate::context::names::{ORACLE, TREASURY};
+use crate::contracts::treasury::solvency;
 use crate::failure::Failure;
 use crate::operate::doctor::{self, decimals};
-use crate::output::figures::{grouped, percent, usd};
+use crate::output::figures::grouped;
 use crate::output::units::token;
 
 #[derive(Default)]
@@ -86,9 +88,16 @@ impl Observation {
             let limit = token(&replica.context, "usdm", mint_limit.capacity)?;
             self.readings.push(("daily mint limit".into(), Reading::figure(limit)));
         }
+        match Reserves::query(&replica.client, replica.context.network()?, sheet.usdm_supply).await {
+            Ok(backing) => self.readings.extend([
+                ("backing".into(), Reading::figure(solvency::total(backing.holdings.iter()))),
+                ("coverage".into(), Reading::figure(solvency::coverage(&backing))),
+            ]),
+            Err(error) => {
+                self.readings.push(("backing".into(), Reading::refused(&Failure::from(error).text())))
+            }
+        }
         let figures = [
-            ("backing", usd(sheet.external_low)),
-            ("coverage", percent(sheet.coverage)),
             ("reserve", token(&replica.context, "xms", sheet.reserve)?),
             ("room under the supply cap", token(&replica.context, "usdm", sheet.room)?),
         ];
