@@ -1,7 +1,7 @@
 // Keeps web pages away from the server. It has no login, and a browser on its machine reaches it from any site.
 
 /** Not `0.0.0.0`, which reaches this machine too, because browsers do not mark cross-site requests to it. */
-const LOOPBACK = /^(localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i;
+const LOOPBACK = /^(([\w-]+\.)*localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i;
 
 /**
  * The reason not to answer a request with these headers, if there is one.

@@ -210,7 +210,9 @@ pub enum Error {
     NotIncluded { txhash: String, reason: String },
     /// Another transaction has succeeded with the same sequence, messages and memo. It may be a replacement that the
     /// sender signed elsewhere, or an equal payment of another program.
-    #[error("transaction {txhash} was not included, but {other} has done the same in its place")]
+    #[error(
+        "transaction {txhash} was not included, but {other} has done the same in its place; if another program sent that one, this one's payment was not made"
+    )]
     Lookalike { txhash: String, other: String },
     /// A contract would reject a field of a message, so nothing was sent.
     #[error("{0}")]

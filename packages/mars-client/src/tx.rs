@@ -19,6 +19,7 @@ use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, ModeInfo, SignDoc, Signe
 use cosmrs::{AccountId, Any};
 use cosmwasm_std::Decimal;
 use prost::{Message, Name};
+use rand::Rng;
 use sha2::{Digest, Sha256};
 use tokio::sync::Mutex;
 
@@ -35,6 +36,9 @@ use crate::{Error, Result, atomic_file, message};
 pub const GAS_ADJUSTMENT: Decimal = Decimal::percent(140);
 /// Factor for the gas used by a transaction that ran out of gas, when it is sent again.
 pub const OUT_OF_GAS_ADJUSTMENT: Decimal = Decimal::percent(150);
+
+/// The most that a signed gas limit is below its estimate.
+const MAX_GAS_VARIATION: u64 = 10_000;
 
 /// Length of a secp256k1 signature.
 const SIGNATURE_BYTES: usize = 64;
@@ -104,6 +108,17 @@ pub struct Estimate {
     pub gas_used: Option<u64>,
     pub gas_limit: u64,
     pub fee: Vec<Coin>,
+}
+
+impl Estimate {
+    /// Gives up a random part of the margin above the simulated gas. Otherwise two senders with one key and equal
+    /// payments would sign the same bytes, and both take the one payment for their own. The fee never rises.
+    fn varied(self, fee: &FeeChoice, random: &mut impl Rng) -> Result<Self> {
+        let Some(used) = self.gas_used else { return Ok(self) };
+        let most = (self.gas_limit.saturating_sub(used) / 4).min(MAX_GAS_VARIATION);
+        let gas_limit = self.gas_limit.saturating_sub(random.gen_range(0..=most));
+        Ok(Self { gas_limit, fee: fee.for_gas(gas_limit)?, ..self })
+    }
 }
 
 /// The account number and next sequence of a key.
@@ -271,6 +286,7 @@ impl Signer {
         let mut corrections = 0..MAX_CORRECTIONS;
         loop {
             let estimate = self.estimate_at(&mut account, messages, options, report).await?;
+            let estimate = estimate.varied(&options.fee, &mut rand::thread_rng())?;
             if estimate.gas_used.is_none() {
                 self.learn_sequence(&mut account, report).await?;
             }
@@ -597,8 +613,12 @@ fn correct(
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use k256::ecdsa::signature::Verifier;
     use k256::ecdsa::{Signature, VerifyingKey};
+    use rand::SeedableRng;
+    use rand::rngs::StdRng;
 
     use super::*;
     use crate::keyring::{HdPath, Words};
@@ -621,6 +641,23 @@ mod tests {
         let fee = Fee { amount: vec![coin("ucosm", "2000")], gas_limit: 200_000, ..Default::default() };
         let at = AccountState { account_number: 1, sequence: 0, members: None };
         signer().sign(body(&[send], "", 0), fee, at).unwrap()
+    }
+
+    #[test]
+    fn a_gas_limit_varies_within_its_margin_unless_it_is_fixed() {
+        let fee = FeeChoice::AtPrice("1umars".parse().unwrap());
+        let limits = |gas_used, gas_limit| {
+            let mut random = StdRng::seed_from_u64(1);
+            let varied = (0..100).map(|_| {
+                let estimate = Estimate { gas_used, gas_limit, fee: vec![] };
+                estimate.varied(&fee, &mut random).unwrap().gas_limit
+            });
+            varied.collect::<BTreeSet<_>>()
+        };
+        let usual = limits(Some(1_000_000), 1_400_000);
+        assert!(usual.len() > 95 && usual.iter().all(|it| (1_390_000..=1_400_000).contains(it)), "{usual:?}");
+        assert!(limits(Some(100_000), 104_000).iter().all(|it| *it >= 103_000));
+        assert_eq!(limits(None, 200_000), [200_000].into());
     }
 
     /// The transaction signed by the Cosmos SDK with the same key and message.

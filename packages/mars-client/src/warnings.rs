@@ -29,9 +29,16 @@ pub fn bad_debt(loans: impl IntoIterator<Item = (Uint128, Option<Uint128>)>) -> 
     gaps.fold(Uint128::zero(), Uint128::saturating_add)
 }
 
-/// The basis points that a maturity's `notes` lose if the loss reserve is too small for its bad debt.
-pub fn uncovered_loss(bad_debt: Uint128, reserve: Uint128, notes: Uint128) -> Option<i64> {
-    (bad_debt > reserve).then(|| points_ceil(bad_debt.saturating_sub(reserve), notes))
+/// The basis points that a maturity's `notes` can lose if the loss reserve is too small for its bad debt. All maturities
+/// share the reserve, so the bad debt `elsewhere` may be covered first.
+pub fn uncovered_loss(
+    bad_debt: Uint128,
+    elsewhere: Uint128,
+    reserve: Uint128,
+    notes: Uint128,
+) -> Option<i64> {
+    let uncovered = bad_debt.saturating_sub(reserve.saturating_sub(elsewhere));
+    (!uncovered.is_zero()).then(|| points_ceil(uncovered, notes))
 }
 
 /// The basis points that a liquidator loses by paying for collateral of this value, unless the loss is harmless.
@@ -83,14 +90,16 @@ mod tests {
         for case in cases("warnings", "lending") {
             let bad_debt = bad_debt(field::<Vec<_>>(&case, "loans"));
             assert_eq!(case["bad_debt"], bad_debt.to_string(), "{case}");
-            let loss = uncovered_loss(bad_debt, field(&case, "reserve"), Uint128::new(1_000));
+            let [elsewhere, reserve] = ["elsewhere", "reserve"].map(|name| field(&case, name));
+            let loss = uncovered_loss(bad_debt, elsewhere, reserve, Uint128::new(1_000));
             assert_eq!(case["refused"], loss.is_some(), "{case}");
         }
     }
 
     #[test]
     fn refused_losses_are_rounded_up() {
-        assert_eq!(uncovered_loss(Uint128::new(36), Uint128::new(35), Uint128::new(1_000_000)), Some(1));
+        let [bad_debt, elsewhere, reserve, notes] = [36, 0, 35, 1_000_000].map(Uint128::new);
+        assert_eq!(uncovered_loss(bad_debt, elsewhere, reserve, notes), Some(1));
         let paid = Uint128::new(10_000_000);
         assert_eq!(liquidation_loss(paid, Uint128::new(9_000_000)), None);
         assert_eq!(liquidation_loss(paid, Uint128::new(8_999_999)), Some(1_001));

@@ -96,7 +96,8 @@ export class PoorPrice extends Error {
   readonly exit: TradeQuote | undefined;
 
   constructor(quote: AnyQuote, maxLoss: bigint, comparison?: AnyComparison) {
-    const limit = `${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%`;
+    const measure = quote.impact === lossOf(quote) ? " by its price impact" : "";
+    const limit = `${formatUnits(lossOf(quote), 2)}%${measure}; maxLoss allows ${formatUnits(maxLoss, 2)}%`;
     const { way, refusal, fits } = (comparison && treasuryRefusal(comparison)) ?? {};
     const sentences = [
       `${showAmount(quote.pays)} for ${proceeds(quote)} can lose ${limit}.`,

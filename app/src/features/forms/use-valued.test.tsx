@@ -54,3 +54,19 @@ test.each([0n, 100n, 200n])("a redemption that queues %i USDM needs consent beyo
     textOf(<Redemption queued={queued} />, { answers: { oracle: oracleOf({ XMS: priced(xms) }) }, now: 0 });
   expect(["0.95", "0.949"].map(at)).toEqual(["none", "consent"]);
 });
+
+/** Deposits 1,000 USDM and 4,000 XMS. */
+function Deposit() {
+  const amounts = [network.amount("1000USDM"), network.amount("4000XMS")];
+  const terms = useValued<Terms>({ pays: amounts, gets: amounts, facts: [], arbitraged: true });
+  return terms?.warning?.severe ? "consent" : "none";
+}
+
+test.each([
+  ["0.3", "none"],
+  ["0.125", "consent"],
+])("a deposit at a pool's price of $0.25, with XMS at %s, needs %s", (price, expected) => {
+  expect(textOf(<Deposit />, { answers: { oracle: oracleOf({ XMS: priced(price) }) }, now: 0 })).toBe(
+    expected,
+  );
+});

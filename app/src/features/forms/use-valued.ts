@@ -23,5 +23,10 @@ export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefin
   const paid = dollarValue(pays, prices);
   if (paid === undefined) return terms;
   const { value: got = 0n, unpriced } = totalValue(prices, gets);
-  return warned(valueWarning(paid, got, unpriced));
+  const values = gets.map((each) => dollarValue([each], prices));
+  return warned(valueWarning(paid, (terms.arbitraged ? afterArbitrage(values) : undefined) ?? got, unpriced));
 }
+
+/** The value of a share of a constant-product pool, once its two sides are worth the same. */
+const afterArbitrage = ([first, second]: (bigint | undefined)[]): bigint | undefined =>
+  first && second ? BigInt(Math.floor(2 * Math.sqrt(Number(first * second)))) : undefined;

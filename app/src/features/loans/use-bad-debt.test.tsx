@@ -14,9 +14,15 @@ const loan = (collateral: string, debt: string) => ({
   loan: { collateral, debt },
 });
 
-function shown(loans: object[], reserve: object | undefined): string {
+function shown(loans: object[], reserve: object | undefined, others: object[] = []): string {
   const oracle = oracleOf({ BTC: inspection("60000") });
-  return textOf(<Warning />, { answers: { "fixed-income": { loans: { loans }, reserve }, oracle }, now: 0 });
+  return textOf(<Warning />, {
+    answers: {
+      "fixed-income": { loans: { loans }, reserve, dates: { dates: others, can_open: [] } },
+      oracle,
+    },
+    now: 0,
+  });
 }
 
 test.each([
@@ -35,4 +41,11 @@ test.each([
   ["is still loading", undefined, /^Loading$/],
 ])("a bad debt, while the reserve %s", (_, reserve, expected) => {
   expect(shown([loan("1000000", "900000000")], reserve)).toMatch(expected);
+});
+
+test("another maturity's bad debt may take the reserve first", () => {
+  const beside = (reserve: string) =>
+    shown([loan("1000000", "900000000")], { reserve }, [{ date: 2, debt: "900000000" }]);
+  expect(beside("600000000")).toMatch(/^Mild: .* may first take 300\.00 USDM/);
+  expect(beside("599999999")).toMatch(/^Severe: /);
 });

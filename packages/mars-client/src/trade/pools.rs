@@ -1,7 +1,7 @@
 //! Quotes of the pools, and their price impact.
 
-use cosmwasm_std::{Decimal, Decimal256, Uint128, Uint256};
-use mars_types::swap::{Hop, HopReceipt, PoolResponse, QueryMsg, SwapReceipt};
+use cosmwasm_std::{Decimal, Decimal256, Isqrt, Uint128, Uint256};
+use mars_types::swap::{Hop, HopReceipt, PoolAsset, PoolKind, PoolResponse, QueryMsg, SwapReceipt};
 use mars_types::{AssetAmount, AssetUnchecked, Simulation};
 use serde::Serialize;
 
@@ -102,13 +102,20 @@ fn hop_ratio(pool: &PoolResponse, hop: &HopReceipt) -> Option<Decimal256> {
     worth(pool, ask_for, gross)?.checked_div(worth(pool, offer, hop.offer.amount)?).ok()
 }
 
-/// What a deposit of `amounts` for `lp` tokens loses. LP tokens are worth the assets behind them.
+/// What a deposit of `amounts` for `lp` tokens loses. LP tokens are worth the assets behind them, less what arbitrage
+/// takes from a constant-product pool that is off the oracle's prices.
 pub fn deposit_loss(prices: &Prices, pool: &PoolResponse, amounts: &[Uint128], lp: Uint128) -> PoolLoss {
     let distance = || {
-        let paid = dollars(prices, pool, amounts)?;
-        let held = dollars(prices, pool, &pool.reserves)?.checked_add(paid).ok()?;
+        let reserves: Vec<Uint128> =
+            pool.reserves.iter().zip(amounts).map(|(held, added)| held.saturating_add(*added)).collect();
+        let held = match (&pool.kind, values(prices, pool, &reserves)?.as_slice()) {
+            (PoolKind::ConstantProduct {}, [first, second]) => {
+                Uint128::try_from(first.full_mul(*second).isqrt()).ok()?.checked_mul(Uint128::new(2)).ok()?
+            }
+            _ => dollars(prices, pool, &reserves)?,
+        };
         let got = held.checked_multiply_ratio(lp, pool.lp_supply.checked_add(lp).ok()?).ok()?;
-        distance(paid, got)
+        distance(dollars(prices, pool, amounts)?, got)
     };
     PoolLoss { distance: distance(), impact: provide_impact(pool, amounts, lp).map(points) }
 }
@@ -122,11 +129,17 @@ pub fn withdrawal_loss(prices: &Prices, pool: &PoolResponse, lp: Uint128, amount
     PoolLoss { distance: distance(), impact: withdraw_impact(pool, lp, amounts).map(points) }
 }
 
-/// The oracle's value of amounts of all assets of a pool, in µUSD. None unless all have a price.
+/// The oracle's values of amounts of all assets of a pool, in µUSD. None unless all have a price.
+fn values(prices: &Prices, pool: &PoolResponse, amounts: &[Uint128]) -> Option<Vec<Uint128>> {
+    let value =
+        |(entry, &amount): (&PoolAsset, _)| prices.value(&AssetAmount { asset: entry.asset.clone(), amount });
+    pool.assets.iter().zip(amounts).map(value).collect()
+}
+
 fn dollars(prices: &Prices, pool: &PoolResponse, amounts: &[Uint128]) -> Option<Uint128> {
-    pool.assets.iter().zip(amounts).try_fold(Uint128::zero(), |sum, (entry, &amount)| {
-        sum.checked_add(prices.value(&AssetAmount { asset: entry.asset.clone(), amount })?).ok()
-    })
+    values(prices, pool, amounts)?
+        .into_iter()
+        .try_fold(Uint128::zero(), |sum, value| sum.checked_add(value).ok())
 }
 
 /// Share of the deposited value that is lost because the amounts are not in proportion to the reserves.
@@ -169,7 +182,7 @@ fn loss(left: Decimal256) -> Option<Decimal> {
 mod tests {
     use cosmwasm_std::Addr;
     use mars_types::price::PriceBand;
-    use mars_types::swap::{Fee, PoolAsset, PoolKind};
+    use mars_types::swap::Fee;
     use mars_types::{Asset as AssetId, Bps};
 
     use super::*;
@@ -214,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn only_one_sided_liquidity_loses_in_a_mispriced_pool() {
+    fn liquidity_loses_in_a_mispriced_pool() {
         let mut prices = Prices::default();
         prices.insert(AssetId::Native("usdc".into()), 6, Decimal::one());
         let (pool, lp) = (pool(), Uint128::new(2_000_000_000));
@@ -224,8 +237,8 @@ mod tests {
         // XMS is worth half of its price in the pool.
         prices.insert(AssetId::Native("xms".into()), 6, Decimal::permille(125));
         let both = [Uint128::new(4_000_000_000), Uint128::new(1_000_000_000)];
-        assert_eq!(deposit_loss(&prices, &pool, &both, lp).loss(), 0);
-        assert_eq!(deposit_loss(&prices, &pool, &usdc, lp).loss(), 2_498);
+        assert_eq!(deposit_loss(&prices, &pool, &both, lp).loss(), 571);
+        assert_eq!(deposit_loss(&prices, &pool, &usdc, lp).loss(), 2_928);
         let xms = [Uint128::new(8_000_000_000), Uint128::zero()];
         assert_eq!(withdrawal_loss(&prices, &pool, lp, &xms).loss(), 3_333);
         assert_eq!(withdrawal_loss(&prices, &pool, lp, &usdc).distance, Some(-3_333));

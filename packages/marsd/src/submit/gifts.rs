@@ -89,8 +89,7 @@ impl Gift {
         self.check(is_burn_address(address).then(|| burn_address(address)))
     }
 
-    /// Checks a plain transfer. A contract that the network file does not list is refused too, because nothing says
-    /// that it credits the sender.
+    /// Checks a plain transfer.
     pub async fn transfer(
         self,
         context: &Context,
@@ -98,20 +97,27 @@ impl Gift {
         recipient: &str,
         amounts: &str,
     ) -> Result<(), Failure> {
-        if self.gift {
-            return Ok(());
+        if !self.gift {
+            assert_not_lost(context, recipient, amounts, "--gift")?;
         }
-        assert_not_lost(context, recipient, amounts, "--gift")?;
-        if flags.lookup() == Lookup::Nothing
-            || !may_be_contract(recipient)
-            || context.name(recipient) != recipient
-        {
+        self.unlisted_contract(context, flags, recipient).await
+    }
+
+    /// Refuses a contract that the network file does not list, because nothing says that it credits the sender.
+    pub async fn unlisted_contract(
+        self,
+        context: &Context,
+        flags: &TxFlags,
+        recipient: &str,
+    ) -> Result<(), Failure> {
+        let is_offline = flags.lookup() == Lookup::Nothing;
+        if self.gift || is_offline || !may_be_contract(recipient) || context.name(recipient) != recipient {
             return Ok(());
         }
         match context.chain()?.contract_info(recipient).await {
             Ok(_) => Err(Failure::Guarded {
                 message: format!(
-                    "{amounts} may be lost: {recipient} is a contract, and most credit nobody for a plain transfer"
+                    "the whole amount may be lost: {recipient} is a contract, and most credit nobody for a plain transfer"
                 ),
                 hint: "to deposit, send the contract's own message with marsd tx wasm execute, or tx token send --msg; \
                        if it is a wallet, such as a multisig or a DAO, add --gift"

@@ -138,7 +138,7 @@ fn refuse_mistakes(mars: &Protocol) {
     for (code, right, wrong, reason) in [
         (2, "BeAed", "BeAeD", "wrong checksum"),
         (2, ALICE, MINTER, "a Cosmos address"),
-        (6, ALICE, ZERO, "nonzero address"),
+        (6, ALICE, &format!("{ZERO} --gift"), "nonzero address"),
         (6, ALICE, ROUTER, "other than the token itself"),
         (6, ALICE, ROUTER, ROUTER),
         (6, ALICE, ROUTER, "USDM's own contract on ethereum"),

@@ -82,7 +82,7 @@ async fn check_loss(
         usd(value),
         points(Some(loss))
     );
-    price::require_consent(context, loss, max_loss, message, "wait until the oracle's price has caught up")
+    price::require_consent(context, loss, max_loss, message, "wait for a better price")
 }
 
 async fn is_auctioned(

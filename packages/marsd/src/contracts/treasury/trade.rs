@@ -6,7 +6,6 @@ use mars_client::trade::{Deal, Purpose, Quote};
 use mars_client::{Any, message};
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Refusal, RefusalCode, Simulation};
-use serde::de::DeserializeOwned;
 
 use super::args::Trade;
 use super::show::{mint_receipt, minted, redeem_receipt, redeemed};
@@ -37,24 +36,19 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         min_out: requested,
         deadline: Some(order.deadline),
     };
-    let simulation: Simulation<MintReceipt> = trade.simulate(context, &query).await?;
-    let mut min_out = trade.min_out(requested, simulation.receipt.as_ref().map(|receipt| receipt.usdm));
+    let simulation: Simulation<MintReceipt> = ask(context, &context.chain()?, TREASURY, &query).await?;
     let mint = |min_out| order.mint(&(&amount.asset).into(), amount.value, min_out);
-    if let Some(refusal) = simulation.refusal {
-        trade.show_message(context, &mint(min_out)?);
-        return Err(Failure::would_refuse(refusal));
-    }
-    let expected = match &simulation.receipt {
-        Some(receipt) => {
-            let deal = Deal::mint(context.network()?, receipt)?;
-            let quote = trade.check(context, deal, amount.value, &mut min_out).await?;
-            Some(price::with_loss(
-                Output::new(json_of(receipt)?, mint_receipt(context, receipt)?),
-                Some(&quote),
-            ))
+    let receipt = match simulation.result() {
+        Ok(receipt) => receipt,
+        Err(refusal) => {
+            trade.show_message(context, &mint(requested.unwrap_or_default())?);
+            return Err(Failure::would_refuse(refusal));
         }
-        None => None,
     };
+    let deal = Deal::mint(context.network()?, &receipt)?;
+    let (quote, min_out) = trade.check(context, deal, amount.value, requested, receipt.usdm).await?;
+    let expected = Output::new(json_of(&receipt)?, mint_receipt(context, &receipt)?);
+    let expected = Some(price::with_loss(expected, Some(&quote)));
     Ok(Draft { messages: vec![mint(min_out)?], expected, receipt: Box::new(minted) })
 }
 
@@ -79,34 +73,24 @@ async fn draft_redemption(
         min_out: requested,
         deadline: Some(order.deadline),
     };
-    let simulation: Simulation<RedeemReceipt> = trade.simulate(context, &query).await?;
-    if simulation.receipt.is_some() || simulation.refusal.is_some() {
-        warn::of_redemption(context, &context.chain()?).await;
-    }
-    // The minimum is for the whole amount, even if only a part is paid immediately.
-    let whole = |receipt: &RedeemReceipt| match receipt.usdm.is_zero() {
-        true => Uint128::zero(),
-        false => receipt.xms.multiply_ratio(amount.value, receipt.usdm),
-    };
-    let mut min_out = trade.min_out(requested, simulation.receipt.as_ref().map(whole));
+    let simulation: Simulation<RedeemReceipt> = ask(context, &context.chain()?, TREASURY, &query).await?;
+    warn::of_redemption(context, &context.chain()?).await;
     let redeem = |min_out| order.redeem(amount.value, min_out, queue);
-    if let Some(refusal) = &simulation.refusal {
-        let advice = budget_advice(context, amount.value, refusal).await?;
-        trade.show_message(context, &redeem(min_out)?);
-        return Err(Failure::WouldRefuse { refusal: Box::new(refusal.clone()), advice });
-    }
-    let expected = match &simulation.receipt {
-        Some(receipt) => {
-            let deal = Deal::redemption(context.network()?, receipt)?;
-            let quote = trade.check(context, deal, amount.value, &mut min_out).await?;
-            warn::of_claim(context, receipt).await;
-            Some(price::with_loss(
-                Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?),
-                Some(&quote),
-            ))
+    let receipt = match simulation.result() {
+        Ok(receipt) => receipt,
+        Err(refusal) => {
+            let advice = budget_advice(context, amount.value, &refusal).await?;
+            trade.show_message(context, &redeem(requested.unwrap_or_default())?);
+            return Err(Failure::WouldRefuse { refusal: Box::new(refusal), advice });
         }
-        None => None,
     };
+    // The minimum is for the whole amount, even if only a part is paid immediately.
+    let xms = receipt.xms.checked_multiply_ratio(amount.value, receipt.usdm).unwrap_or_default();
+    let deal = Deal::redemption(context.network()?, &receipt)?;
+    let (quote, min_out) = trade.check(context, deal, amount.value, requested, xms).await?;
+    warn::of_claim(context, &receipt).await;
+    let expected = Output::new(json_of(&receipt)?, redeem_receipt(context, &receipt)?);
+    let expected = Some(price::with_loss(expected, Some(&quote)));
     Ok(Draft { messages: vec![redeem(min_out)?], expected, receipt: Box::new(redeemed) })
 }
 
@@ -115,36 +99,26 @@ fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {
 }
 
 impl Trade {
-    /// Simulates the trade. With a fixed gas limit and a minimum, a refusal is left to the block: the result then has
-    /// neither a receipt nor a refusal.
-    async fn simulate<T: DeserializeOwned>(
-        &self,
-        context: &Context,
-        query: &QueryMsg,
-    ) -> Result<Simulation<T>, Failure> {
-        let mut simulation: Simulation<T> = ask(context, &context.chain()?, TREASURY, query).await?;
-        if self.min_out.is_some() && self.loss.max_loss.is_none() && !self.terms.tx.flags.simulates() {
-            simulation.refusal = None;
-        }
-        Ok(simulation)
-    }
-
-    /// Applies the limit on loss to the quote, and to a minimum that the caller gave. That minimum is for the `whole`
-    /// payment, of which the deal may be a part.
+    /// Applies the limit on loss, and returns the minimum to receive for the `whole` payment, of which the deal may be a
+    /// part: the `requested` one as far as the limit allows, or else the `simulated` amount less slippage.
     async fn check(
         &self,
         context: &Context,
         deal: Deal,
         whole: Uint128,
-        min_out: &mut Uint128,
-    ) -> Result<Quote, Failure> {
+        requested: Option<Uint128>,
+        simulated: Uint128,
+    ) -> Result<(Quote, Uint128), Failure> {
         let limits = self.loss.limits(Purpose::Trade);
         let quote = price::check(context, deal, limits).await?;
-        if let Some(floor) = limits.loss_floors(&quote).pop().filter(|_| self.min_out.is_some()) {
-            let least = floor.least.checked_multiply_ratio(whole, quote.pays.amount).unwrap_or_default();
-            *min_out = price::raise_minimum(context, *min_out, least, &floor.asset);
-        }
-        Ok(quote)
+        let min_out = match (requested, limits.loss_floors(&quote).pop()) {
+            (Some(own), Some(floor)) => {
+                let least = floor.least.checked_multiply_ratio(whole, quote.pays.amount).unwrap_or_default();
+                price::raise_minimum(context, own, least, &floor.asset)
+            }
+            _ => requested.unwrap_or_else(|| self.terms.limits.slippage.below(simulated)),
+        };
+        Ok((quote, min_out))
     }
 
     /// In a dry run, shows the message even if the contract would refuse it.
@@ -158,13 +132,6 @@ impl Trade {
     fn requested_min(&self, context: &Context, token: &str) -> Result<Option<Uint128>, Failure> {
         let requested_min = self.min_out.as_deref().map(|text| of_token(context, text, token)).transpose()?;
         Ok(requested_min.map(|amount| amount.value))
-    }
-
-    /// The given minimum, otherwise the simulated amount less slippage. There is no simulated amount if the
-    /// contract refuses, but then nothing is sent.
-    fn min_out(&self, requested: Option<Uint128>, simulated: Option<Uint128>) -> Uint128 {
-        let simulated = || simulated.map(|simulated| self.terms.limits.slippage.below(simulated));
-        requested.or_else(simulated).unwrap_or_default()
     }
 }
 

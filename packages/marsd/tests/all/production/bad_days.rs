@@ -55,6 +55,7 @@ fn stage_one_survives_bad_days() {
         the_guard_stops_queued_claims,
         the_guard_pauses_collateral_only_while_its_wrong_price_is_usable,
         losses::lenders_and_liquidators_name_their_loss,
+        losses::maturities_share_the_loss_reserve,
         losses::every_trade_has_the_price_limit,
         losses::a_redemption_has_the_price_limit_even_with_the_queue,
         losses::burn_addresses_and_unknown_contracts_need_a_gift,

@@ -23,6 +23,11 @@ fn needs_its_flag(mars: &Protocol, line: &str, reason: &str) -> Value {
     mars.run(&format!("{line} {flag} --dry-run"))
 }
 
+fn fix_price(mars: &Protocol, denom: &str, price: &str) {
+    let source = json!({"fixed": {"price": price}});
+    as_dao(mars, "oracle", &json!({"set_source": {"asset": {"native": denom}, "source": source}}));
+}
+
 pub fn lenders_and_liquidators_name_their_loss(mars: &Protocol) {
     let maturity = borrow(mars);
     let commands = ["lend", "provide"].map(|it| format!("tx notes {it} {maturity} 1000USDM --from minter"));
@@ -41,8 +46,7 @@ pub fn lenders_and_liquidators_name_their_loss(mars: &Protocol) {
         .iter()
         .for_each(|line| assert_says(mars, &format!("{line} --dry-run"), "warning: insolvent loans"));
 
-    let source = json!({"fixed": {"price": "6000"}});
-    as_dao(mars, "oracle", &json!({"set_source": {"asset": {"native": "sats"}, "source": source}}));
+    fix_price(mars, "sats", "6000");
     for line in commands {
         let reason = "the loss reserve holds 100,0";
         assert_eq!(refused(mars, &format!("{line} --max-loss 40"), reason), "--max-loss 45");
@@ -50,6 +54,20 @@ pub fn lenders_and_liquidators_name_their_loss(mars: &Protocol) {
         needs_its_flag(mars, &line, reason);
     }
     mars.run(&format!("tx notes repay {maturity} BTC --amount 1000USDM --from minter --borrower trader"));
+}
+
+/// The reserve would cover either maturity, but not both.
+pub fn maturities_share_the_loss_reserve(mars: &Protocol) {
+    let open = mars.run("query notes maturities")["can_open"].clone();
+    for maturity in [&open[1], &open[2]] {
+        mars.run(&format!("tx notes provide {maturity} 500000USDM --from minter"));
+        mars.run(&format!("tx notes borrow {maturity} 120000USDM --collateral 3.1BTC --from trader"));
+    }
+    let lend = format!("tx notes lend {} 1000USDM --from minter", open[1]);
+    fix_price(mars, "sats", "30000");
+    assert_says(mars, &format!("{lend} --dry-run"), "warning: insolvent loans");
+    fix_price(mars, "sats", "10000");
+    needs_its_flag(mars, &lend, "other maturities may first take");
 }
 
 pub fn every_trade_has_the_price_limit(mars: &Protocol) {
@@ -64,9 +82,14 @@ pub fn every_trade_has_the_price_limit(mars: &Protocol) {
         assert_says(mars, &format!("tx {line} --from minter --dry-run"), "raises your minimum");
     }
 
+    // Two zeros are missing, so arbitrage would take most of this deposit.
+    mars.run("tx token send minter 800000XMS --from deployer");
+    mars.run("tx swap create-pool XMS USDM --from governance --impersonate");
+    needs_its_flag(mars, "tx swap provide 3 400000XMS,1000USDM --from minter", "can lose 80.");
+    mars.run("tx swap provide 3 400000XMS,90000USDM --from minter");
+
     // The pool still values USDC at $1.
-    let source = json!({"fixed": {"price": "0.8"}});
-    as_dao(mars, "oracle", &json!({"set_source": {"asset": {"native": "uusdc"}, "source": source}}));
+    fix_price(mars, "uusdc", "0.8");
     for line in [
         "swap sell 1000USDM USDC",
         "swap sell 1000USDM USDC --min-out 990USDC --max-impact 5",
@@ -76,7 +99,12 @@ pub fn every_trade_has_the_price_limit(mars: &Protocol) {
     ] {
         needs_its_flag(mars, &format!("tx {line} --from minter"), "more than the maximum of 5 %");
     }
-    for line in ["swap provide 2 1000USDM,1000USDC", "swap withdraw 2", "swap sell 1000USDC USDM", "treasury exit 1000USDM"] {
+    for line in [
+        "swap provide 2 1000USDM,1000USDC",
+        "swap withdraw 2",
+        "swap sell 1000USDC USDM",
+        "treasury exit 1000USDM",
+    ] {
         mars.run(&format!("tx {line} --from minter"));
     }
 }
@@ -88,6 +116,11 @@ pub fn a_redemption_has_the_price_limit_even_with_the_queue(mars: &Protocol) {
         let line = format!("tx treasury redeem 1000USDM --from minter{options}");
         needs_its_flag(mars, &line, "more than the maximum of 5 %");
     }
+    // A fixed gas limit does not leave the price of a refused redemption unchecked.
+    let beyond_budget =
+        "tx treasury redeem 2000000USDM --min-out 1XMS --gas 900000 --generate-only --from minter";
+    let error = mars.home.error(6, &beyond_budget.split(' ').collect::<Vec<_>>());
+    assert_eq!(error["code"], "day_budget");
     let line = "tx treasury redeem 2000000USDM --queue --min-out 1XMS --from minter";
     let flag = refused(mars, line, "more than the maximum of 5 %");
     let receipt = mars.run(&format!("{line} {flag}"))["receipt"].clone();
@@ -114,7 +147,11 @@ pub fn burn_addresses_and_unknown_contracts_need_a_gift(mars: &Protocol) {
     mars.home.edit_network(|network| {
         network["mars"]["contracts"].as_object_mut().unwrap().remove("airdrop");
     });
-    for line in [format!("bank send {contract} 5USDC"), format!("token send {contract} 5USDM")] {
+    for line in [
+        format!("bank send {contract} 5USDC"),
+        format!("token send {contract} 5USDM"),
+        format!("token to-coins 5USDM --recipient {contract}"),
+    ] {
         needs_its_flag(mars, &format!("tx {line} --from minter"), "is a contract");
     }
     fs::write(file, listed).unwrap();

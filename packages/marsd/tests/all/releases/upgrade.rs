@@ -82,7 +82,7 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
     mars.run(&format!("tx {auction} --borrower trader --from keeper"));
     assert_eq!(mars.run(&format!("query {auction} trader"))["elapsed"], 3 * 3_600 + 1);
     mars.run(&format!(
-        "tx notes liquidate {late} BTC 40000USDM --borrower trader --min-taken 0.008BTC --from minter"
+        "tx notes liquidate {late} BTC 40000USDM --borrower trader --min-taken 0.008BTC --max-loss 99 --from minter"
     ));
     mars.run(&format!("tx notes repay {running} BTC --borrower trader --from minter"));
     assert_eq!(books().0, ["0", "0"]);
