@@ -1,4 +1,4 @@
-// Transfers between the two chains of scripts/network, which run already. Run by `ci/network`.
+// Transfers between the two chains of scripts/network, which run already. Run by `tests/network`.
 
 import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";

@@ -1,4 +1,4 @@
-// Mints in the web app at the address in MARS_APP, which `marsd up` serves already. Run by `ci/release`.
+// Mints in the web app at the address in MARS_APP, which `marsd up` serves already. Run by `tests/release`.
 
 import { expect, test } from "vitest";
 import { sees, sign, type } from "./act";

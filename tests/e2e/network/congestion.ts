@@ -1,6 +1,6 @@
 // Prices, pauses and exits get through while a crowd keeps the blocks of four validators full. Most of its transactions
 // use nearly all the gas that they ask for, so it does not matter which of the two a proposer counts.
-// ci/network --congestion runs this. CONGESTION_SECONDS shortens it.
+// tests/network --congestion runs this. CONGESTION_SECONDS shortens it.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -12,7 +12,7 @@ import * as chain from "../chain.ts";
 export const run = promisify(execFile);
 export const file = (path: string) => fileURLToPath(new URL(path, chain.repository));
 export const setting = (name: string) => process.env[name] ?? assert.fail(`${name} is not set`);
-export const home = process.env["NETWORK_HOME"] ?? assert.fail("NETWORK_HOME is not set: run ci/network");
+export const home = process.env["NETWORK_HOME"] ?? assert.fail("NETWORK_HOME is not set: run tests/network");
 const offset = process.env["NETWORK_OFFSET"] ?? "0";
 const port = (number: number) => `127.0.0.1:${27000 + Number(offset) + number}`;
 

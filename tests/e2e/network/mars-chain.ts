@@ -1,4 +1,4 @@
-// All tests of the Mars chain. ci/network --mars-chain runs them.
+// All tests of the Mars chain. tests/network --mars-chain runs them.
 
 import { after, before } from "node:test";
 

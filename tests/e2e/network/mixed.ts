@@ -1,6 +1,6 @@
 // A release without a plan is installed one validator at a time, so it must agree with the last one. Two of four
 // validators switch to today's node on the same data, and every block then needs the votes of both programs.
-// ci/network --mixed runs this. MIXED_SECONDS shortens it.
+// tests/network --mixed runs this. MIXED_SECONDS shortens it.
 
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, realpathSync, symlinkSync } from "node:fs";

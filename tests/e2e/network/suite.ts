@@ -1,4 +1,4 @@
-// All tests of the network. ci/network runs them.
+// All tests of the network. tests/network runs them.
 
 import { after, before } from "node:test";
 

@@ -1,4 +1,4 @@
-// Rehearses a launch through unreliable nodes, as docs/operate/public-chain.md describes. Run it with ci/rehearsal.
+// Rehearses a launch through unreliable nodes, as docs/operate/public-chain.md describes. Run it with tests/rehearsal.
 
 import assert from "node:assert/strict";
 import { cpSync, readFileSync } from "node:fs";

@@ -12,7 +12,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { WAIT_LIMIT } from "../limit.ts";
 
 export const setting = (name: string): string =>
-  process.env[name] ?? assert.fail(`${name} is not set; run ci/rehearsal`);
+  process.env[name] ?? assert.fail(`${name} is not set; run tests/rehearsal`);
 
 export const MARSD = setting("MARSD");
 /** The working folder of all programs, and the home of marsd. */

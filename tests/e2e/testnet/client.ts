@@ -1,4 +1,4 @@
-// Clients of the nginx that ci/manual.d/testnet.sh starts. nginx tells them apart by their loopback addresses.
+// Clients of the nginx that tests/manual/setups/testnet.sh starts. nginx tells them apart by their loopback addresses.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";

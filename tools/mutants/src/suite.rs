@@ -45,7 +45,7 @@ impl Suite {
         on_all_cores(&names, |name| {
             let start = Instant::now();
             let run = self.execute(name, &[], MAX_UNMUTATED)?;
-            ensure!(run.passed, "a test fails without a mutant: ci/rust --test {name}");
+            ensure!(run.passed, "a test fails without a mutant: scripts/nextest --test {name}");
             Ok(Test {
                 name: name.clone(),
                 time: start.elapsed(),

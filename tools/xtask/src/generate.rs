@@ -78,13 +78,13 @@ impl Generate {
             Part::Story => {
                 workspace.marsd()?;
                 wasm::install(&wasm::build(workspace)?, &workspace.root.join("artifacts"))?;
-                workspace.script("ci/manual").args((!self.check).then_some("--update")).run()
+                workspace.script("tests/manual/run").args((!self.check).then_some("--update")).run()
             }
         }
     }
 
     fn snapshots(&self, workspace: &Workspace, tests: &str) -> Result<()> {
-        let mut nextest = workspace.script("ci/rust");
+        let mut nextest = workspace.script("scripts/nextest");
         nextest.args(["--filterset", tests]);
         nextest.envs((!self.check).then_some(("UPDATE_SNAPSHOTS", "1"))).run()
     }

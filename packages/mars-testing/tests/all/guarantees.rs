@@ -22,7 +22,7 @@
 //! A theft can obey every rule, so `thefts.rs` also measures gains. It ends the scenario's accidents and
 //! pauses, plays one strategy until the keeper would raise an alert, and values the attacker's USDC, BTC,
 //! USDM and XMS at true prices. The limit is read from the manual's table of losses, and a run prints the
-//! greatest gain for each row. `ci/rust --test testing worst_cases --no-capture` plays the thefts at full
+//! greatest gain for each row. `scripts/nextest --test testing worst_cases --no-capture` plays the thefts at full
 //! size.
 //!
 //! ```text

@@ -1,4 +1,4 @@
-//! `marsd chain`. `ci/network --mars-chain` runs what it writes.
+//! `marsd chain`. `tests/network --mars-chain` runs what it writes.
 
 mod listing;
 mod testnet;

@@ -16,7 +16,7 @@ let child: ChildProcess | undefined;
 export async function start(): Promise<void> {
   const offset = Number(new URL(validatorRpc(0)).port) - DEFAULT_RPC_PORT;
   const settings = join(home, "launch/services/nginx.conf");
-  child = spawn(file("ci/nginx"), [settings, folder, String(offset), proxyAddress], { stdio: "inherit" });
+  child = spawn(file("tests/nginx"), [settings, folder, String(offset), proxyAddress], { stdio: "inherit" });
   await until("nginx", 30, async () => (await fetch(`${url}/health`)).ok);
 }
 

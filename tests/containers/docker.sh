@@ -1,0 +1,109 @@
+# Provides what tests/containers/run needs on a machine that lacks it: a private docker engine (only as root),
+# compose, buildx and the base images. Downloads are kept in target/compose; nothing is installed.
+#
+# The caller sources lib.sh first and sets `work` to a temporary folder. It calls provide_docker,
+# and remove_docker when it exits.
+#
+# shellcheck shell=bash disable=SC2154 # root and work
+
+cache=${CARGO_TARGET_DIR:-$root/target}/compose
+cgroup=mars-compose-$$
+private_engine='' stand_ins=()
+# shellcheck source=stand-ins.sh
+source "$root/tests/containers/stand-ins.sh"
+
+provide_docker() {
+    local image
+    mkdir -p "$cache" "$work/config/cli-plugins"
+    export DOCKER_CONFIG=$work/config
+    timeout 20 docker info >/dev/null 2>&1 || start_engine
+    say "docker engine $(docker version --format '{{.Server.Version}}')${private_engine:+, started for this check}"
+    provide_plugin compose
+    provide_plugin buildx
+    for image in $(base_images); do provide_image "$image"; done
+}
+
+# Prints the network through which builds download their dependencies. A private engine has only the host's.
+build_network() { if docker network inspect bridge >/dev/null 2>&1; then echo default; else echo host; fi; }
+
+base_images() { awk '$1 == "FROM" && $2 ~ /:/ { print $2 }' "$root/engine/Dockerfile" | sort; }
+
+provide_image() {
+    if docker image inspect "$1" >/dev/null 2>&1; then
+        say "the engine already has $1"
+    elif [ "${MARS_STAND_INS-}" = yes ]; then
+        create_stand_in "$1"
+        stand_ins+=("$1")
+    else
+        docker pull --quiet "$1" >&2 || die "cannot pull $1; without a registry, set MARS_STAND_INS=yes"
+    fi
+}
+
+# Removes the stand-ins, which have the official names, and stops a private engine.
+remove_docker() {
+    local code=0
+    [ ${#stand_ins[@]} = 0 ] || docker image rm "${stand_ins[@]}" >/dev/null || code=1
+    if [ -n "$private_engine" ]; then
+        kill "$private_engine" 2>/dev/null || true
+        wait "$private_engine" || true
+        # dockerd leaves the mounts of its network namespaces and its empty cgroups behind.
+        awk -v work="$work/" 'index($2, work) == 1 { print $2 }' /proc/mounts | sort --reverse | xargs --no-run-if-empty umount || code=1
+        find /sys/fs/cgroup -depth -type d -path "*/$cgroup*" -exec rmdir {} + || code=1
+    fi
+    return $code
+}
+
+# apt_get ARG...: runs apt-get with its own lists and archives in $cache, without changing the system.
+apt_get() {
+    mkdir -p "$cache/apt/lists/partial" "$cache/apt/archives/partial"
+    apt-get --quiet --quiet --option Dir::State::lists="$cache/apt/lists" --option Dir::Cache="$cache/apt" \
+        --option APT::Sandbox::User=root "$@"
+}
+
+# unpack PACKAGE: unpacks PACKAGE and its missing dependencies into $cache/PACKAGE.
+unpack() {
+    [ ! -e "$cache/$1" ] || return 0
+    command -v apt-get >/dev/null || die "$1 is missing and cannot be downloaded without apt-get; install it first"
+    say "downloading $1"
+    rm -rf "$cache/apt" "$cache/$1.new"
+    apt_get update
+    apt_get install --no-install-recommends --download-only --yes "$1" >/dev/null
+    for package in "$cache"/apt/archives/*.deb; do dpkg --extract "$package" "$cache/$1.new"; done
+    mv "$cache/$1.new" "$cache/$1"
+    rm -rf "$cache/apt"
+}
+
+start_engine() {
+    [ "$(id -u)" = 0 ] || die "no docker engine is running, and only root can start one"
+    if ! command -v dockerd >/dev/null; then
+        unpack docker.io
+        export PATH=$PATH:$cache/docker.io/usr/sbin:$cache/docker.io/usr/bin:$cache/docker.io/sbin
+        # Containers find each other by name with the help of iptables, each in its own network.
+        local libraries
+        libraries=$cache/docker.io/usr/lib/$(uname -m)-linux-gnu
+        ln -sf xtables-nft-multi "$cache/docker.io/usr/sbin/iptables"
+        set -- env LD_LIBRARY_PATH="$libraries" XTABLES_LIBDIR="$libraries/xtables"
+    fi
+    # Without iptables and the default bridge, the host's firewall and network stay unchanged; docker-proxy
+    # serves the published ports.
+    export DOCKER_HOST=unix://$work/docker.sock
+    setsid "$@" dockerd --host "$DOCKER_HOST" --data-root "$work/data" --exec-root "$work/exec" --pidfile "$work/dockerd.pid" \
+        --cgroup-parent "/$cgroup" --bridge none --iptables=false --ip6tables=false --ip-forward=false >"$work/dockerd.log" 2>&1 &
+    private_engine=$!
+    for _ in $(seq 100); do
+        ! docker info >/dev/null 2>&1 || return 0
+        kill -0 "$private_engine" 2>/dev/null || break
+        sleep 0.2
+    done
+    tail --lines 5 "$work/dockerd.log" >&2
+    die "dockerd did not start"
+}
+
+provide_plugin() {
+    local folder
+    if ! docker "$1" version >/dev/null 2>&1; then
+        folder=$("$root/ci/bootstrap/tools" "docker-$1")
+        cp "$folder/docker-$1" "$work/config/cli-plugins/"
+    fi
+    say "$(docker "$1" version)"
+}
