@@ -16,4 +16,4 @@ jobs:
   test:
     uses: ./.github/workflows/jobs.yml
     with:
-      suite: checks
+      suite: pull-request

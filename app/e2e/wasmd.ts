@@ -1,4 +1,4 @@
-// The story of story.test.ts on wasmd, where time passes by the clock. Run by `tests/app --wasmd`.
+// The story of story.test.ts on wasmd, where time passes by the clock. Run by `tests/app wasmd`.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";

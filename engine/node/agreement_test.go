@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// market.commit compares the hashes, gas and events of every block. The job `race` runs this under the race detector.
+// market.commit compares the hashes, gas and events of every block. `make test-sim` runs this under the race detector.
 func TestAProposerAgreesWithANodeThatOnlyExecutes(t *testing.T) {
 	t.Run("this node", func(t *testing.T) { checkAgreement(t, ours, 1) })
 	t.Run("stock wasmd", func(t *testing.T) { checkAgreement(t, stock, 2) })

@@ -25,7 +25,7 @@ import (
 )
 
 // The SDK's simulator sends random messages of all modules, from a random genesis. They pass our checks of a transaction,
-// but not our mempool or proposer. ci/jobs/sdk-simulator runs it.
+// but not our mempool or proposer. `make test-sim` runs it.
 
 func init() { simcli.GetSimulatorFlags() }
 

@@ -20,16 +20,6 @@ die() { say "$*"; exit 1; }
 # misuse TEXT: reports a wrong command line and exits with code 2.
 misuse() { say "$* (see --help)"; exit 2; }
 
-# step COMMAND...: runs a command and reports its elapsed and processor time, or exits if it fails.
-step() {
-    local started=$SECONDS used
-    say "$*"
-    # In a subshell, `times` counts this command and its children, but nothing that runs beside it.
-    { used=$("$@" >&7 7>&- && times); } 7>&1 || die "failed: $*"
-    used=$(awk -F '[ms]' '{ seconds += 60 * $1 + $2 + 60 * $3 + $4 } END { printf "%.0f", seconds }' <<<"$used")
-    say "$* took $((SECONDS - started)) s, and $used s of processor time"
-}
-
 # The next three replace tools that macOS lacks, for scripts/start and the scripts that it calls.
 
 # absolute PATH: prints the absolute form of a path, which need not exist.
@@ -49,7 +39,7 @@ fingerprint() { xargs -0 cksum | LC_ALL=C sort | cksum; }
 npm_install() (
     local option=--include=dev stamp=.installed.json installed
     [ "${2-}" != --no-dev ] || option=--omit=dev stamp=.installed-no-dev.json
-    [[ $1 != *hyperlane || -z ${MARS_WITHOUT_HYPERLANE-} ]] || die "this job must not install the packages of $1"
+    [[ $1 != *hyperlane || -z ${MARS_WITHOUT_HYPERLANE-} ]] || die "this check must not install the packages of $1"
     cd "$root/$1" || exit
     exec 8>.install.lock
     lock 8

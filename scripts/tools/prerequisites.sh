@@ -41,3 +41,6 @@ require() {
     missing=$(for prerequisite in "$@"; do unmet "$prerequisite"; done | sed 's/^/  - /')
     [ -z "$missing" ] || die "missing prerequisites:"$'\n'"$missing"
 }
+
+# Requires what every check needs.
+require_test_tools() { require linux rust cc node make xz curl jq flock ps; }

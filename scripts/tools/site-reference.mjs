@@ -1,5 +1,5 @@
-// A preprocessor for mdBook. It fills two pages of the manual from the code: the commands from the help of the marsd
-// that MARSD names, and the jobs from the headers of their scripts. scripts/site runs it, through book.toml.
+// A preprocessor for mdBook. It fills the manual's page of commands from the help of the marsd that MARSD names.
+// scripts/site runs it, through book.toml.
 
 import { execFileSync } from "node:child_process";
 import { text } from "node:stream/consumers";
@@ -64,24 +64,8 @@ function commands() {
   return ["## Shared options", block(groups.join("\n\n")), ...describe([], shared)].join("\n\n");
 }
 
-function jobs() {
-  /** @param {string} tier */
-  const table = (tier) => {
-    const names = execFileSync("ci/tiers", ["jobs", tier], { encoding: "utf8" }).trim().split(/\s+/);
-    const rows = names.map((name) => {
-      const header = execFileSync(`ci/jobs/${name}`, ["--help"], { encoding: "utf8" });
-      return `| \`${name}\` | ${wordsOf(header).replaceAll("|", "\\|")} |`;
-    });
-    return ["| Job | What it does |", "|---|---|", ...rows].join("\n");
-  };
-  const headings = { test: "A newcomer's tests", gate: "The gate", night: "The night" };
-  return Object.entries(headings)
-    .map(([tier, heading]) => `## ${heading}\n\n${table(tier)}`)
-    .join("\n\n");
-}
-
 /** @type {Record<string, () => string>} */
-const PAGES = { "reference/commands.md": commands, "reference/jobs.md": jobs };
+const PAGES = { "reference/commands.md": commands };
 
 // mdBook first asks whether this supports its renderer, and takes success for a yes.
 if (process.argv[2] !== "supports") {

@@ -6,7 +6,7 @@ import type { NetworkFile } from "mars-sdk";
 import { call } from "../processes";
 
 const path = process.env.MARSD_NETWORK;
-if (path === undefined) throw new Error("MARSD_NETWORK is not set; run scripts/test --job testnet");
+if (path === undefined) throw new Error("MARSD_NETWORK is not set; run make test-runbooks");
 
 export const file: NetworkFile = JSON.parse(await readFile(path, "utf8"));
 export const proxy = file.apis.rpc[0]?.address ?? "";

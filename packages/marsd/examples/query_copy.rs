@@ -1,4 +1,4 @@
-//! Copies the protocol as `marsd query gov rehearse` does, and sends queries to the copy. The job `copy` compares the
+//! Copies the protocol as `marsd query gov rehearse` does, and sends queries to the copy. `make test-network` compares the
 //! responses with the node's, which it cannot do from outside, because a copy has no port.
 //!
 //! usage: `query_copy HEIGHT < QUERIES`, with `MARSD_NETWORK` and `MARSD_NODE` as for marsd. The input is a JSON list

@@ -1,4 +1,4 @@
-// `marsd query gov rehearse` copies a real node, through nginx and within its limits. ci/jobs/copy runs this.
+// `marsd query gov rehearse` copies a real node, through nginx and within its limits. `make test-network` runs this.
 
 import assert from "node:assert/strict";
 import { join } from "node:path";

@@ -76,6 +76,35 @@ start_protocol() {
     start_chain
 }
 
+# The short setups.
+
+# No chain: the page needs none, or starts its own.
+setup_none() { :; }
+
+# An empty embedded chain.
+setup_chain() { start_chain; }
+
+# The guides' chain of docs/guides/setup.md.
+setup_local() { start_protocol local; }
+
+# The guides' chain before the launch.
+setup_before_launch() { start_protocol before-launch; }
+
+# `marsd up`, with live prices. It continues the cached chain, which saves the deployment.
+setup_up() {
+    start_protocol local
+    stop_background
+    serve "marsd up" chain_is_ready
+}
+
+# A stand-in for a downloaded release archive, with the marsd under test. tests/release tests the real archive.
+setup_download() {
+    mkdir -p marsd-test/{bin,share}
+    cp "$(command -v marsd)" marsd-test/bin
+    tar --create --gzip --remove-files --file marsd-test.tar.gz marsd-test
+    sha256sum marsd-test.tar.gz >marsd-test.tar.gz.sha256
+}
+
 # shellcheck source=/dev/null
 source "$MANUAL_FOLDER/script"
 touch "$MANUAL_FOLDER/finished"

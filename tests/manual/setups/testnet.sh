@@ -108,7 +108,7 @@ check_mint() {
     stop_background
 }
 
-check_clients() { HOME=$REAL_HOME "$root/tests/app" --testnet; }
+check_clients() { HOME=$REAL_HOME "$root/tests/app" testnet; }
 
 signers() { marschaind "$@" --keyring-backend test --home ~/signers; }
 

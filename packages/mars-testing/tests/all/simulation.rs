@@ -26,7 +26,7 @@
 //! of every asset, who must never gain anything except earned rewards.
 //!
 //! CI uses a fixed seed. `scripts/test` runs the regressions and 2,000 steps on a chain with bank
-//! coins, the gateway and delegators. The gate adds the attacker, and 17,000 steps with cw20 tokens.
+//! coins, the gateway and delegators. `make test-integration` adds the attacker, and 17,000 steps with cw20 tokens.
 //! A longer run uses every core, with consecutive seeds:
 //!
 //! ```text

@@ -1,4 +1,4 @@
-//! What a public network adds to the chain file. `ci/jobs/testnet` runs the results.
+//! What a public network adds to the chain file. `make test-runbooks` runs the results.
 
 use std::fs;
 

@@ -1,3 +1,0 @@
-# The guides' chain before the launch.
-# shellcheck shell=bash
-start_protocol before-launch

@@ -1,3 +1,0 @@
-# An empty embedded chain.
-# shellcheck shell=bash
-start_chain

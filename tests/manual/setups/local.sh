@@ -1,3 +1,0 @@
-# The guides' chain of docs/guides/setup.md.
-# shellcheck shell=bash
-start_protocol local
