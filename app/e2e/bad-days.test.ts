@@ -175,7 +175,8 @@ function testDay(number: 1 | 2, day: Day): void {
     }
 
     const { asset: pay, amount } = network.amount(`${PURCHASE} USDC`);
-    const comparison = await quoteTrade(mars, network, { pay, amount, get: network.asset("USDM") });
+    const request = { pay, amount, get: network.asset("USDM"), maxLoss: 10_000n };
+    const comparison = await quoteTrade(mars, network, request);
     const { refusal, fits } = treasuryRefusal(comparison) ?? {};
     expect(refusal?.code).toBe(purchase.refusal);
     // The limit refills by 12 USDM a second.

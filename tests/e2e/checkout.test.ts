@@ -180,7 +180,7 @@ test("a mint that trails a rising price is not paid blindly", async () => {
     code: 6,
     stderr: /can lose 13\.\d+ %, more than the maximum of 5 %/,
   });
-  assert.match((await marsd(`${pay} --max-impact 14`)).stderr, /warning: this mint turns/);
+  assert.match((await marsd(`${pay} --max-loss 14`)).stderr, /warning: this mint turns/);
 
   await marsd("tx oracle pause BTC --from guardian");
   await assert.rejects(marsd(pay), { code: 6, stderr: /BTC is paused/ });

@@ -9,7 +9,6 @@ import {
   formatUnits,
   type GatewayAction,
   gatewayCall,
-  lossLimit,
   lossOf,
   parseLink,
   quoteGateway,
@@ -93,17 +92,17 @@ test("a loose minimum does not cancel --max-loss in any command", async () => {
   }
 });
 
-test("a direct swap keeps its default limit on impact beside a minimum", async () => {
+test("a direct swap keeps its default limit beside a minimum", async () => {
   const swap = (line: string) => marsd(`tx swap ${line} --from minter --dry-run`);
   for (const line of ["sell 200000USDC XMS --min-out 700000XMS", "buy 700000XMS USDC --max-in 200000USDC"])
-    await assert.rejects(swap(line), { stderr: /price impact .* maximum of 5 %/ });
+    await assert.rejects(swap(line), { stderr: /can lose .* maximum of 5 %/ });
 });
 
 test("so does a gateway sale, whose refusal offers the exit", async () => {
   const line = "sell-memo 200000USDM XMS --min-out 1XMS";
   await assert.rejects(actionOf(line), {
     code: 6,
-    stderr: /marsd tx treasury exit, or trade a part and wait.*price impact .* maximum of 5 %/s,
+    stderr: /marsd tx treasury exit, or try a smaller amount.*can lose .* maximum of 5 %/s,
   });
   assert("sell" in (await actionOf(`${line} --max-impact 90`)));
 });
@@ -172,7 +171,7 @@ test("a loose minimum that was meant for a mint does not expose a purchase", asy
   // The package rounds a minimum up, and marsd rounds it down.
   assert.deepEqual(best.action, { buy: { ...guarded.buy, min_out: `${quoted - quoted / 100n}` } });
   const asked = await actionOf("mint-memo 100USDC --way swap --min-out 1USDM");
-  assert.equal("buy" in asked && asked.buy.min_out, "1000000");
+  assert.match("buy" in asked ? asked.buy.min_out : "", /^945\d{5}$/); // 5%, and the usual slippage
 
   const { link, signed } = await invoice("loose");
   const payment = await quoteGatewayPayment(mars, network, signed, usdc, { tolerance: 2_000n });
@@ -226,9 +225,6 @@ test("with several assets in the treasury", async (t) => {
     await assert.rejects(marsd("query gateway sell-memo 5000000USDM USDC --owner minter"), {
       stderr: /BTC if you exit on this chain.*forfeits 5\.96\d+ BTC.*maximum of 0\.5 %.*--max-loss/s,
     });
-    await assert.rejects(actionOf("sell-memo 5000000USDM USDC --max-impact 0.1"), {
-      stderr: /can lose .* maximum of 0\.1 %/,
-    });
     for (const rest of ["USDC --max-impact 10", "USDC --min-out 4000000USDC", "BTC --min-out 0.000001BTC"])
       await assert.rejects(actionOf(`sell-memo 5000000USDM ${rest}`), { stderr: /maximum of 0\.5 %/ });
   });
@@ -245,10 +241,11 @@ test("with several assets in the treasury", async (t) => {
       stderr: /treasury exit.*maximum of 1 %; an exit is worth/,
     });
     for (const limit of ["--max-impact 5", "--min-out 420000USDC"])
-      assert("sell" in (await actionOf(`sell-memo 450000USDM USDC ${limit}`)), limit);
+      await assert.rejects(actionOf(`sell-memo 450000USDM USDC ${limit}`), { stderr: /maximum of 1 %/ });
+    assert("sell" in (await actionOf("sell-memo 450000USDM USDC --max-loss 4")));
     assert.equal((await sale("450000USDM", 0n)).way, "swap");
-    const found = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: 450_000_000_000n });
-    assert.equal(lossLimit(found, found.best ?? assert.fail()), 100n);
+    const request = { pay: usdm, get: usdc, amount: 450_000_000_000n };
+    await assert.rejects(quoteGateway(mars, network, request), /maxLoss allows 1%/);
     await feed();
   });
 
@@ -283,6 +280,7 @@ test("with several assets in the treasury", async (t) => {
       pay: usdm,
       get: network.asset("BTC"),
       amount: 100_000_000_000n,
+      maxLoss: 10_000n,
     });
     const exit = quotes.find(({ way }) => way === "exit") ?? assert.fail("no exit");
     assert.deepEqual([exit.getsValue, lossOf(exit)], [undefined, 10_000n]);

@@ -59,8 +59,8 @@ export type Terms = {
   quoted?: bigint[];
   /** For the treasury's own simulation: what the package is to appraise. */
   deal?: Deal;
-  /** For a deposit into a constant-product pool, which arbitrage moves to the oracle's prices. */
-  arbitraged?: boolean;
+  /** For a deposit of liquidity: the curve along which arbitrage moves its pool to the oracle's prices. */
+  curve?: "constant product" | "stable";
   /** The way of an order for the gateway. Rehearsing a transfer cannot show that this way has closed. */
   order?: Way | undefined;
   /** What is received can grow with every block, which is no reason for another review. */

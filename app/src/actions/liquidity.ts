@@ -67,7 +67,7 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
     return {
       pays: paid,
       gets: [{ asset: lp, amount: out }],
-      arbitraged: "constant_product" in pool.kind,
+      curve: "constant_product" in pool.kind ? "constant product" : "stable",
       facts: [
         {
           name: t("Share of the pool"),

@@ -37,13 +37,17 @@ test.each(vectors.mints)("minting at a coverage of $coverage", ({ coverage, warn
   expect(text.includes("cover only")).toBe(warns);
 });
 
-test.each(vectors.lending)("a bad debt of $bad_debt", ({ loans, bad_debt, elsewhere, reserve, refused }) => {
-  const read = loans.map(([debt, value]) => ({
-    debt: BigInt(debt ?? 0),
-    value: value ? BigInt(value) : undefined,
-  }));
-  expect(badDebt(read)).toBe(BigInt(bad_debt));
-  expect(
-    badDebtWarning(badDebt(read), { amount: BigInt(reserve), elsewhere: BigInt(elsewhere) })?.severe ?? false,
-  ).toBe(refused);
-});
+test.each(vectors.lending)(
+  "a bad debt of $bad_debt",
+  ({ loans, bonus, bad_debt, elsewhere, reserve, refused }) => {
+    const read = loans.map(([debt, value]) => ({
+      debt: BigInt(debt ?? 0),
+      value: value ? BigInt(value) : undefined,
+    }));
+    expect(badDebt(read, bonus)).toBe(BigInt(bad_debt));
+    expect(
+      badDebtWarning(badDebt(read, bonus), { amount: BigInt(reserve), elsewhere: BigInt(elsewhere) })
+        ?.severe ?? false,
+    ).toBe(refused);
+  },
+);

@@ -16,7 +16,7 @@ export function badDebtWarning(bad: bigint, reserve: Reserve | undefined, unread
   const text = [
     bad > 0n &&
       t(
-        "Insolvent loans of this maturity owe {amount} more than their collateral is worth. You would share whatever the loss reserve does not cover.",
+        "Insolvent loans of this maturity owe {amount} more than their collateral would fetch. You would share whatever the loss reserve does not cover.",
         { amount: usdm(bad) },
       ),
     unread > 0n &&

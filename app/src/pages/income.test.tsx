@@ -27,7 +27,16 @@ const date = (days: number, rate: number) => ({
     issued: "100000000",
     lost: "0",
     payout: "10000",
-    terms: { levels, grace: DAY, bonus: 500, floor: 200, slope: 1_500, fee: 500, min_debt: "1000000" },
+    terms: {
+      levels,
+      grace: DAY,
+      bonus: 500,
+      least: 250,
+      floor: 200,
+      slope: 1_500,
+      fee: 500,
+      min_debt: "1000000",
+    },
     cash: "70000000",
     room: "60000000",
     notes: "30000000",
@@ -94,11 +103,11 @@ test("a closed market stays listed, with the reason", () => {
 test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) => {
   const page = (median: string) => {
     const oracle = oracleOf({ BTC: inspection(median) });
-    const [loans, reserve] = [{ loans: [income.loan] }, { reserve: "0" }];
+    const [loans, reserve] = [{ loans: [income.loan] }, { reserve: "0", lost: "0" }];
     const answers = { "fixed-income": { ...income, loans, reserve }, oracle };
     return textOf(<Notes />, { answers, now: NOW, path: `/notes?way=${way}` });
   };
-  expect(page("20000")).toContain("owe 200.00 USDM more than their collateral is worth");
+  expect(page("20000")).toContain("owe 224.39 USDM more than their collateral would fetch");
   expect(page("24000")).not.toContain("Insolvent");
 });
 

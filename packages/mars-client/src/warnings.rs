@@ -23,9 +23,12 @@ pub fn is_undercovered(coverage: Uint128) -> bool {
     coverage < MIN_COVERAGE
 }
 
-/// The debt that collateral does not cover. Takes each loan's debt and the value of its collateral, if that has a price.
-pub fn bad_debt(loans: impl IntoIterator<Item = (Uint128, Option<Uint128>)>) -> Uint128 {
-    let gaps = loans.into_iter().filter_map(|(debt, value)| Some(debt.saturating_sub(value?)));
+/// The debt that liquidations would write off, after the liquidator's minimum `bonus`. Takes each loan's debt and the
+/// value of its collateral, if that has a price.
+pub fn bad_debt(loans: impl IntoIterator<Item = (Uint128, Option<Uint128>)>, bonus: Bps) -> Uint128 {
+    let proceeds =
+        |value: Uint128| value.mul_ceil((Bps::ONE.u128(), Bps::ONE.u128().saturating_add(bonus.u128())));
+    let gaps = loans.into_iter().filter_map(|(debt, value)| Some(debt.saturating_sub(proceeds(value?))));
     gaps.fold(Uint128::zero(), Uint128::saturating_add)
 }
 
@@ -45,6 +48,18 @@ pub fn uncovered_loss(
 pub fn liquidation_loss(paid: Uint128, value: Uint128) -> Option<i64> {
     let lost = paid.saturating_sub(value);
     (lost > HARMLESS_LOSS).then(|| points_ceil(lost, paid))
+}
+
+/// The least collateral that keeps a liquidation within `max_loss`, or else harmless. The quote has `taken`
+/// collateral of this `value`.
+pub fn liquidation_floor(
+    paid: Uint128,
+    taken: Uint128,
+    value: Uint128,
+    max_loss: Option<Decimal>,
+) -> Uint128 {
+    let allowed = max_loss.map(|share| paid.mul_floor(share)).unwrap_or_default().max(HARMLESS_LOSS);
+    taken.checked_multiply_ratio(paid.saturating_sub(allowed), value).unwrap_or_default().min(taken)
 }
 
 fn points_ceil(part: Uint128, whole: Uint128) -> i64 {
@@ -88,7 +103,7 @@ mod tests {
             assert_eq!(case["warns"], is_undercovered(field(&case, "coverage")), "{case}");
         }
         for case in cases("warnings", "lending") {
-            let bad_debt = bad_debt(field::<Vec<_>>(&case, "loans"));
+            let bad_debt = bad_debt(field::<Vec<_>>(&case, "loans"), field(&case, "bonus"));
             assert_eq!(case["bad_debt"], bad_debt.to_string(), "{case}");
             let [elsewhere, reserve] = ["elsewhere", "reserve"].map(|name| field(&case, name));
             let loss = uncovered_loss(bad_debt, elsewhere, reserve, Uint128::new(1_000));
@@ -103,5 +118,15 @@ mod tests {
         let paid = Uint128::new(10_000_000);
         assert_eq!(liquidation_loss(paid, Uint128::new(9_000_000)), None);
         assert_eq!(liquidation_loss(paid, Uint128::new(8_999_999)), Some(1_001));
+    }
+
+    #[test]
+    fn a_liquidators_minimum_allows_no_more_than_the_limit() {
+        let floor = |paid: u128, max_loss| {
+            liquidation_floor(paid.into(), Uint128::new(1_000), Uint128::new(100_000_000), max_loss).u128()
+        };
+        assert_eq!(floor(95_000_000, None), 940);
+        assert_eq!(floor(100_000_000, Some(Decimal::percent(20))), 800);
+        assert_eq!(floor(4, None), 0);
     }
 }

@@ -55,18 +55,18 @@ test.each([0n, 100n, 200n])("a redemption that queues %i USDM needs consent beyo
   expect(["0.95", "0.949"].map(at)).toEqual(["none", "consent"]);
 });
 
-/** Deposits 1,000 USDM and 4,000 XMS. */
-function Deposit() {
-  const amounts = [network.amount("1000USDM"), network.amount("4000XMS")];
-  const terms = useValued<Terms>({ pays: amounts, gets: amounts, facts: [], arbitraged: true });
+function Deposit({ other, curve }: { other: string; curve: NonNullable<Terms["curve"]> }) {
+  const amounts = [network.amount("1000USDM"), network.amount(other)];
+  const terms = useValued<Terms>({ pays: amounts, gets: amounts, facts: [], curve });
   return terms?.warning?.severe ? "consent" : "none";
 }
 
 test.each([
-  ["0.3", "none"],
-  ["0.125", "consent"],
-])("a deposit at a pool's price of $0.25, with XMS at %s, needs %s", (price, expected) => {
-  expect(textOf(<Deposit />, { answers: { oracle: oracleOf({ XMS: priced(price) }) }, now: 0 })).toBe(
-    expected,
-  );
+  ["4000XMS", "0.3", "constant product", "none"],
+  ["4000XMS", "0.125", "constant product", "consent"],
+  ["1000USDC", "0.95", "stable", "none"],
+  ["1000USDC", "0.8", "stable", "consent"],
+] as const)("a deposit of 1,000 USDM and %s at $%s", (other, price, curve, expected) => {
+  const oracle = oracleOf({ XMS: priced(price), USDC: priced(price) });
+  expect(textOf(<Deposit other={other} curve={curve} />, { answers: { oracle }, now: 0 })).toBe(expected);
 });

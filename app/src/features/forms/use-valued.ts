@@ -1,4 +1,4 @@
-import { appraiseAlone, totalValue } from "mars-sdk";
+import { type AssetAmount, appraiseAlone, type LastPrices, totalValue } from "mars-sdk";
 import type { Outcome, Terms } from "../../actions/exchange";
 import { joinWarnings, quoteWarning, valueWarning } from "../../actions/price-limits";
 import { dollarValue, unwrapped } from "../../money/dollars";
@@ -23,10 +23,20 @@ export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefin
   const paid = dollarValue(pays, prices);
   if (paid === undefined) return terms;
   const { value: got = 0n, unpriced } = totalValue(prices, gets);
-  const values = gets.map((each) => dollarValue([each], prices));
-  return warned(valueWarning(paid, (terms.arbitraged ? afterArbitrage(values) : undefined) ?? got, unpriced));
+  const left = terms.curve && unpriced.length === 0 ? afterArbitrage(terms.curve, gets, prices) : got;
+  return warned(valueWarning(paid, left, unpriced));
 }
 
-/** The value of a share of a constant-product pool, once its two sides are worth the same. */
-const afterArbitrage = ([first, second]: (bigint | undefined)[]): bigint | undefined =>
-  first && second ? BigInt(Math.floor(2 * Math.sqrt(Number(first * second)))) : undefined;
+/** The value of a share of a pool once trades have moved it to the oracle's prices, in µUSD. */
+function afterArbitrage(curve: Terms["curve"], share: AssetAmount[], prices: LastPrices): bigint {
+  const values = share.map((each) => Number(dollarValue([each], prices)));
+  if (curve === "constant product")
+    return BigInt(Math.floor(2 * Math.sqrt((values[0] ?? 0) * (values[1] ?? 0))));
+  // A stable pool fills up with its cheapest coin.
+  const usd =
+    share.map(({ asset }) => prices.get(asset.key)?.usd ?? 0n).sort((a, b) => Number(a - b))[0] ?? 0n;
+  return share.reduce(
+    (sum, { asset, amount }) => sum + (amount * usd) / 10n ** BigInt(12 + asset.decimals),
+    0n,
+  );
+}

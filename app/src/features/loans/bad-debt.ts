@@ -23,9 +23,15 @@ export const untilDust = (query: Query<LoansResponse>): Query<LoansResponse> => 
   },
 });
 
-/** The debt that collateral does not cover. A `value` is undefined if the collateral has no price. */
-export const badDebt = (loans: { debt: bigint; value: bigint | undefined }[]) =>
-  loans.reduce((sum, { debt, value = debt }) => sum + max(debt - value, 0n), 0n);
+/**
+ * The debt that liquidations would write off, after the liquidator's minimum `bonus` in basis points. A `value` is
+ * undefined if the collateral has no price.
+ */
+export const badDebt = (loans: { debt: bigint; value: bigint | undefined }[], bonus: number): bigint =>
+  loans.reduce((sum, { debt, value }) => {
+    const cost = 10_000n + BigInt(bonus);
+    return value === undefined ? sum : sum + max(debt - (value * 10_000n + cost - 1n) / cost, 0n);
+  }, 0n);
 
 /** The `bad` debt among the loans that `untilDust` has read, and the debt of those that it left `unread`. */
 export function checkLoans(
@@ -39,5 +45,5 @@ export function checkLoans(
     value: dollarValue([{ asset: network.assetOf(asset), amount: BigInt(loan.collateral) }], prices),
   }));
   const rest = loans.reduce((sum, { debt }) => sum - debt, BigInt(market.debt));
-  return { bad: badDebt(loans), unread: isFlooded(read) ? max(rest, 0n) : 0n };
+  return { bad: badDebt(loans, market.terms.least), unread: isFlooded(read) ? max(rest, 0n) : 0n };
 }

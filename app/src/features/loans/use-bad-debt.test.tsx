@@ -5,7 +5,11 @@ import { textOf } from "../../test/render";
 import { useBadDebt } from "./use-bad-debt";
 
 function Warning() {
-  const { warning, missing = "None" } = useBadDebt({ date: 1, debt: "900000000" } as DateResponse);
+  const { warning, missing = "None" } = useBadDebt({
+    date: 1,
+    debt: "900000000",
+    terms: { least: 0 },
+  } as DateResponse);
   return warning ? `${warning.severe ? "Severe" : "Mild"}: ${warning.text}` : missing;
 }
 
@@ -31,12 +35,16 @@ test.each([
   ["no debt", loan("100000000", "900000000"), /^None$/],
 ])("dust hides %s", (_, first, expected) => {
   const loans = [first, ...Array(150).fill(loan("1", "0"))];
-  expect(shown(loans, { reserve: "0" })).toMatch(expected);
+  expect(shown(loans, { reserve: "0", lost: "0" })).toMatch(expected);
 });
 
 test.each([
-  ["covers it", { reserve: "300000000" }, /^Mild: Insolvent .* owe 300\.00 USDM .* holds 300\.00 USDM/],
-  ["falls short", { reserve: "299999999" }, /^Severe: Insolvent/],
+  [
+    "covers it",
+    { reserve: "300000000", lost: "0" },
+    /^Mild: Insolvent .* owe 300\.00 USDM .* holds 300\.00 USDM/,
+  ],
+  ["falls short", { reserve: "299999999", lost: "0" }, /^Severe: Insolvent/],
   ["cannot be read", new Error("timeout"), /^Severe: Insolvent .* does not cover\.$/],
   ["is still loading", undefined, /^Loading$/],
 ])("a bad debt, while the reserve %s", (_, reserve, expected) => {
@@ -45,7 +53,9 @@ test.each([
 
 test("another maturity's bad debt may take the reserve first", () => {
   const beside = (reserve: string) =>
-    shown([loan("1000000", "900000000")], { reserve }, [{ date: 2, debt: "900000000" }]);
-  expect(beside("600000000")).toMatch(/^Mild: .* may first take 300\.00 USDM/);
-  expect(beside("599999999")).toMatch(/^Severe: /);
+    shown([loan("1000000", "900000000")], { reserve, lost: "1" }, [
+      { date: 2, debt: "900000000", terms: { least: 0 } },
+    ]);
+  expect(beside("600000001")).toMatch(/^Mild: .* may first take 300\.00 USDM/);
+  expect(beside("600000000")).toMatch(/^Severe: /);
 });

@@ -30,7 +30,8 @@ export function useBadDebt(market: DateResponse | undefined): Pick<Exchange, "wa
   // A reserve counts as empty unless all claims on it are known.
   if (reserve.value === undefined || all.value === undefined || others === "failed")
     return { warning: badDebtWarning(own.bad, undefined, own.unread) };
-  const held = { amount: BigInt(reserve.value.reserve), elsewhere: others.bad + others.unread };
+  const elsewhere = BigInt(reserve.value.lost) + others.bad + others.unread;
+  const held = { amount: BigInt(reserve.value.reserve), elsewhere };
   return { warning: badDebtWarning(own.bad, held, own.unread) };
 }
 

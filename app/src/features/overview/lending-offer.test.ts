@@ -13,7 +13,7 @@ const market = (date: number, notes: number, cash: number, lend_rate: string) =>
   debt: `${notes}000000`,
   lost: "0",
   lend_rate,
-  terms: { floor: 200, slope: 1_500, fee: 500 },
+  terms: { floor: 200, slope: 1_500, fee: 500, least: 250 },
 });
 const large = market(YEAR, 200_000, 300_000, "760");
 const small = market(YEAR + 1, 1_800, 200, "1473");
@@ -43,7 +43,7 @@ test("the rate is for the amount, in the maturity with the most to lend", async 
 });
 
 test("a maturity whose loans are under water is skipped", async () => {
-  expect(await offer([small, large], "40000")).toMatchObject({ date: large.date });
-  expect(await offer([small, large], "39999")).toMatchObject({ date: small.date });
-  expect(await offer([large], "39999")).toBeNull();
+  expect(await offer([small, large], "41000")).toMatchObject({ date: large.date });
+  expect(await offer([small, large], "40999")).toMatchObject({ date: small.date });
+  expect(await offer([large], "40999")).toBeNull();
 });

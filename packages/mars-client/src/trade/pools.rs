@@ -103,21 +103,30 @@ fn hop_ratio(pool: &PoolResponse, hop: &HopReceipt) -> Option<Decimal256> {
 }
 
 /// What a deposit of `amounts` for `lp` tokens loses. LP tokens are worth the assets behind them, less what arbitrage
-/// takes from a constant-product pool that is off the oracle's prices.
+/// takes from a pool that is off the oracle's prices.
 pub fn deposit_loss(prices: &Prices, pool: &PoolResponse, amounts: &[Uint128], lp: Uint128) -> PoolLoss {
     let distance = || {
         let reserves: Vec<Uint128> =
             pool.reserves.iter().zip(amounts).map(|(held, added)| held.saturating_add(*added)).collect();
-        let held = match (&pool.kind, values(prices, pool, &reserves)?.as_slice()) {
-            (PoolKind::ConstantProduct {}, [first, second]) => {
-                Uint128::try_from(first.full_mul(*second).isqrt()).ok()?.checked_mul(Uint128::new(2)).ok()?
-            }
-            _ => dollars(prices, pool, &reserves)?,
-        };
+        let held = after_arbitrage(prices, pool, &reserves)?;
         let got = held.checked_multiply_ratio(lp, pool.lp_supply.checked_add(lp).ok()?).ok()?;
         distance(dollars(prices, pool, amounts)?, got)
     };
     PoolLoss { distance: distance(), impact: provide_impact(pool, amounts, lp).map(points) }
+}
+
+/// The value of a pool's reserves once trades have moved it to the oracle's prices, in µUSD.
+fn after_arbitrage(prices: &Prices, pool: &PoolResponse, reserves: &[Uint128]) -> Option<Uint128> {
+    if let (PoolKind::ConstantProduct {}, [first, second]) =
+        (&pool.kind, values(prices, pool, reserves)?.as_slice())
+    {
+        return Uint128::try_from(first.full_mul(*second).isqrt()).ok()?.checked_mul(Uint128::new(2)).ok();
+    }
+    // A stable pool fills up with its cheapest coin.
+    let usd = pool.assets.iter().filter_map(|entry| Some(prices.get(&entry.asset)?.usd)).min()?;
+    let mut cheapest = Prices::default();
+    pool.assets.iter().for_each(|entry| cheapest.insert(entry.asset.clone(), entry.decimals, usd));
+    dollars(&cheapest, pool, reserves)
 }
 
 /// What a withdrawal of `amounts` for `lp` tokens loses, beside one that is pro rata.

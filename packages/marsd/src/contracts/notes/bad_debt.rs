@@ -3,8 +3,8 @@
 use cosmwasm_std::Uint128;
 use mars_client::value::Prices;
 use mars_client::{debts, list, warnings};
-use mars_types::fixed_income::{QueryMsg, ReserveResponse};
-use mars_types::{Asset, AssetAmount};
+use mars_types::AssetAmount;
+use mars_types::fixed_income::{DateResponse, QueryMsg, ReserveResponse};
 
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
@@ -17,26 +17,22 @@ use crate::output::units::token;
 /// Warns a new lender or provider of the maturity's insolvent loans, and refuses if the loss reserve is too small for
 /// them.
 pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> Result<(), Failure> {
-    let (bad_debt, unpriced) = bad_debt_of(context, date).await?;
-    if let Some(asset) = unpriced {
-        let symbol = context.symbol(&asset);
-        context.warn(format!("{symbol} has no price, so the loans that it secures may be insolvent"));
-    }
+    let chain = context.chain()?;
+    let own: DateResponse = ask(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+    let bad_debt = bad_debt_of(context, &own).await?;
     if bad_debt.is_zero() {
         return Ok(());
     }
-    let (chain, contract) = (context.chain()?, &context.network()?.contract(FIXED_INCOME)?.address);
-    let ReserveResponse { reserve, .. } = ask(context, &chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
-    let (mut notes, mut elsewhere) = (Uint128::zero(), Uint128::zero());
-    for maturity in list::dates(&chain, contract).await?.dates {
-        if maturity.date == date {
-            notes = maturity.issued;
-        } else if !maturity.debt.is_zero() {
-            elsewhere = elsewhere.saturating_add(bad_debt_of(context, maturity.date).await?.0);
-        }
+    let ReserveResponse { reserve, lost, .. } =
+        ask(context, &chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
+    let all = list::dates(&chain, &context.network()?.contract(FIXED_INCOME)?.address).await?.dates;
+    // Losses that are booked, and wait for the reserve, come first too.
+    let mut elsewhere = lost;
+    for other in all.iter().filter(|it| it.date != date && !it.debt.is_zero()) {
+        elsewhere = elsewhere.saturating_add(bad_debt_of(context, other).await?);
     }
     let mut facts = format!(
-        "insolvent loans of this maturity owe {} more than their collateral is worth, and the loss reserve holds {}",
+        "insolvent loans of this maturity owe {} more than their collateral would fetch, and the loss reserve holds {}",
         token(context, "usdm", bad_debt)?,
         token(context, "usdm", reserve)?
     );
@@ -44,7 +40,7 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
         facts +=
             &format!(", from which other maturities may first take {}", token(context, "usdm", elsewhere)?);
     }
-    let Some(loss) = warnings::uncovered_loss(bad_debt, elsewhere, reserve, notes) else {
+    let Some(loss) = warnings::uncovered_loss(bad_debt, elsewhere, reserve, own.issued) else {
         context.warn(format!("{facts}; you would share whatever it does not cover"));
         return Ok(());
     };
@@ -52,14 +48,18 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
     price::require_consent(context, loss, max_loss, message, "choose another maturity")
 }
 
-/// What a maturity's loans owe beyond their collateral, and an asset among that collateral that has no price.
-async fn bad_debt_of(context: &Context, date: u64) -> Result<(Uint128, Option<Asset>), Failure> {
+/// What liquidating a maturity's loans would write off. Warns of collateral that has no price.
+async fn bad_debt_of(context: &Context, maturity: &DateResponse) -> Result<Uint128, Failure> {
     let (chain, network) = (context.chain()?, context.network()?);
-    let loans = debts::loans(&chain, &network.contract(FIXED_INCOME)?.address, date).await?;
+    let loans = debts::loans(&chain, &network.contract(FIXED_INCOME)?.address, maturity.date).await?;
     let assets: Vec<_> = loans.iter().map(|it| it.asset.clone()).collect();
     let prices = Prices::query(&chain, network, &assets).await?;
-    let bad_debt = warnings::bad_debt(loans.into_iter().map(|it| {
-        (it.loan.debt, prices.value(&AssetAmount { asset: it.asset, amount: it.loan.collateral }))
-    }));
-    Ok((bad_debt, assets.into_iter().find(|asset| prices.get(asset).is_none())))
+    if let Some(asset) = assets.iter().find(|asset| prices.get(asset).is_none()) {
+        let symbol = context.symbol(asset);
+        context.warn(format!("{symbol} has no price, so the loans that it secures may be insolvent"));
+    }
+    let valued = loans
+        .into_iter()
+        .map(|it| (it.loan.debt, prices.value(&AssetAmount { asset: it.asset, amount: it.loan.collateral })));
+    Ok(warnings::bad_debt(valued, maturity.terms.least))
 }

@@ -1,7 +1,8 @@
 //! Liquidates a loan, or bids in its auction.
 
+use cosmwasm_std::Uint128;
 use mars_client::value::Prices;
-use mars_client::warnings::liquidation_loss;
+use mars_client::warnings::{liquidation_floor, liquidation_loss};
 use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
 
@@ -33,6 +34,7 @@ pub async fn run(
     let collateral = Asset::from_key(&asset.to_string()).map_err(Failure::internal)?;
     let query = QueryMsg::SimulateLiquidate { date, asset: asset.clone(), borrower: borrower.clone(), usdm };
     let receipt: LiquidateReceipt = simulate(context, &query).await?;
+    let usual = receipt.taken.saturating_sub(tolerated(receipt.taken));
     let min_taken = match min_taken {
         Some(text) => {
             let min = context.amount(text)?;
@@ -54,9 +56,10 @@ pub async fn run(
                 hint: "to bid, set the minimum collateral to receive with --min-taken".into(),
             });
         }
-        None => receipt.taken.saturating_sub(tolerated(receipt.taken)),
+        None => usual,
     };
-    check_loss(context, &collateral, &receipt, max_loss).await?;
+    let floor = check_loss(context, &collateral, &receipt, max_loss).await?;
+    let min_taken = price::raise_minimum(context, min_taken, floor.min(usual), &asset);
     let deadline = call.deadline(context).await?;
     let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient: None };
     let expected = Output::new(json_of(&receipt)?, liquidate_receipt(context, &collateral, &receipt)?);
@@ -64,25 +67,27 @@ pub async fn run(
         .await
 }
 
-/// In a crash, the speed limit keeps the contract's price above the one that the feeders report.
+/// In a crash, the speed limit keeps the contract's price above the one that the feeders report. Returns the least
+/// collateral that the limit allows.
 async fn check_loss(
     context: &Context,
     asset: &Asset,
     &LiquidateReceipt { paid, taken, .. }: &LiquidateReceipt,
     max_loss: Option<Percent>,
-) -> Result<(), Failure> {
+) -> Result<Uint128, Failure> {
     let prices = Prices::query(&context.chain()?, context.network()?, std::slice::from_ref(asset)).await?;
     let Some(value) = prices.value(&AssetAmount { asset: asset.clone(), amount: taken }) else {
-        return Ok(());
+        return Ok(Uint128::zero());
     };
-    let Some(loss) = liquidation_loss(paid, value) else { return Ok(()) };
+    let floor = liquidation_floor(paid, taken, value, max_loss.map(Percent::fraction));
+    let Some(loss) = liquidation_loss(paid, value) else { return Ok(floor) };
     let message = format!(
         "you would pay {} for collateral that is worth {} at the last reported price, and lose {}",
         token(context, "usdm", paid)?,
         usd(value),
         points(Some(loss))
     );
-    price::require_consent(context, loss, max_loss, message, "wait for a better price")
+    price::require_consent(context, loss, max_loss, message, "wait for a better price").map(|()| floor)
 }
 
 async fn is_auctioned(

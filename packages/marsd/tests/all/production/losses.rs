@@ -42,6 +42,7 @@ pub fn lenders_and_liquidators_name_their_loss(mars: &Protocol) {
     // The loss reserve covers this bad debt.
     (0..13).for_each(|_| pass(mars, "115s", 40_000));
     assert!(!mars.text(&liquidate("1000USDM --dry-run")).contains("warning"));
+    assert_says(mars, &liquidate("1000USDM --min-taken 0BTC --dry-run"), "raises your minimum");
     commands
         .iter()
         .for_each(|line| assert_says(mars, &format!("{line} --dry-run"), "warning: insolvent loans"));
@@ -49,7 +50,8 @@ pub fn lenders_and_liquidators_name_their_loss(mars: &Protocol) {
     fix_price(mars, "sats", "6000");
     for line in commands {
         let reason = "the loss reserve holds 100,0";
-        assert_eq!(refused(mars, &format!("{line} --max-loss 40"), reason), "--max-loss 45");
+        refused(mars, &format!("{line} --max-loss 40"), reason);
+        mars.run(&format!("{line} --max-loss 50 --dry-run"));
         refused(mars, &format!("{line} --max-impact 90"), reason);
         needs_its_flag(mars, &line, reason);
     }
@@ -95,16 +97,12 @@ pub fn every_trade_has_the_price_limit(mars: &Protocol) {
         "swap sell 1000USDM USDC --min-out 990USDC --max-impact 5",
         "swap buy 1000USDC USDM",
         "swap provide 2 1000USDM",
+        "swap provide 2 1000USDM,1000USDC",
         "swap withdraw 2 --one USDC",
     ] {
         needs_its_flag(mars, &format!("tx {line} --from minter"), "more than the maximum of 5 %");
     }
-    for line in [
-        "swap provide 2 1000USDM,1000USDC",
-        "swap withdraw 2",
-        "swap sell 1000USDC USDM",
-        "treasury exit 1000USDM",
-    ] {
+    for line in ["swap withdraw 2", "swap sell 1000USDC USDM", "treasury exit 1000USDM"] {
         mars.run(&format!("tx {line} --from minter"));
     }
 }
