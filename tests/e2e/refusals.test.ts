@@ -11,7 +11,7 @@ import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { reportUnfedPrice, unfed, withTestSettings, withUsdm } from "./stage.ts";
 
-/** Accepts any result by default. With an explicit minimum, `--gas N` sends without a simulation. */
+/** With an explicit minimum, `--gas N` sends a mint that the treasury would refuse. */
 const mint = (amount: string, ...options: string[]) => [
   "treasury",
   "mint",

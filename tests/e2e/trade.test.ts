@@ -139,7 +139,13 @@ test("just above the mint limit, a trade names what fits, and takes the pool onl
 test("a smaller amount is advised for a budget or a small pool, but not without a pool", async () => {
   const quote = (pay: string, wanted: string) => {
     const { asset: get, amount } = network.amount(wanted);
-    return quoteTrade(mars, network, { pay: network.asset(pay), get, amount, exact: "get" });
+    return quoteTrade(mars, network, {
+      pay: network.asset(pay),
+      get,
+      amount,
+      exact: "get",
+      maxLoss: 10_000n,
+    });
   };
   const { fits } = (await quote("USDM", "360000XMS")).unavailable[0] ?? {};
   assert.equal((await mars.trade(fits ?? assert.fail("nothing fits"), "XMS")).way, "redeem");
@@ -204,7 +210,7 @@ test("an exact amount is bought from the treasury too", async () => {
   assert((best.gets[0]?.amount ?? 0n) >= amount && best.pays.amount < 400_000_000_010n);
 });
 
-test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
+test("a pool far from the oracle stops a trade and a swap", () =>
   undone(async () => {
     assert.match(
       (await marsd("tx swap sell 400000USDM USDC --from minter")).stderr,
@@ -217,8 +223,12 @@ test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
     });
     await send(await mars.trade("100USDC", "XMS", { maxLoss: 5_000n }));
     await marsd("tx trade 100USDC XMS --max-loss 50 --from minter");
+    await assert.rejects(marsd("tx swap buy 100XMS USDC --from minter"), {
+      code: 6,
+      stderr: /--max-loss 50/,
+    });
     assert.match(
-      (await marsd("tx swap buy 100XMS USDC --from minter")).stderr,
+      (await marsd("tx swap buy 100XMS USDC --max-loss 50 --from minter")).stderr,
       /warning: .* 49\.\d+ % below the oracle/,
     );
   }));

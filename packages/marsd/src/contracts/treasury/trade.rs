@@ -1,11 +1,12 @@
 //! Mints and redeems USDM.
 
 use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
 use mars_client::network::Asset;
-use mars_client::trade::{Deal, Purpose, Quote};
+use mars_client::trade::{self, Deal, PoolLoss, Purpose, Quote, trusted};
 use mars_client::{Any, message};
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
-use mars_types::{Refusal, RefusalCode, Simulation};
+use mars_types::{AssetAmount, Refusal, RefusalCode, Simulation};
 
 use super::args::Trade;
 use super::show::{mint_receipt, minted, redeem_receipt, redeemed};
@@ -41,6 +42,13 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
     let receipt = match simulation.result() {
         Ok(receipt) => receipt,
         Err(refusal) => {
+            if let Some(min_out) = trade.blind_minimum(context, &amount, "usdm", requested).await? {
+                return Ok(Draft {
+                    messages: vec![mint(min_out)?],
+                    expected: None,
+                    receipt: Box::new(minted),
+                });
+            }
             trade.show_message(context, &mint(requested.unwrap_or_default())?);
             return Err(Failure::would_refuse(refusal));
         }
@@ -79,6 +87,13 @@ async fn draft_redemption(
     let receipt = match simulation.result() {
         Ok(receipt) => receipt,
         Err(refusal) => {
+            if let Some(min_out) = trade.blind_minimum(context, &amount, "xms", requested).await? {
+                return Ok(Draft {
+                    messages: vec![redeem(min_out)?],
+                    expected: None,
+                    receipt: Box::new(redeemed),
+                });
+            }
             let advice = budget_advice(context, amount.value, &refusal).await?;
             trade.show_message(context, &redeem(requested.unwrap_or_default())?);
             return Err(Failure::WouldRefuse { refusal: Box::new(refusal), advice });
@@ -119,6 +134,26 @@ impl Trade {
             _ => requested.unwrap_or_else(|| self.terms.limits.slippage.below(simulated)),
         };
         Ok((quote, min_out))
+    }
+
+    /// With a fixed gas limit and a `requested` minimum, a trade that the treasury refuses now is left to its block. It
+    /// has no quote, so its minimum must keep it within the limit at the oracle's prices.
+    async fn blind_minimum(
+        &self,
+        context: &Context,
+        pays: &Amount,
+        wanted: &str,
+        requested: Option<Uint128>,
+    ) -> Result<Option<Uint128>, Failure> {
+        let Some(own) = requested.filter(|_| !self.terms.tx.flags.simulates()) else { return Ok(None) };
+        let pays = AssetAmount { asset: trusted((&pays.asset).into()), amount: pays.value };
+        let (wanted, limits) = (trade::token(context.network()?, wanted)?, self.loss.limits(Purpose::Trade));
+        let prices = price::prices(context, &[pays.asset.clone(), wanted.clone()], &limits).await?;
+        // Like a value in µUSD, USDM and XMS have six decimals.
+        let fair = || prices.value(&pays)?.checked_div_floor(prices.get(&wanted)?.usd).ok();
+        let least =
+            limits.pool_floor(PoolLoss { distance: Some(0), impact: None }, fair().unwrap_or_default());
+        Ok(Some(price::raise_minimum(context, own, least, &wanted.into())))
     }
 
     /// In a dry run, shows the message even if the contract would refuse it.

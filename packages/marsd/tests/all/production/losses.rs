@@ -117,8 +117,7 @@ pub fn a_redemption_has_the_price_limit_even_with_the_queue(mars: &Protocol) {
     // A fixed gas limit does not leave the price of a refused redemption unchecked.
     let beyond_budget =
         "tx treasury redeem 2000000USDM --min-out 1XMS --gas 900000 --generate-only --from minter";
-    let error = mars.home.error(6, &beyond_budget.split(' ').collect::<Vec<_>>());
-    assert_eq!(error["code"], "day_budget");
+    assert_says(mars, beyond_budget, "raises your minimum");
     let line = "tx treasury redeem 2000000USDM --queue --min-out 1XMS --from minter";
     let flag = refused(mars, line, "more than the maximum of 5 %");
     let receipt = mars.run(&format!("{line} {flag}"))["receipt"].clone();
