@@ -301,7 +301,7 @@ export class Mars {
 
   /**
    * Sends to an address on this chain. Rejects a malformed address. Without `gift`, it also rejects a burn address, and
-   * the protocol's contracts in which funds would be lost.
+   * the network file's contracts in which funds would be lost.
    *
    * @example
    * ```ts

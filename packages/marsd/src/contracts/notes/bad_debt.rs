@@ -18,14 +18,15 @@ use crate::output::units::token;
 /// them.
 pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> Result<(), Failure> {
     let chain = context.chain()?;
-    let own: DateResponse = ask(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
-    let bad_debt = bad_debt_of(context, &own).await?;
+    let all = list::dates(&chain, &context.network()?.contract(FIXED_INCOME)?.address).await?.dates;
+    // The first provider opens the maturity.
+    let Some(own) = all.iter().find(|it| it.date == date) else { return Ok(()) };
+    let bad_debt = bad_debt_of(context, own).await?;
     if bad_debt.is_zero() {
         return Ok(());
     }
     let ReserveResponse { reserve, lost, .. } =
         ask(context, &chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
-    let all = list::dates(&chain, &context.network()?.contract(FIXED_INCOME)?.address).await?.dates;
     // Losses that are booked, and wait for the reserve, come first too.
     let mut elsewhere = lost;
     for other in all.iter().filter(|it| it.date != date && !it.debt.is_zero()) {
