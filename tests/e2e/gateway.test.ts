@@ -42,6 +42,7 @@ async function sale(sold: string, tolerance = 50n) {
     get: usdc,
     amount: network.amount(sold).amount,
     tolerance,
+    maxLoss: 900n,
   });
   assert(best);
   assert.deepEqual(
