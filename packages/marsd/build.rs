@@ -1,11 +1,9 @@
-//! Finds the contracts of `prebuilt/` and the web app, which marsd embeds.
+//! Finds the web app, which marsd embeds.
 
 use std::error::Error;
-use std::fs::{self, File};
-use std::io::BufReader;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::{env, io};
+use std::{env, fs, io};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -15,25 +13,8 @@ const APP_FILES: &str = ".files.rs";
 fn main() -> Result<()> {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("../..");
     let out = PathBuf::from(env::var("OUT_DIR")?);
-    fs::write(out.join("contracts.rs"), contracts(&root, &out)?)?;
     println!("cargo:rustc-env=APP_FILES={}", find_app(&root, &out)?.join(APP_FILES).display());
     Ok(())
-}
-
-/// Unpacks the contracts, and returns a Rust slice with the name and content of each.
-fn contracts(root: &Path, out: &Path) -> Result<String> {
-    let archive = root.join("prebuilt/contracts.tar.xz");
-    println!("cargo:rerun-if-changed={}", archive.display());
-    let folder = empty_folder(out.join("contracts"))?;
-    let tar = lzma_rust2::XzReader::new(BufReader::new(File::open(archive)?), false);
-    let mut code = String::from("&[\n");
-    for entry in tar::Archive::new(tar).entries()? {
-        let mut entry = entry?;
-        entry.unpack_in(&folder)?;
-        let name = entry.path()?;
-        code += &format!("({name:?}, include_bytes!({:?})),\n", folder.join(&name));
-    }
-    Ok(code + "]")
 }
 
 /// The folder with the web app. In a checkout, `app/build` has written it. `cargo install` runs no script first, so

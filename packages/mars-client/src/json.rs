@@ -5,10 +5,12 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
 
+use serde::Serialize;
 use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
-pub use serde_json::value::RawValue;
 
 use crate::{Result, text};
+
+pub use serde_json::value::RawValue;
 
 /// Why a text is not valid, unambiguous JSON.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -145,6 +147,11 @@ fn compact(json: &str) -> String {
         keep
     });
     kept.collect()
+}
+
+/// Serializes to a JSON value.
+pub fn json_of(value: &impl Serialize) -> Result<serde_json::Value> {
+    serde_json::to_value(value).map_err(crate::Error::internal)
 }
 
 #[cfg(test)]

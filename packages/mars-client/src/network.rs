@@ -2,6 +2,8 @@
 //! the protocol's settings under `mars`. Command line, tests and app read the same file. Unknown fields are
 //! preserved.
 
+pub mod names;
+
 use std::collections::BTreeMap;
 use std::path::Path;
 

@@ -1,6 +1,7 @@
 //! Checksum, compression and predictable addresses of contract code.
 
 use std::io::{Read, Write};
+use std::path::Path;
 
 use cosmrs::AccountId;
 use cosmwasm_std::CanonicalAddr;
@@ -39,6 +40,16 @@ pub fn predict_address(checksum: &[u8], creator: &AccountId, salt: &[u8]) -> Res
                 Error::Usage(format!("cannot derive an address from this checksum and salt: {e}"))
             })?;
     AccountId::new(creator.prefix(), &address).map_err(|e| Error::Internal(e.to_string()))
+}
+
+/// Reads a wasm file, which can be compressed with gzip.
+pub fn read(file: &Path) -> Result<Vec<u8>> {
+    let wrong = |e: &dyn std::fmt::Display| Error::Config(format!("wasm file {}: {e}", file.display()));
+    let bytes = std::fs::read(file).map_err(|e| wrong(&e))?;
+    match bytes.starts_with(&[0x1f, 0x8b]) {
+        true => decompress(&bytes).map_err(|e| wrong(&e)),
+        false => Ok(bytes),
+    }
 }
 
 #[cfg(test)]

@@ -1,20 +1,30 @@
-//! The command line of the Mars protocol: parses arguments, calls `mars-client` and prints the results.
+//! The command line of the Mars protocol: parses arguments, calls a library and prints the results.
+//!
+//! The modules are layers, from the lowest to the highest. Each imports only from the groups before its own.
+
+mod output;
+mod wasm_rules;
+
+mod failure;
+
+mod context;
+mod signal;
+
+mod input;
+mod receipt;
+
+mod submit;
 
 mod account;
-mod cli;
-mod context;
-mod contracts;
 mod cosmos;
-mod describe;
-mod failure;
-mod input;
-mod local;
+
+mod contracts;
+
 mod operate;
-mod output;
-mod submit;
-#[doc(hidden)]
-pub mod tested;
-mod tx_file;
+
+mod local;
+
+mod cli;
 
 use std::process::ExitCode;
 use std::sync::OnceLock;
@@ -29,8 +39,8 @@ use crate::output::{OutputFormat, Style};
 
 /// Runs the command that the arguments of this process name. `app_files` are those of the web app.
 #[tokio::main]
-pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
-    local::app::provide(app_files);
+pub async fn run(app_files: mars_devnet::app::AppFiles) -> ExitCode {
+    mars_devnet::app::provide(app_files);
     cli::completions::complete_shell_request();
     let cli = match Cli::of_process() {
         Ok(cli) => cli,
@@ -50,8 +60,13 @@ pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
         Err(failure) => failure,
     };
     let context = context.into_inner().or_else(|| Context::new(globals).ok());
-    failure.print(style, context.as_ref());
+    failure.print(style, context.as_deref());
     ExitCode::from(failure.exit_code())
+}
+
+/// The tree of all commands.
+pub fn command() -> clap::Command {
+    Cli::command()
 }
 
 /// Removes the global options from the usage line, where clap shows all that are set as if they were required.

@@ -3,7 +3,9 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::list::PAGE;
+use mars_client::network::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use mars_client::{message, pools};
+use mars_format::figures::{count, length};
 use mars_types::governance::{self, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
@@ -11,10 +13,8 @@ use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
 use mars_types::{AssetAmount, AssetUnchecked, incentives, vesting};
 
 use super::show::{Account, Liquidity, Token, Vote};
-use crate::context::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
-use crate::output::figures::{count, length};
 
 /// Each pool takes a request. With more than this, only the likely ones are checked.
 const FEW_POOLS: u32 = 100;

@@ -1,6 +1,9 @@
 //! The output of `marsd query account`.
 
 use cosmwasm_std::Uint128;
+use mars_client::json::json_of;
+use mars_format::figures::{lp_text, utc};
+use mars_inspect::view::token;
 use mars_types::governance::Choice;
 use mars_types::incentives::StakeResponse;
 use mars_types::staking::StakerResponse;
@@ -12,10 +15,8 @@ use serde_json::Value;
 
 use crate::context::Context;
 use crate::failure::Outcome;
-use crate::output::figures::{lp_text, utc};
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::units::token;
-use crate::output::{Output, json_of};
 
 #[derive(Serialize)]
 pub struct Account {

@@ -1,31 +1,29 @@
-//! The command tree and the global options.
+//! The command tree.
 
 pub mod completions;
+mod console;
 pub mod help;
 pub mod man;
 pub mod query;
-pub mod signal;
 pub mod suggest;
 pub mod tx;
 
-use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::parser::ValueSource;
-use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
-use mars_client::keyring::Backend;
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::account::keys;
-use crate::context::Context;
+use crate::context::{Context, Globals};
 use crate::contracts::airdrop;
 use crate::contracts::membership::drop;
 use crate::contracts::payments::invoice;
 use crate::cosmos::{status, wasm};
 use crate::failure::{Outcome, explain};
 use crate::local::{app, dev, start, up};
-use crate::operate::{deploy, doctor, keeper, mars_chain, network};
-use crate::output::{Output, OutputFormat, Style};
+use crate::operate::{chain, deploy, doctor, keeper, network};
+use crate::output::Output;
 
 pub const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Yellow.on_default().bold())
@@ -94,57 +92,6 @@ impl Cli {
     }
 }
 
-#[derive(Debug, Clone, Args)]
-#[command(next_help_heading = "Network and output")]
-pub struct Globals {
-    /// Home directory with keys and the default network file [default: ~/.marsd]
-    #[arg(long, global = true, env = "MARSD_HOME", hide_env_values = true, value_name = "DIR")]
-    pub home: Option<PathBuf>,
-    /// Network file, or NAME for HOME/networks/NAME.json [default: HOME/network.json]
-    #[arg(long, global = true, env = "MARSD_NETWORK", hide_env_values = true, value_name = "FILE|NAME")]
-    pub network: Option<String>,
-    /// RPC address of the node [default: the best node in the network file]
-    #[arg(long, global = true, env = "MARSD_NODE", hide_env_values = true, value_name = "URL")]
-    pub node: Option<String>,
-    /// Chain id to sign for [default: from the network file]
-    #[arg(long, global = true, env = "MARSD_CHAIN_ID", hide_env_values = true, value_name = "ID")]
-    pub chain_id: Option<String>,
-    /// Keyring backend: file (encrypted) or test (not encrypted) [default: test on a local test network, otherwise file]
-    #[arg(
-        long,
-        global = true,
-        env = "MARSD_KEYRING_BACKEND",
-        hide_env_values = true,
-        value_name = "BACKEND"
-    )]
-    pub keyring_backend: Option<Backend>,
-    /// Output format
-    #[arg(
-        short,
-        long,
-        global = true,
-        env = "MARSD_OUTPUT",
-        hide_env_values = true,
-        value_name = "FORMAT",
-        default_value = "text"
-    )]
-    pub output: OutputFormat,
-    /// Print only the result; in text mode, only the value that a script needs, such as a transaction hash or
-    /// an address
-    #[arg(short, long, global = true)]
-    pub quiet: bool,
-}
-
-impl Globals {
-    pub fn style(&self) -> Style {
-        match (self.output, self.quiet) {
-            (OutputFormat::Json, _) => Style::Json,
-            (OutputFormat::Text, true) => Style::Brief,
-            (OutputFormat::Text, false) => Style::Text,
-        }
-    }
-}
-
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Run the whole protocol locally: a chain, the contracts, prices and the web app
@@ -152,7 +99,7 @@ pub enum Command {
     /// Run a local chain in this process, for development
     Start(start::Start),
     /// Serve the web app
-    App(app::command::App),
+    App(app::App),
     /// Add, list, show, import, export and delete keys
     #[command(subcommand)]
     Keys(keys::Keys),
@@ -175,7 +122,7 @@ pub enum Command {
     Drop(drop::Drop),
     /// Prepare the Mars chain's genesis, IBC coins and chain registry files
     #[command(subcommand)]
-    Chain(mars_chain::commands::Chain),
+    Chain(chain::Chain),
     /// Deploy the protocol from a deployment file
     Deploy(deploy::Deploy),
     /// Report prices and run maintenance jobs, such as closing epochs, settling redemptions and collecting
@@ -207,7 +154,7 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
     // Created only when needed, because some commands work without a home directory and network file.
     let context = || Context::new(cli.globals.clone()).map(|context| used.get_or_init(|| context));
     match cli.command {
-        Command::Up(up) => up.run(&cli.globals).await,
+        Command::Up(up) => up.run(&cli.globals, console::InProcess::new).await,
         Command::Start(start) => start.run(&cli.globals).await,
         Command::App(app) => app.run(context()?).await,
         Command::Keys(keys) => keys.run(context()?),
@@ -228,5 +175,27 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Completions(completions) => completions.run(),
         Command::Man(man) => man.run(),
         Command::Version => Ok(Output::plain(env!("CARGO_PKG_VERSION"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tree_is_consistent() {
+        Cli::command().debug_assert();
+    }
+
+    #[test]
+    fn memo_means_note_except_in_an_ibc_transfer() {
+        for (command, note) in [("bank send", "42"), ("ibc transfer --channel channel-0", "")] {
+            let line = format!("marsd tx {command} bob 1USDM --from alice --memo 42");
+            let mut matches = &Cli::command().try_get_matches_from(line.split(' ')).unwrap();
+            while let Some((_, inner)) = matches.subcommand() {
+                matches = inner;
+            }
+            assert_eq!(matches.get_one::<String>("note").unwrap(), note, "{command}");
+        }
     }
 }

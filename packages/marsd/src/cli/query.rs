@@ -1,6 +1,7 @@
 //! The subcommands of `marsd query`.
 
 use clap::{Args, Subcommand};
+use mars_client::json::json_of;
 use mars_types::Contract;
 
 use crate::account;
@@ -12,8 +13,8 @@ use crate::contracts::{
 use crate::cosmos::{auth, bank, block, ibc, transaction, wasm};
 use crate::failure::Outcome;
 use crate::operate::deploy::show::contract_rows;
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Args)]
 #[command(subcommand_required = true, arg_required_else_help = true)]

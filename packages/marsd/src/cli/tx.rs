@@ -8,11 +8,10 @@ use crate::contracts::{
     airdrop, bridge, collector, delegator, gateway, gov, hyperlane, incentives, membership, notes, oracle,
     payments, raise, staking, swap, token, trade, treasury, vesting,
 };
-use crate::cosmos::{authz, bank, ibc, wasm};
+use crate::cosmos::{authz, bank, ibc, tx_file, wasm};
 use crate::failure::Outcome;
 use crate::operate::pauses::pause_all::{PauseAll, unpause_all};
 use crate::submit::flags::TxArgs;
-use crate::tx_file;
 
 #[derive(Debug, Subcommand)]
 pub enum Tx {
@@ -94,9 +93,9 @@ pub enum Tx {
     #[command(subcommand)]
     Authz(authz::Authz),
     /// Explain a transaction file before you sign it
-    Show(tx_file::commands::Show),
+    Show(tx_file::Show),
     /// Send a transaction file that was signed elsewhere
-    Broadcast(tx_file::commands::Broadcast),
+    Broadcast(tx_file::Broadcast),
 }
 
 impl Tx {

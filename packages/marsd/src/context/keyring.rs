@@ -14,7 +14,7 @@ impl Context {
     }
 
     fn default_backend(&self) -> Result<Backend> {
-        let Some(network) = &self.network else { return Ok(Backend::File) };
+        let Ok(network) = self.network() else { return Ok(Backend::File) };
         let Some(name) = &network.mars.keyring_backend else { return Ok(Backend::File) };
         match name.parse().map_err(Failure::config)? {
             // Switching to the other keyring instead would hide the user's keys.
@@ -22,7 +22,7 @@ impl Context {
                 "{} is not a test network, but {} chooses the test keyring, which is not encrypted; remove \
                  mars.keyring_backend from that file to use the encrypted keyring, or pass --keyring-backend test",
                 network.chain_id,
-                self.network_path.display()
+                self.network_path().display()
             ))),
             backend => Ok(backend),
         }
@@ -34,7 +34,7 @@ impl Context {
             return Err(Failure::config(format!(
                 "the key would be stored unencrypted, because {} chooses the test keyring; pass \
                  --keyring-backend file to encrypt it, or --keyring-backend test if it is only for tests",
-                self.network_path.display()
+                self.network_path().display()
             )));
         }
         Ok(())

@@ -1,44 +1,39 @@
 //! State shared by all commands: home directory, network, node and keys.
 
 pub mod assets;
-mod clock;
 mod delegators;
+mod globals;
 mod keyring;
-pub mod names;
-pub mod subject;
 
 use std::collections::VecDeque;
 use std::io::{self, IsTerminal, Write};
-use std::path::{Path, PathBuf};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::ops::Deref;
+use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
 
-use mars_client::chain::{Chain, Status};
+use mars_client::AccountId;
+use mars_client::chain::Chain;
 use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
-use mars_client::network::{Asset, Network};
+use mars_client::network::Network;
 use mars_client::tx::Signer;
-use mars_client::{AccountId, Error, http};
+use mars_format::escape::escape_control;
+use mars_inspect::NetworkView;
 use rand::Rng;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use self::subject::Subject;
-use crate::cli::Globals;
-use crate::contracts::standard::outdated;
 use crate::failure::Failure;
-use crate::output::{OutputFormat, Style, escape_control, say, say_json};
+use crate::output::{OutputFormat, Style, say, say_json};
+
+pub use self::globals::Globals;
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
-
-const DEFAULT_NODE: &str = "http://127.0.0.1:26657";
 
 /// A transaction expires after this many blocks and up to half as many more, so that its outcome becomes certain.
 const VALID_BLOCKS: u32 = 200;
 
 /// Bounds the memory of commands that keep running and never ask.
 const MAX_WITHHELD: usize = 1_000;
-
-/// Address prefix without a network file.
-const DEFAULT_PREFIX: &str = "mars";
 
 const PASSPHRASE: &str = "MARSD_KEYRING_PASSPHRASE";
 
@@ -48,20 +43,21 @@ const EXPORT_PASSPHRASE: &str = "MARSD_EXPORT_PASSPHRASE";
 
 pub struct Context {
     home: PathBuf,
-    network: Option<Network>,
-    network_path: PathBuf,
-    /// The assets from both the file and the chain, or the query error. Loaded when the file first lacks an
-    /// asset.
-    all_assets: OnceLock<Result<Vec<Asset>, String>>,
-    /// The LP tokens that the user has named, and that `all_assets` lacks.
-    named_assets: Mutex<Vec<Asset>>,
-    chain: OnceLock<Chain>,
+    view: NetworkView,
     /// Messages that `--quiet` or JSON output has suppressed. They are shown if the user is asked to confirm.
     withheld: Mutex<VecDeque<String>>,
     /// Whether warnings and notes are left out too.
     is_muted: bool,
     pub globals: Globals,
-    pub subject: Subject,
+}
+
+/// A context serves wherever a library asks for a view.
+impl Deref for Context {
+    type Target = NetworkView;
+
+    fn deref(&self) -> &NetworkView {
+        &self.view
+    }
 }
 
 /// Directory with the keys, the default network file and the embedded chain.
@@ -86,88 +82,16 @@ impl Context {
         let is_explicit = globals.network.is_some();
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
-        Ok(Self {
-            home,
-            network,
-            network_path,
-            all_assets: OnceLock::new(),
-            named_assets: Mutex::default(),
-            chain: OnceLock::new(),
-            withheld: Mutex::default(),
-            is_muted: false,
-            globals,
-            subject: Subject::default(),
-        })
+        let view = NetworkView::new(network, network_path)
+            .with_node(globals.node.clone())
+            .with_chain_id(globals.chain_id.clone());
+        Ok(Self { home, view, withheld: Mutex::default(), is_muted: false, globals })
     }
 
     /// A context that prints nothing, for commands that the user has not typed.
     pub fn muted(globals: &Globals) -> Result<Self> {
         let globals = Globals { output: OutputFormat::Json, ..globals.clone() };
         Ok(Self { is_muted: true, ..Self::new(globals)? })
-    }
-
-    /// A context whose queries go to another chain with the same contracts and assets.
-    pub fn on(&self, chain: Chain) -> Self {
-        Self {
-            home: self.home.clone(),
-            network: self.network.clone(),
-            network_path: self.network_path.clone(),
-            all_assets: Ok(self.assets().to_vec()).into(),
-            named_assets: Mutex::default(),
-            chain: chain.into(),
-            withheld: Mutex::default(),
-            is_muted: self.is_muted,
-            globals: self.globals.clone(),
-            subject: self.subject.of_same_proposal(),
-        }
-    }
-
-    pub fn network_path(&self) -> &Path {
-        &self.network_path
-    }
-
-    pub fn network(&self) -> Result<&Network> {
-        self.network.as_ref().ok_or_else(|| {
-            Failure::config(format!(
-                "network file {} does not exist; marsd up and marsd start create one, --network selects another",
-                self.network_path.display()
-            ))
-        })
-    }
-
-    pub fn prefix(&self) -> &str {
-        self.network.as_ref().map_or(DEFAULT_PREFIX, |network| &network.bech32_prefix)
-    }
-
-    /// The client for `--node`, or else for all nodes of the network file. Does not connect yet.
-    pub fn chain(&self) -> Result<Chain> {
-        if let Some(chain) = self.chain.get() {
-            return Ok(chain.clone());
-        }
-        let listed = self.network.as_ref().map(Network::rpcs).unwrap_or_default();
-        let chain = match self.globals.node.as_deref() {
-            None if !listed.is_empty() => Chain::with_nodes(&listed, self.chain_id())?,
-            node => Chain::new(node.unwrap_or(DEFAULT_NODE))?,
-        };
-        Ok(self.chain.get_or_init(|| chain).clone())
-    }
-
-    /// The chain id to sign for, if one is configured.
-    pub fn chain_id(&self) -> Option<&str> {
-        self.globals.chain_id.as_deref().or(self.network.as_ref().map(|network| network.chain_id.as_str()))
-    }
-
-    /// Returns the status of the node after checking that it runs the expected chain.
-    pub async fn checked_status(&self, chain: &Chain) -> Result<Status> {
-        let status = chain.status().await?;
-        match self.chain_id() {
-            Some(expected) if expected != status.chain_id => Err(Error::Protocol {
-                node: http::redact(chain.node()),
-                reason: format!("it runs chain {:?}, not {expected:?}", status.chain_id),
-            }
-            .into()),
-            _ => Ok(status),
-        }
     }
 
     /// Finds the key given by `--from`, by name or address.
@@ -253,7 +177,7 @@ impl Context {
                 self.prefix()
             ))),
             Err(_) => {
-                let contract = self.network.as_ref().and_then(|network| network.mars.contracts.get(who));
+                let contract = self.network().ok().and_then(|network| network.mars.contracts.get(who));
                 let keyring = match (self.keyring(), contract) {
                     (Err(_), Some(contract)) => return Ok(contract.address.clone()),
                     (keyring, _) => keyring?,
@@ -359,5 +283,23 @@ pub async fn ask<T: DeserializeOwned>(
     contract: &str,
     query: &impl Serialize,
 ) -> Result<T, Failure> {
-    outdated::query(chain, contract, &context.network()?.contract(contract)?.address, query).await
+    Ok(mars_inspect::query::ask(context, chain, contract, query).await?)
+}
+
+#[cfg(test)]
+impl Context {
+    /// Has a stored network file, and no node.
+    pub fn for_tests() -> Self {
+        let network = concat!(env!("CARGO_MANIFEST_DIR"), "/../mars-client/tests/stored/0.1.0/network.json");
+        let globals = Globals {
+            home: None,
+            network: Some(network.into()),
+            node: Some("no node".into()),
+            chain_id: None,
+            keyring_backend: None,
+            output: OutputFormat::Text,
+            quiet: false,
+        };
+        Self::new(globals).unwrap()
+    }
 }

@@ -2,6 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::trade::{self, Comparison, Purpose, Quote, SwapQuote, Way};
 use mars_types::{Asset, AssetAmount};
 use serde_json::json;
@@ -15,10 +16,10 @@ use super::treasury::show::{minted, redeemed};
 use super::treasury::warn;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::{PriceArgs, Terms};
+use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::{Output, json_of};
 use crate::submit::max::submit_spending;
+use crate::submit::terms::{PriceArgs, Terms};
 use crate::submit::{Draft, Receipt};
 
 #[derive(Debug, Args)]

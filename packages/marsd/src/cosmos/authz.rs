@@ -1,10 +1,10 @@
 use clap::{Args, Subcommand};
 use mars_client::moment::Moment;
 use mars_client::{Any, Error, authz};
+use mars_inspect::switches;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::operate::pauses::switches;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
 

@@ -1,12 +1,13 @@
 use clap::Args;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::tx;
+use mars_format::figures::utc;
 use serde_json::json;
 
 use crate::failure::Outcome;
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Args)]
 pub struct Block {

@@ -1,4 +1,4 @@
-//! Commands for the chain's own modules.
+//! Commands for the chain's own modules, and for transaction files.
 
 pub mod auth;
 pub mod authz;
@@ -7,4 +7,5 @@ pub mod block;
 pub mod ibc;
 pub mod status;
 pub mod transaction;
+pub mod tx_file;
 pub mod wasm;

@@ -1,9 +1,9 @@
 use mars_client::Error;
+use mars_format::figures::utc;
 
 use crate::context::Context;
 use crate::failure::Outcome;
 use crate::output::Output;
-use crate::output::figures::utc;
 use crate::output::table::fields;
 
 pub async fn run(context: &Context) -> Outcome {

@@ -6,7 +6,7 @@ use crate::context::Context;
 use crate::failure::Outcome;
 use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::tx::{contents, fee_paid, fee_text, gas, json, result};
+use crate::receipt::tx::{contents, fee_paid, fee_text, gas, json, result};
 use crate::submit::replacements;
 
 #[derive(Debug, Args)]

@@ -1,7 +1,7 @@
 //! Explains the chain's error codes, which the SDK only documents in its source.
 
 /// Codes of the SDK and its wasm module, with advice.
-pub const CHAIN_CODES: &[(&str, u32, &str)] = &[
+const CHAIN_CODES: &[(&str, u32, &str)] = &[
     (
         "sdk",
         2,
@@ -99,4 +99,16 @@ pub fn chain_code(codespace: &str, code: u32) -> Option<&'static str> {
 
 pub fn chain_codes() -> impl Iterator<Item = (&'static str, u32, &'static str)> {
     CHAIN_CODES.iter().copied()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn codes_are_unique_and_sorted() {
+        assert!(CHAIN_CODES.is_sorted_by(|a, b| (a.0, a.1) < (b.0, b.1)));
+        assert!(chain_code("sdk", 32).unwrap().contains("sequence"));
+        assert_eq!(chain_code("wasm", 999), None);
+    }
 }

@@ -2,22 +2,21 @@
 
 pub mod chain_codes;
 pub mod explain;
-pub mod meaning;
-pub mod refusal;
 
 use std::path::PathBuf;
 
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
 use mars_client::{Error, Kind, Refused};
+use mars_format::meaning;
+use mars_format::refusal::{coded_text, error_message, error_text, refusal_message};
+use mars_format::subject::Subject;
+use mars_inspect::{InspectError, NetworkView};
 use mars_types::{Contract, Refusal};
 use serde_json::{Value, json};
 
-use self::refusal::{refusal_message, refusal_text_about};
-use crate::context::Context;
-use crate::context::subject::Subject;
-use crate::cosmos::wasm::rules::WasmCheckError;
 use crate::output::{Output, Style, say, say_json};
+use crate::wasm_rules::WasmCheckError;
 
 /// The result of every command.
 pub type Outcome = Result<Output, Failure>;
@@ -65,6 +64,15 @@ pub enum Failure {
 impl From<Error> for Failure {
     fn from(error: Error) -> Self {
         Self::Client(Box::new(error))
+    }
+}
+
+impl From<InspectError> for Failure {
+    fn from(error: InspectError) -> Self {
+        match error {
+            InspectError::Client(error) => Self::Client(error),
+            InspectError::Outdated { message, refused } => Self::Outdated { message, refused },
+        }
     }
 }
 
@@ -147,40 +155,26 @@ impl Failure {
     }
 
     /// Like [`Failure::text`], with assets and amounts as the user writes them.
-    pub fn text_in(&self, context: &Context) -> String {
-        let text = context.with_symbols(&self.text_about(&context.subject));
-        if self.refused().is_some() { context.with_whole_coins(&text) } else { text }
+    pub fn text_in(&self, view: &NetworkView) -> String {
+        let text = view.with_symbols(&self.text_about(&view.subject));
+        if self.refused().is_some() { view.with_whole_coins(&text) } else { text }
     }
 
     fn text_about(&self, subject: &Subject) -> String {
-        let refusal = match self {
-            Self::WouldRefuse { refusal, .. } => Some(refusal.as_ref().clone()),
-            Self::Client(_) | Self::Proposal(_) => self.refused().and_then(Refused::refusal),
-            _ => None,
-        };
-        let Some(refusal) = refusal else {
-            return self.message();
-        };
-        let text = format!("{} [{}]", refusal_text_about(&refusal, subject), refusal.code);
-        match self {
-            Self::Client(error) => match error.as_ref() {
-                Error::Failed { txhash, height, .. } => {
-                    format!("transaction {txhash} failed in block {height}: {text}")
-                }
-                _ => text,
-            },
-            Self::Proposal(_) => self.message().replace(&refusal_message(&refusal), &text),
-            _ => text,
+        match (self, self.refused().and_then(Refused::refusal)) {
+            (Self::Client(error), _) => error_text(error, subject),
+            (Self::WouldRefuse { refusal, .. }, _) => coded_text(refusal, subject),
+            (Self::Proposal(_), Some(refusal)) => {
+                self.message().replace(&refusal_message(&refusal), &coded_text(&refusal, subject))
+            }
+            _ => self.message(),
         }
     }
 
     /// The message for programs, with a refusal's value and limit in brackets.
     pub fn message(&self) -> String {
         match self {
-            Self::Client(error) => match error.refused().and_then(Refused::refusal) {
-                Some(refusal) => error.to_string().replace(&refusal.to_string(), &refusal_message(&refusal)),
-                None => error.to_string(),
-            },
+            Self::Client(error) => error_message(error),
             Self::WouldRefuse { refusal, .. } => refusal_message(refusal),
             Self::Proposal(dry_run) => format!(
                 "{}\nNothing was proposed. If it is meant for a later state of the chain, propose it with --allow-failing",
@@ -288,9 +282,9 @@ impl Failure {
     }
 
     /// Prints the error to standard error, but the result of a check to standard output.
-    pub fn print(&self, style: Style, context: Option<&Context>) {
-        let advice = context.and_then(|context| context.subject.advice_on(self.code().0.as_str()?));
-        let hint = advice.or_else(|| self.hint(context.and_then(|context| context.subject.contract())));
+    pub fn print(&self, style: Style, view: Option<&NetworkView>) {
+        let advice = view.and_then(|view| view.subject.advice_on(self.code().0.as_str()?));
+        let hint = advice.or_else(|| self.hint(view.and_then(|view| view.subject.contract())));
         if let Self::Problems { shown, .. } | Self::Missing { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.
             let _ = shown.print(style);
@@ -307,12 +301,40 @@ impl Failure {
                 say_json(&error);
             }
             Style::Text | Style::Brief => {
-                let text = context.map_or_else(|| self.text(), |context| self.text_in(context));
+                let text = view.map_or_else(|| self.text(), |view| self.text_in(view));
                 say(format_args!("error: {text}"));
                 if let Some(hint) = hint {
                     say(format_args!("hint: {hint}"));
                 }
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_request_that_is_too_large_needs_a_private_node() {
+        let error = Error::Protocol { node: "a".into(), reason: "HTTP status 413 Payload Too Large".into() };
+        assert!(Failure::from(error).hint(None).unwrap().contains("private node"));
+    }
+
+    #[test]
+    fn failing_proposals_are_rejected_with_the_code_of_the_failing_message() {
+        let of = |log: &str| {
+            let refused = Refused { codespace: "sdk".into(), code: 6, log: log.into() };
+            let dry_run = DryRun { outcome: Simulated::Fails(refused), text: "it fails".into() };
+            Failure::Proposal(Box::new(dry_run))
+        };
+        let refused = of("failed: balance: the balance is smaller than the amount (value 2, limit 1)");
+        assert_eq!((refused.exit_code(), refused.kind()), (6, "rejected"));
+        assert_eq!(refused.code(), (json!("balance"), json!("mars")));
+        assert!(refused.message().starts_with("it fails\nNothing was proposed."));
+        assert_eq!(of("no such code").code(), (json!(6), json!("sdk")));
+        let unknown = DryRun { outcome: Simulated::Unknown, text: "who knows".into() };
+        let unknown = Failure::Proposal(Box::new(unknown));
+        assert_eq!((unknown.exit_code(), unknown.code()), (6, (Value::Null, Value::Null)));
     }
 }

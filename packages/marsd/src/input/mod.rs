@@ -1,29 +1,15 @@
-//! Reads contract code, messages and tables given by the user.
+//! Reads messages and tables given by the user.
 
 pub mod bytes;
 pub mod page;
-pub mod percent;
 pub mod schedule;
 pub mod table;
-pub mod terms;
-
-use std::path::Path;
 
 use mars_client::airdrop::{Layout, Table};
 use serde_json::value::RawValue;
 
 use self::table::TableArgs;
 use crate::failure::Failure;
-
-/// Reads a wasm file, which can be compressed with gzip.
-pub fn wasm(file: &Path) -> Result<Vec<u8>, Failure> {
-    let wrong = |e: &dyn std::fmt::Display| Failure::config(format!("wasm file {}: {e}", file.display()));
-    let bytes = std::fs::read(file).map_err(|e| wrong(&e))?;
-    match bytes.starts_with(&[0x1f, 0x8b]) {
-        true => mars_client::wasm::decompress(&bytes).map_err(|e| wrong(&e)),
-        false => Ok(bytes),
-    }
-}
 
 /// Reads the table of an airdrop or a drop, from the columns that `args` names.
 pub fn table(args: TableArgs, prefix: &str, layout: Layout) -> Result<Table, Failure> {

@@ -7,10 +7,10 @@ use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
 use mars_client::moment::{BlockTime, duration, seconds};
 use mars_client::{Error, Refused, text};
+use mars_devnet::controls::{DevClient, part, text_of};
 use mars_node::dev::{DebugLine, Trace, Waiting};
 use serde_json::{Value, json};
 
-use super::controls::{DevClient, part, text_of};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;

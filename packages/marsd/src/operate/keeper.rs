@@ -5,17 +5,17 @@ use std::time::Duration;
 use clap::{Args, Subcommand};
 use mars_client::moment;
 use mars_client::wasm::checksum;
+use mars_deploy::test_accounts;
 use mars_keeper::config::{EXAMPLE, WatchConfig};
 use mars_keeper::{Config, Finding, Job, Keeper as Running, Keys, Planned, Watcher, example};
 use serde_json::{Value, json};
 use tokio::signal::unix::SignalKind;
 
-use crate::cli::signal;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::local::test_accounts;
 use crate::output::table::list;
 use crate::output::{Output, say};
+use crate::signal;
 
 #[derive(Debug, Subcommand)]
 pub enum Keeper {

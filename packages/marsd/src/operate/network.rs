@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::hyperlane::registry;
+use mars_client::network::names::HYPERLANE;
 use mars_client::network::{self, Contract};
 use mars_client::{Error, Kind, delegator};
 use serde::Serialize;
 use serde_json::json;
 
 use crate::context::Context;
-use crate::context::names::HYPERLANE;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::{Table, list};

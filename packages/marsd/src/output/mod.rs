@@ -1,20 +1,14 @@
 //! Output of commands: as text for people or as JSON for programs.
 
 pub mod columns;
-pub mod event;
-pub mod figures;
 pub mod table;
-pub mod tx;
-pub mod units;
 
 use std::fmt;
 use std::io::{self, Write};
 
 use mars_client::Error;
-use serde::Serialize;
+use mars_format::escape::{escape_control, escape_json};
 use serde_json::Value;
-
-use crate::failure::Failure;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub enum OutputFormat {
@@ -142,31 +136,22 @@ pub fn say_json(line: &Value) {
     say(escape_json(&line.to_string()));
 }
 
-/// Escapes control characters and text direction marks. Proposals and labels of contracts are written by
-/// others and must not be able to manipulate the terminal.
-pub fn escape_control(text: &str) -> String {
-    escape(text, |c| c.escape_unicode().to_string())
+/// Prints a transaction byte for byte, whatever the output format.
+pub fn print_tx(json: &str) -> Result<(), Error> {
+    writeln!(io::stdout().lock(), "{json}")
+        .map_err(|error| Error::internal(format!("the transaction cannot be written: {error}")))
 }
 
-/// Escapes the same characters in serialized JSON, whose value does not change by that.
-pub fn escape_json(json: &str) -> String {
-    escape(json, |c| format!("\\u{:04x}", u32::from(c)))
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-fn escape(text: &str, notation: fn(char) -> String) -> String {
-    // Direction marks, and the separators of lines and paragraphs.
-    let moves_text = |c: char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let mut escaped = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '\n' | '\t' => escaped.push(c),
-            c if c.is_control() || moves_text(c) => escaped.push_str(&notation(c)),
-            c => escaped.push(c),
-        }
+    #[test]
+    fn output_format_is_found_in_invalid_arguments() {
+        let of = |text: &str| OutputFormat::of_raw_arguments(text.split(' ').map(String::from));
+        assert_eq!(of("marsd nope -o json"), OutputFormat::Json);
+        assert_eq!(of("marsd --output=json nope"), OutputFormat::Json);
+        assert_eq!(of("marsd nope -o text"), OutputFormat::Text);
+        assert_eq!(of("marsd nope"), OutputFormat::Text);
     }
-    escaped
-}
-
-pub fn json_of(answer: &impl Serialize) -> Result<Value, Failure> {
-    serde_json::to_value(answer).map_err(|e| Error::Internal(e.to_string()).into())
 }

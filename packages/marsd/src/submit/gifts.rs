@@ -1,49 +1,15 @@
 //! Guards against paying burn addresses, and contracts that would not credit anyone.
 
+use mars_client::Kind;
 use mars_client::coins::Lookup;
+use mars_client::network::names::{DAO, GATEWAY, HYPERLANE, STAKING, SWAP, TREASURY};
 use mars_client::recipient::is_burn_address;
-use mars_client::{AccountId, Kind};
-use mars_types::{AssetUnchecked, Contract};
+use mars_inspect::recipient::{burn_address, is_delegator, lost_in, may_be_contract, passive_account};
 
 use crate::context::Context;
-use crate::context::names::{COLLECTOR, DAO, GATEWAY, HYPERLANE, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
-use crate::input::terms::Gift;
 use crate::submit::flags::TxFlags;
-
-/// The addresses of keys are shorter.
-pub const CONTRACT_ADDRESS_BYTES: usize = 32;
-
-/// The name of this address, if it can never claim assets assigned to it. The DAO can, by proposal.
-fn passive_account(context: &Context, address: &str) -> Option<String> {
-    if is_burn_address(address) {
-        return Some(burn_address(address));
-    }
-    let name = context.name(address);
-    if name != address {
-        return (name != DAO).then_some(name);
-    }
-    let token = may_be_contract(address).then(|| context.listed(&AssetUnchecked::cw20(address)))??;
-    Some(format!("the contract of {}", token.symbol))
-}
-
-fn may_be_contract(address: &str) -> bool {
-    address.parse::<AccountId>().is_ok_and(|id| id.to_bytes().len() == CONTRACT_ADDRESS_BYTES)
-}
-
-fn burn_address(address: &str) -> String {
-    format!("the burn address {}", address.trim())
-}
-
-/// The name of this address, if coins and tokens are lost in it. The collector distributes them.
-pub fn lost_in(context: &Context, address: &str) -> Option<String> {
-    passive_account(context, &address.to_ascii_lowercase()).filter(|name| name != COLLECTOR)
-}
-
-/// Like [`lost_in`], for a payment by the DAO, which funds its delegators by transfer.
-pub fn lost_in_proposal(context: &Context, address: &str) -> Option<String> {
-    lost_in(context, address).filter(|name| !is_delegator(name))
-}
+use crate::submit::terms::Gift;
 
 /// Like [`lost_in`], but only warns of a delegator, which takes transfers on purpose.
 pub fn refused_payee(context: &Context, address: &str) -> Option<String> {
@@ -53,10 +19,6 @@ pub fn refused_payee(context: &Context, address: &str) -> Option<String> {
         return None;
     }
     Some(name)
-}
-
-fn is_delegator(name: &str) -> bool {
-    Contract::from_key(name) == Some(Contract::Delegator)
 }
 
 impl Gift {

@@ -1,13 +1,16 @@
 //! Submits transactions: simulation, confirmation, signing and receipt.
 
+pub mod balance;
 mod fee;
 pub mod flags;
 pub mod gifts;
 pub mod max;
+mod outdated;
 pub mod payment;
 mod plan;
 pub mod replacements;
 pub mod simulated;
+pub mod terms;
 
 use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
@@ -18,22 +21,21 @@ use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Order;
 use mars_client::tx::{Bidding, FeeChoice, Gas, Replacement, Signer, TxOptions};
 use mars_client::{AccountId, Any, message};
+use mars_devnet::controls::impersonated;
+use mars_format::tx_file::{self, TxFile};
 use mars_types::AssetUnchecked;
 use serde::Serialize;
 use serde_json::Value;
 
 use self::flags::{GasFlag, TxArgs, TxFlags};
 use self::plan::Plan;
+use self::terms::Terms;
 use crate::context::Context;
-use crate::contracts::standard::outdated;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Terms;
-use crate::local::controls::impersonated;
-use crate::operate::pauses::show::switched;
-use crate::output::tx::{Cost, accepted, preview, report_progress, with_receipt};
-use crate::output::{Output, Style};
-use crate::tx_file::show::explained;
-use crate::tx_file::{self, TxFile};
+use crate::output::{Output, Style, print_tx};
+use crate::receipt::pauses::switched;
+use crate::receipt::tx::{Cost, accepted, preview, report_progress, with_receipt};
+use crate::receipt::tx_file::explained;
 
 impl TxArgs {
     /// The sender that contracts see.
@@ -228,7 +230,7 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
 
 async fn unsigned(signer: &Signer, messages: &[Any], options: &TxOptions) -> Result<String, Failure> {
     let estimate = signer.estimate(messages, options).await?;
-    tx_file::unsigned(messages, &options.note, &signer.fee(&estimate))
+    Ok(tx_file::unsigned(messages, &options.note, &signer.fee(&estimate))?)
 }
 
 /// Prints the unsigned transaction, and explains it on standard error as its signers will see it.
@@ -239,7 +241,7 @@ async fn generate(context: &Context, json: &str, expected: Option<Output>) -> Ou
         }
         context.say(explained(context, &TxFile::parse(json).map_err(Failure::internal)?).await.text());
     }
-    tx_file::print(json)?;
+    print_tx(json)?;
     Ok(Output::nothing())
 }
 

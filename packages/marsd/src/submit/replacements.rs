@@ -8,7 +8,7 @@ use mars_client::tx::Replacement;
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::tx::report_replacement;
+use crate::receipt::tx::report_replacement;
 
 /// Each line has the hash of a transaction, and that of its replacement.
 fn path(context: &Context) -> PathBuf {
@@ -42,7 +42,7 @@ pub fn versions(context: &Context, txhash: &str) -> Result<Vec<String>, Failure>
     }
 }
 
-pub fn linked(record: &str, txhash: &str) -> Vec<String> {
+fn linked(record: &str, txhash: &str) -> Vec<String> {
     let links = || record.lines().filter_map(|line| line.split_once(' '));
     let first =
         links().rfold(txhash, |hash, (old, new)| if new.eq_ignore_ascii_case(hash) { old } else { hash });
@@ -53,4 +53,18 @@ pub fn linked(record: &str, txhash: &str) -> Vec<String> {
         }
     }
     versions
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_version_leads_to_all_others() {
+        let record = "A1 A2\nB1 B2\nA2 A3\n";
+        for txhash in ["A1", "a2", "A3"] {
+            assert_eq!(linked(record, txhash), ["A1", "A2", "A3"]);
+        }
+        assert_eq!(linked(record, "C1"), ["C1"]);
+    }
 }

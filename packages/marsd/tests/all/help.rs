@@ -2,8 +2,7 @@
 
 use std::fmt::Write;
 
-use clap::{Command, CommandFactory};
-use marsd::tested::Cli;
+use clap::Command;
 
 use crate::bench::{Home, text};
 
@@ -64,7 +63,7 @@ fn tree(home: &Home, cli: &mut Command, path: &mut Vec<String>, out: &mut String
 fn command_tree_matches_its_snapshot() {
     let mut found = String::new();
     // The width that marsd uses without a terminal.
-    tree(&Home::empty(), &mut Cli::command().term_width(100), &mut Vec::new(), &mut found);
+    tree(&Home::empty(), &mut marsd::command().term_width(100), &mut Vec::new(), &mut found);
     if std::env::var_os("UPDATE_SNAPSHOTS").is_some() {
         std::fs::write(SNAPSHOT, &found).unwrap();
     }

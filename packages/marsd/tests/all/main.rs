@@ -35,6 +35,5 @@ mod strangers;
 mod stub;
 mod terminal;
 mod tx_file;
-mod unit;
 mod up;
 mod wasm;

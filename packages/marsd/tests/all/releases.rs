@@ -13,7 +13,7 @@ use std::process::Command;
 
 use mars_client::older::OLDEST_SUPPORTED;
 use mars_client::wasm::checksum;
-use marsd::tested::Released;
+use mars_deploy::releases::Released;
 use serde_json::{Value, json};
 
 use self::cases::{BEFORE_UPGRADE, Case, EVERY_COMMAND, cases, is_before};

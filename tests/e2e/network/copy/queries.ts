@@ -6,7 +6,6 @@ import { readFileSync } from "node:fs";
 import { contractQuery, NodeError, runQuery } from "mars-sdk";
 
 import * as chain from "../../chain.ts";
-import * as marsd from "../../marsd.ts";
 import * as protocol from "../../protocol.ts";
 import { file, run, setting } from "../control.ts";
 import * as nginx from "./nginx.ts";
@@ -89,9 +88,9 @@ export async function askNode({ address, message }: Question, height: number): P
   }
 }
 
-/** Copies a block through nginx, with packages/marsd/examples/query_copy.rs. */
+/** Copies a block through nginx, with packages/mars-rehearsal/examples/query_copy.rs. */
 export async function askCopy(questions: Question[], height: number): Promise<Answer[]> {
-  const env = { MARSD_HOME: marsd.home, MARSD_NETWORK: chain.networkFile, MARSD_NODE: nginx.url };
+  const env = { MARSD_NETWORK: chain.networkFile, MARSD_NODE: nginx.url };
   const running = run(setting("QUERY_COPY"), [String(height)], { env });
   running.child.stdin?.end(JSON.stringify(questions.map(({ address, message }) => [address, message])));
   const lines = (await running).stdout.trimEnd().split("\n");

@@ -5,11 +5,11 @@ use std::path::Path;
 use mars_client::airdrop::{Entry, Published, Summary};
 use mars_client::chain::Chain;
 use mars_client::list;
+use mars_client::network::names::AIRDROP;
 use mars_client::text::quoted;
 use mars_types::airdrop::CampaignResponse;
 
 use crate::context::Context;
-use crate::context::names::AIRDROP;
 use crate::failure::Failure;
 
 pub async fn campaigns(context: &Context, chain: &Chain) -> Result<Vec<CampaignResponse>, Failure> {

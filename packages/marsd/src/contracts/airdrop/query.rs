@@ -1,15 +1,16 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
+use mars_client::network::names::AIRDROP;
 use mars_types::airdrop::{CampaignsResponse, ClaimedResponse, QueryMsg};
 
 use super::campaigns::campaigns;
 use super::show::campaigns as table;
-use crate::context::names::AIRDROP;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {

@@ -1,5 +1,8 @@
 use mars_client::airdrop::Summary;
 use mars_client::chain::Included;
+use mars_client::json::json_of;
+use mars_format::figures::{decimal, utc};
+use mars_inspect::view::token;
 use mars_types::airdrop::{CampaignResponse, ClaimReceipt};
 use mars_types::events;
 use serde_json::Value;
@@ -7,10 +10,9 @@ use serde_json::Value;
 use crate::context::Context;
 use crate::contracts::vesting::show::schedule;
 use crate::failure::{Failure, Outcome};
-use crate::output::figures::{decimal, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event, json_of};
+use crate::receipt::event;
 
 pub fn campaigns(context: &Context, campaigns: &[CampaignResponse]) -> Result<Table, Failure> {
     let mut rows = Vec::new();

@@ -2,19 +2,20 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use mars_client::airdrop::Published;
+use mars_client::json::json_of;
 use mars_client::moment::Moment;
+use mars_client::network::names::AIRDROP;
 use mars_types::airdrop::{ClaimReceipt, Cw20HookMsg, ExecuteMsg, QueryMsg};
 use mars_types::events;
 
 use super::campaigns::published;
 use super::show::{airdropped, claim_receipt};
 use crate::context::Context;
-use crate::context::names::AIRDROP;
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
 use crate::input::schedule::ScheduleArgs;
-use crate::output::event::show_event;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_event;
 use crate::submit::flags::TxArgs;
 use crate::submit::payment::send_xms;
 use crate::submit::simulated::{Asked, submit_simulated};

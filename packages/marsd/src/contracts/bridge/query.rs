@@ -1,17 +1,18 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_client::network::names::BRIDGE;
 use mars_types::bridge::{LanesResponse, OwedEntry, OwedResponse, QueryMsg};
 
 use super::show::{lanes, owed};
 use crate::context::assets::bridged;
-use crate::context::names::BRIDGE;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Page;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Subcommand)]
 pub enum Bridge {

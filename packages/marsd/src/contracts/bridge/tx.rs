@@ -1,10 +1,10 @@
 use clap::{Args, Subcommand};
 use cosmwasm_std::Uint128;
+use mars_client::network::names::BRIDGE;
 use mars_types::bridge::{DEFAULT_USDM_LIMIT, DEFAULT_XMS_LIMIT, ExecuteMsg, Switch};
 
 use crate::context::Context;
 use crate::context::assets::{bridged, of_token};
-use crate::context::names::BRIDGE;
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
 use crate::submit::flags::TxArgs;

@@ -1,14 +1,15 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
+use mars_client::network::names::COLLECTOR;
+use mars_format::figures::utc;
 use mars_types::collector::{QueryMsg, RoutesResponse};
 
-use crate::context::names::COLLECTOR;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Collector {

@@ -2,8 +2,9 @@ use mars_client::chain::Included;
 use mars_types::events;
 
 use crate::context::Context;
+use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 pub fn converted(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::FeesConverted>(tx)?;

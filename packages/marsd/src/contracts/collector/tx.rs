@@ -1,21 +1,21 @@
 use clap::{Args, Subcommand};
 use mars_client::amount::Amount;
+use mars_client::json::json_of;
 use mars_client::moment::seconds;
+use mars_client::network::names::COLLECTOR;
 use mars_types::Bps;
 use mars_types::collector::{ConvertReceipt, DistributeReceipt, ExecuteMsg, Params, QueryMsg, Switch};
 use mars_types::swap::Hop;
 
 use super::show::{converted, distributed};
 use crate::context::Context;
-use crate::context::names::COLLECTOR;
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Gift;
-use crate::output::json_of;
 use crate::output::table::fields_of;
 use crate::submit::flags::TxArgs;
 use crate::submit::simulated::{Asked, submit_simulated};
 use crate::submit::submit_to_contract;
+use crate::submit::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Collector {
@@ -113,14 +113,14 @@ impl Collector {
                 let asset = context.asset_id(&asset)?;
                 let question = QueryMsg::SimulateConvert { asset: asset.clone() };
                 let asked = Asked { question, msg: ExecuteMsg::Convert { asset } };
-                let expected = |receipt: &ConvertReceipt| json_of(receipt).map(fields_of);
+                let expected = |receipt: &ConvertReceipt| Ok(fields_of(json_of(receipt)?));
                 let receipt = Box::new(converted);
                 return submit_simulated(context, &tx, COLLECTOR, &asked, expected, receipt).await;
             }
             Self::Distribute(tx) => {
                 let asked =
                     Asked { question: QueryMsg::SimulateDistribute {}, msg: ExecuteMsg::Distribute {} };
-                let expected = |receipt: &DistributeReceipt| json_of(receipt).map(fields_of);
+                let expected = |receipt: &DistributeReceipt| Ok(fields_of(json_of(receipt)?));
                 let receipt = Box::new(distributed);
                 return submit_simulated(context, &tx, COLLECTOR, &asked, expected, receipt).await;
             }

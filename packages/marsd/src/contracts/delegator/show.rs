@@ -1,6 +1,7 @@
 //! Shows what delegators have staked, and how they vote.
 
 use mars_client::delegator::Ballot;
+use mars_client::json::json_of;
 use mars_types::delegator::{
     ChainVote, ConfigResponse, DecisionsResponse, Delegation, HoldingsResponse, Venue,
 };
@@ -9,8 +10,8 @@ use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Outcome;
+use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::{Output, json_of};
 
 #[derive(Serialize)]
 pub struct State {

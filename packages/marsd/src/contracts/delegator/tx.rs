@@ -12,7 +12,7 @@ use crate::contracts::standard::roles::TransferOwnership;
 use crate::contracts::treasury::args::VoteArg;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::output::event::show_moved;
+use crate::receipt::event::show_moved;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
 

@@ -7,7 +7,10 @@ use mars_client::chain::Chain;
 use mars_client::checkout::Details;
 use mars_client::invoice::SignedInvoice;
 use mars_client::network::Asset;
+use mars_client::network::names::{GATEWAY, PAYMENTS};
 use mars_client::trade::{Purpose, Quote, compare_gateway_payments, payment_action, trusted};
+use mars_format::figures::{amount_text, utc};
+use mars_format::percent::{Percent, SLIPPAGE, slippage};
 use mars_types::Simulation;
 use mars_types::gateway::{self, Order};
 use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
@@ -15,18 +18,14 @@ use serde_json::json;
 
 use super::quote;
 use super::show::memo;
-use crate::context::assets::amount_text;
-use crate::context::names::{GATEWAY, PAYMENTS};
 use crate::context::{Context, ask};
 use crate::contracts::payments::details::with_details;
 use crate::contracts::payments::shop_name;
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
-use crate::input::percent::{Percent, SLIPPAGE, slippage};
-use crate::input::terms::{Gift, PriceArgs};
 use crate::output::Output;
-use crate::output::figures::utc;
 use crate::output::table::fields;
+use crate::submit::terms::{Gift, PriceArgs};
 
 #[derive(Debug, Args)]
 pub struct PayMemo {

@@ -9,6 +9,8 @@ use mars_client::ibc::TRANSFER_PORT;
 use mars_client::moment::{Moment, seconds};
 use mars_client::network::Asset;
 use mars_client::trade::order_action;
+use mars_format::figures::utc;
+use mars_format::percent::{Percent, SLIPPAGE, slippage};
 use mars_types::AssetUnchecked;
 use mars_types::gateway::{Forward, Order};
 
@@ -17,10 +19,8 @@ use super::show::terms;
 use crate::context::Context;
 use crate::cosmos::ibc::receiver::{check_chain, check_owner};
 use crate::failure::Failure;
-use crate::input::percent::{Percent, SLIPPAGE, slippage};
-use crate::input::terms::Gift;
 use crate::output::Output;
-use crate::output::figures::utc;
+use crate::submit::terms::Gift;
 
 #[derive(Debug, Args)]
 pub struct OrderArgs {
@@ -121,7 +121,7 @@ async fn way_home(chain: &Chain, asset: &Asset) -> Option<String> {
 }
 
 /// Over any other channel than the one that it came from, a coin arrives as a voucher of this chain, which nobody accepts.
-pub fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
+fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
     let cause = match chosen {
         Some(channel) if channel == home => return None,
         Some(channel) => format!("over {channel}"),
@@ -131,4 +131,17 @@ pub fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> 
         "warning: {cause}, the receiver gets a voucher that differs from the usual {symbol} there; \
          --channel {home} leads back to where {symbol} came from"
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_way_home_needs_no_warning() {
+        let warning = |chosen| detour("USDC", "channel-0", chosen);
+        assert_eq!(warning(Some("channel-0")), None);
+        assert!(warning(Some("channel-1")).unwrap().starts_with("warning: over channel-1, "));
+        assert!(warning(None).unwrap().contains("unless your transfer arrives over channel-0"));
+    }
 }

@@ -4,6 +4,7 @@ use clap::{Args, Subcommand};
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
+use mars_client::network::names::GATEWAY;
 use mars_types::gateway::{OutboxResponse, QueryMsg};
 
 use super::invoice::PayMemo;
@@ -11,7 +12,6 @@ use super::order::OrderArgs;
 use super::quote::usdm;
 use super::show::{memo, outbox};
 use crate::context::assets::of_token;
-use crate::context::names::GATEWAY;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;

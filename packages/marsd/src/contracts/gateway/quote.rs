@@ -5,17 +5,17 @@ use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
+use mars_client::network::names::GATEWAY;
 use mars_client::older;
 use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, trusted};
+use mars_format::percent::Percent;
 
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
-use crate::context::names::GATEWAY;
 use crate::contracts::price;
 use crate::contracts::price::show::amounts;
 use crate::failure::Failure;
-use crate::input::percent::Percent;
-use crate::input::terms::PriceArgs;
+use crate::submit::terms::PriceArgs;
 
 /// What an order would pay now.
 pub struct Quoted {

@@ -2,23 +2,23 @@
 
 use mars_client::chain::Included;
 use mars_client::message;
+use mars_client::network::names::GATEWAY;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Offer;
+use mars_format::escape::escape_json;
+use mars_format::figures::{amount_text, utc};
+use mars_inspect::describe;
 use mars_types::events::OutboxWithdrawn;
 use mars_types::gateway::{Memo, Order, OutboxResponse};
 use serde_json::json;
 
 use super::quote::Quoted;
 use crate::context::Context;
-use crate::context::assets::amount_text;
-use crate::context::names::GATEWAY;
 use crate::contracts::price;
-use crate::describe;
 use crate::failure::{Failure, Outcome};
-use crate::output::event::{all, listed};
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::{Output, escape_json};
+use crate::receipt::event::{all, listed};
 
 pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
     let Order { deadline, owner, forward, .. } = order;

@@ -1,18 +1,18 @@
 use clap::{Args, Subcommand};
+use mars_client::network::names::GATEWAY;
 use mars_client::{Error, message};
 use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
 use mars_types::{events, outbox};
 
 use super::order::OrderArgs;
 use super::show::withdrawn;
-use crate::context::names::GATEWAY;
 use crate::context::{Context, ask};
 use crate::contracts::standard::roles::Ownership;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Gift;
-use crate::output::event::show_moved;
+use crate::receipt::event::show_moved;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, coin, execute, submit};
 
 #[derive(Debug, Subcommand)]

@@ -2,16 +2,12 @@
 
 use std::str::FromStr;
 
-use mars_client::{Error, list};
+use mars_inspect::governance::open::latest_of;
 use mars_types::governance::ProposalSummary;
 
 use crate::context::Context;
-use crate::context::names::DAO;
 use crate::failure::Failure;
 use crate::submit::flags::TxArgs;
-
-/// The most proposals that the DAO lists at once.
-const PAGE: usize = 100;
 
 #[derive(Debug, Clone, Copy)]
 pub enum Chosen {
@@ -41,21 +37,6 @@ impl Chosen {
                 context.say(format_args!("your latest proposal is {proposal}: {title:?}"));
                 Ok(proposal)
             }
-        }
-    }
-}
-
-pub async fn latest_of(context: &Context, proposer: &str) -> Result<ProposalSummary, Failure> {
-    let (chain, dao) = (context.chain()?, &context.network()?.contract(DAO)?.address);
-    let mut before = u64::MAX;
-    loop {
-        let page = list::proposals(&chain, dao, 1..before, PAGE).await?;
-        let Some(oldest) = page.last() else {
-            return Err(Error::NotFound(format!("{proposer} has made no proposal")).into());
-        };
-        before = oldest.proposal;
-        if let Some(found) = page.into_iter().find(|summary| summary.proposer.as_str() == proposer) {
-            return Ok(found);
         }
     }
 }

@@ -4,23 +4,24 @@ use std::path::Path;
 
 use cosmwasm_std::CosmosMsg;
 use mars_client::chain::Chain;
+use mars_client::network::names::{DAO, FIXED_INCOME, ORACLE};
 use mars_client::proposal::{Action, Proposal, Simulated};
 use mars_client::{Error, message, older};
+use mars_inspect::describe::{self, Description, conflicts, risks};
+use mars_inspect::governance::hurdles::{self, Hurdles};
+use mars_inspect::governance::simulation::simulate;
+use mars_inspect::recipient::lost_in_proposal;
 use mars_types::Contract;
 use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, MAX_MESSAGES, TimelockResponse};
 use serde_json::json;
 
 use super::args::Propose;
-use super::hurdles::{self, Hurdles};
 use super::rehearse;
 use super::show::{in_lines, numbered, proposed};
-use super::simulation::simulate;
 use crate::context::Context;
-use crate::context::names::{DAO, FIXED_INCOME, ORACLE};
-use crate::describe::{self, Description, conflicts, risks};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::submit::gifts::{assert_not_lost, lost_in_proposal};
+use crate::submit::gifts::assert_not_lost;
 use crate::submit::{Draft, submit};
 
 /// These mark a proposal file of the Cosmos SDK.

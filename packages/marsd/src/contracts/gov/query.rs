@@ -3,31 +3,33 @@ use std::path::{Path, PathBuf};
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::{PAGE, proposals};
+use mars_client::network::names::DAO;
+use mars_format::figures::utc;
+use mars_format::tx_file;
+use mars_inspect::describe::chain_proposal::{self, Review};
+use mars_inspect::describe::text::{block_quote, one_line};
+use mars_inspect::describe::{self, risks};
+use mars_inspect::governance::hurdles::timelock_text;
+use mars_inspect::governance::open::is_open;
+use mars_inspect::governance::simulation::simulate_today;
+use mars_inspect::governance::standing::Standing;
+use mars_inspect::view::token;
 use mars_types::governance::{
     Ballot, ProposalsResponse, QueryMsg, ReceiptsResponse, Tally, VoteResponse, VotesResponse, WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
 use serde_json::json;
 
-use super::open::is_open;
 use super::rehearse::{self, Rehearse};
-use super::show::{in_lines, numbered, row, timelock_text};
-use super::simulation::simulate_today;
-use super::standing::Standing;
-use crate::context::names::DAO;
+use super::show::{in_lines, numbered, row};
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
-use crate::describe::chain_proposal::{self, Review};
-use crate::describe::text::{block_quote, one_line};
-use crate::describe::{self, risks};
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::units::token;
-use crate::output::{Output, json_of};
-use crate::tx_file;
 
 #[derive(Debug, Subcommand)]
 pub enum Gov {

@@ -1,18 +1,19 @@
 //! Shows proposals.
 
 use mars_client::chain::Included;
+use mars_format::figures::{span, utc};
+use mars_inspect::describe::Description;
+use mars_inspect::describe::text::one_line;
+use mars_inspect::view::token;
 use mars_types::events;
-use mars_types::governance::{ProposalSummary, TimelockReason, TimelockResponse, WeightResponse};
+use mars_types::governance::{ProposalSummary, WeightResponse};
 
 use super::schedule::Step;
 use crate::context::Context;
-use crate::describe::Description;
-use crate::describe::text::one_line;
 use crate::failure::Failure;
-use crate::output::figures::{span, utc};
+use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 pub fn row(context: &Context, proposal: &ProposalSummary) -> Result<[String; 7], Failure> {
     Ok([
@@ -35,17 +36,6 @@ pub fn numbered(descriptions: Vec<Description>, weight: &WeightResponse) -> Vec<
         format!("{number}. {description}")
     });
     texts.collect()
-}
-
-/// The length of a timelock, and the reason if it is longer than usual.
-pub fn timelock_text(timelock: &TimelockResponse) -> String {
-    let reason = match timelock.reason {
-        TimelockReason::Standard => "",
-        TimelockReason::Doubled => ", doubled",
-        TimelockReason::Handover => ", because holders need time to leave",
-        TimelockReason::BeyondVeto => ", because it cannot be vetoed",
-    };
-    format!("{}{reason}", span(timelock.seconds))
 }
 
 /// Joins the texts of [`numbered`].

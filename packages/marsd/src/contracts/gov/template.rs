@@ -2,23 +2,23 @@
 
 use clap::ValueEnum;
 use mars_client::decode::Form;
+use mars_client::network::names::{COLLECTOR, DAO, TREASURY};
 use mars_client::proposal::{Action, Proposal, TEMPLATES, Units, current_params};
 use mars_client::{Error, guardian, older};
+use mars_inspect::describe::parameters::Parameter;
+use mars_inspect::describe::settings::at;
+use mars_inspect::describe::values::leaves;
+use mars_inspect::oracle::reports::sources;
 use mars_types::AssetUnchecked;
 use mars_types::collector::{QueryMsg, RoutesResponse};
 use serde_json::{Value, json};
 
 use super::args::Kind;
 use super::propose::names;
-use crate::context::names::{COLLECTOR, DAO, TREASURY};
 use crate::context::{Context, ask};
-use crate::contracts::bridge::show::client;
-use crate::contracts::oracle::reports::sources;
 use crate::contracts::{hyperlane, membership};
 use crate::cosmos::ibc::origin::direct_origin;
-use crate::describe::parameters::Parameter;
-use crate::describe::settings::at;
-use crate::describe::values::leaves;
+use crate::cosmos::ibc::show::client;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 
@@ -216,4 +216,17 @@ async fn with_params(context: &Context, contract: &str) -> Outcome {
     });
     let proposal = toml::to_string(&proposal).map_err(|error| Error::Internal(error.to_string()))?;
     Ok(Output::plain(format!("{text}\n{proposal}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_kind_has_a_template() {
+        for kind in Kind::value_variants() {
+            assert!(blank(*kind).is_ok(), "{kind:?}");
+        }
+        assert_eq!(Kind::value_variants().len(), TEMPLATES.len());
+    }
 }

@@ -1,22 +1,22 @@
 use mars_client::Error;
 use mars_client::chain::Included;
+use mars_client::network::names::DAO;
+use mars_inspect::describe::{self, risks};
+use mars_inspect::governance::open::is_open;
+use mars_inspect::governance::standing::Standing;
 use mars_types::governance::ExecuteMsg;
 use mars_types::{RefusalCode, events};
 
 use super::args::{Gov, ProposalArgs, SourceArgs, StepArgs, VoteArgs};
 use super::choice::Chosen;
-use super::open::is_open;
 use super::schedule::Step;
 use super::show::{queued, voted};
-use super::standing::Standing;
 use super::template;
 use crate::context::Context;
-use crate::context::names::DAO;
 use crate::contracts::standard::roles::delegate;
-use crate::describe::{self, risks};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::output::event::show_event;
+use crate::receipt::event::show_event;
 use crate::submit::execute;
 use crate::submit::flags::TxArgs;
 

@@ -1,12 +1,12 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::hyperlane;
+use mars_client::network::names::HYPERLANE;
 
 use super::quote::Destination;
 use super::show;
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::names::HYPERLANE;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 

@@ -10,7 +10,7 @@ use mars_types::{Refusal, RefusalCode};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::input::terms::Gift;
+use crate::submit::terms::Gift;
 
 #[derive(Debug, Args)]
 pub struct Destination {

@@ -2,15 +2,16 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::hyperlane::transfers::Transfer;
 use mars_client::hyperlane::{Hyperlane, Quote, address, solana};
+use mars_client::json::json_of;
+use mars_inspect::view::token;
 use mars_types::TokenBucket;
 use mars_types::hyperlane::{RouteResponse, RouteTerms};
 use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
+use crate::output::Output;
 use crate::output::table::{Table, fields};
-use crate::output::units::token;
-use crate::output::{Output, json_of};
 
 pub fn routes(context: &Context, contract: &Hyperlane) -> Outcome {
     let text = match contract.state.routes.as_slice() {
@@ -117,7 +118,7 @@ fn chain(terms: &RouteTerms) -> String {
 }
 
 pub fn usdm(context: &Context, amount: Uint128) -> Result<String, Failure> {
-    token(context, "usdm", amount)
+    Ok(token(context, "usdm", amount)?)
 }
 
 fn paragraphs(tables: impl Iterator<Item = Result<Table, Failure>>) -> Result<String, Failure> {

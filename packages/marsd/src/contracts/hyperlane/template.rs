@@ -7,16 +7,16 @@ use mars_client::decode::Form;
 use mars_client::guardian;
 use mars_client::hyperlane::registry::is_registered;
 use mars_client::hyperlane::{Hyperlane, terms, usdm_denom};
+use mars_client::network::names::{DAO, HYPERLANE};
 use mars_client::wasm::checksum;
+use mars_deploy::built_in::CONTRACTS;
+use mars_inspect::describe::settings::at;
 use mars_types::Contract;
 use serde_json::{Value, json};
 
 use crate::context::Context;
-use crate::context::names::{DAO, HYPERLANE};
 use crate::contracts::gov::template::in_units;
-use crate::describe::settings::at;
 use crate::failure::{Failure, Outcome};
-use crate::operate::deploy::built_in::CONTRACTS;
 use crate::output::Output;
 
 const WASM: &str = Contract::Hyperlane.info().wasm;

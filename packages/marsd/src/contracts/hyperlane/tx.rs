@@ -1,6 +1,7 @@
 use clap::{Args, Subcommand};
 use mars_client::chain::Included;
 use mars_client::hyperlane;
+use mars_client::network::names::HYPERLANE;
 use mars_types::events::RouteRefilled;
 use mars_types::hyperlane::{ExecuteMsg, Switch};
 
@@ -8,10 +9,9 @@ use super::quote::Destination;
 use super::show;
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::names::HYPERLANE;
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
-use crate::output::event::show_event_in;
+use crate::receipt::event::show_event_in;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::{max_of, submit_spending};
 use crate::submit::{Draft, submit, submit_to_contract};

@@ -1,17 +1,18 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_client::network::names::INCENTIVES;
 use mars_types::incentives::{
     DaysResponse, PoolStaker, PoolsResponse, QueryMsg, StakerResponse, StakersResponse,
 };
 
 use super::show::{days, pools, staker, stakers};
-use crate::context::names::INCENTIVES;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Page;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Subcommand)]
 pub enum Incentives {

@@ -1,13 +1,14 @@
 use mars_client::chain::Included;
+use mars_format::figures::{lp_text, span, usd, utc};
+use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::incentives::{DaysResponse, HarvestReceipt, PoolsResponse, StakerResponse, StakersResponse};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::{lp_text, span, usd, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 pub fn pools(context: &Context, response: &PoolsResponse) -> Result<String, Failure> {
     let mut rows = Vec::new();

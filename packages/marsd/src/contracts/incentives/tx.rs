@@ -1,7 +1,9 @@
 use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
+use mars_client::json::json_of;
 use mars_client::network::Asset;
+use mars_client::network::names::{INCENTIVES, SWAP};
 use mars_types::incentives::{
     Cw20HookMsg, DayResponse, DaysResponse, ExecuteMsg, Farm, HarvestReceipt, MAX_DAYS, Params, Purpose,
     QueryMsg, StakerResponse, Switch,
@@ -11,14 +13,13 @@ use mars_types::{Bps, Simulation, events};
 
 use super::show::{harvest_receipt, harvested, staked};
 use crate::context::assets::of_token;
-use crate::context::names::{INCENTIVES, SWAP};
 use crate::context::{Context, ask};
 use crate::contracts::staking::tx::SetMembership;
 use crate::contracts::standard::roles::Roles;
 use crate::contracts::swap::pools::lp_amount;
 use crate::failure::{Failure, Outcome};
-use crate::output::event::show_event;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_event;
 use crate::submit::flags::TxArgs;
 use crate::submit::payment::send_xms;
 use crate::submit::simulated::{Asked, submit_simulated};
@@ -293,4 +294,18 @@ async fn reward(context: &Context, tx: &TxArgs, asked: &Asked<QueryMsg, ExecuteM
     let expected =
         |receipt: &HarvestReceipt| Ok(Output::new(json_of(receipt)?, harvest_receipt(context, receipt)?));
     submit_simulated(context, tx, INCENTIVES, asked, expected, Box::new(harvested)).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pools_that_earn_are_typed_in_three_parts() {
+        let typed = farm("1:50:9000LP").unwrap();
+        assert_eq!(typed, Farm { pool: 1, weight: 50, min_staked: Uint128::new(9_000_000_000) });
+        for wrong in ["1:50", "1:50:9000LP:1", "x:50:9000LP", "1:10001:9000LP", "1:50:0LP", "1:50:9USDC"] {
+            assert!(farm(wrong).is_err(), "{wrong}");
+        }
+    }
 }

@@ -5,14 +5,14 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use mars_client::airdrop::{Layout, Mark, Unit, WHOLE};
 use mars_client::drop_list::DropList;
+use mars_client::network::names::MEMBERSHIP;
+use mars_format::figures::{count, length};
 use serde_json::json;
 
 use crate::context::Context;
-use crate::context::names::MEMBERSHIP;
 use crate::failure::{Failure, Outcome};
 use crate::input;
 use crate::input::table::TableArgs;
-use crate::output::figures::{count, length};
 use crate::output::table::fields;
 use crate::output::{Output, columns};
 

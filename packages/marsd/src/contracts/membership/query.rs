@@ -1,17 +1,18 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::{drops, tokens};
+use mars_client::network::names::MEMBERSHIP;
+use mars_format::figures::{decimal, utc};
 use mars_types::membership::{
     AllNftInfoResponse, DropResponse, DropsResponse, QueryMsg, TokensResponse, WornResponse,
 };
 
-use crate::context::names::MEMBERSHIP;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
-use crate::output::figures::{decimal, utc};
 use crate::output::table::{fields, fields_of, list};
-use crate::output::{Output, Style, json_of};
+use crate::output::{Output, Style};
 
 #[derive(Debug, Subcommand)]
 pub enum Membership {

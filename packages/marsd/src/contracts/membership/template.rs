@@ -7,17 +7,17 @@ use cosmwasm_std::Uint128;
 use mars_client::amount::decimal_text;
 use mars_client::decode::Form;
 use mars_client::drop_list::DropList;
+use mars_client::network::names::MEMBERSHIP;
 use mars_client::proposal::{Action, Proposal};
+use mars_format::figures::{count, decimal, length};
 use mars_types::membership::{Cw20HookMsg, DropResponse, Price};
 use serde_json::json;
 
 use super::tx::drop_of;
 use crate::context::Context;
-use crate::context::names::MEMBERSHIP;
 use crate::contracts::gov::template::in_units;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::output::figures::{count, decimal, length};
 
 /// How long a reward can be claimed, counted from the draft.
 const CLAIM_SECONDS: u64 = 180 * 86_400;

@@ -6,20 +6,20 @@ use cw20::Expiration;
 use mars_client::chain::Included;
 use mars_client::drop_list::DropList;
 use mars_client::moment::Moment;
+use mars_client::network::names::MEMBERSHIP;
 use mars_client::{Error, message};
 use mars_types::events;
 use mars_types::membership::{Boosts, Cw20HookMsg, DropResponse, ExecuteMsg, List, Price, QueryMsg, Switch};
 
 use crate::context::assets::of_token;
-use crate::context::names::MEMBERSHIP;
 use crate::context::{Context, ask};
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
-use crate::input::terms::Gift;
-use crate::output::event::{show_event, show_event_in};
+use crate::receipt::event::{show_event, show_event_in};
 use crate::submit::flags::TxArgs;
 use crate::submit::payment::send_xms;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, send_token, submit, submit_to_contract};
 
 #[derive(Debug, Subcommand)]

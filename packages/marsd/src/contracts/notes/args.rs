@@ -1,12 +1,12 @@
 use clap::{Args, Subcommand, ValueEnum};
 use mars_client::moment::Moment;
+use mars_format::percent::{Percent, slippage};
 use mars_types::fixed_income::Switch;
 
 use super::date::NoteDate;
 use crate::contracts::standard::roles::Roles;
-use crate::input::percent::{Percent, slippage};
-use crate::input::terms::{Gift, PriceArgs};
 use crate::submit::flags::TxArgs;
+use crate::submit::terms::{Gift, PriceArgs};
 
 const LENDERS_MAX_LOSS: &str = "Maximum loss by price impact [default: 5], and from insolvent loans that the loss reserve \
     does not cover [default: 0], in percent";

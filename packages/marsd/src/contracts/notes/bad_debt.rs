@@ -1,18 +1,18 @@
 //! The contract books a loss only when a loan is liquidated. Until then, notes trade as if all debts were good.
 
 use cosmwasm_std::Uint128;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::value::Prices;
 use mars_client::{debts, list, warnings};
+use mars_format::percent::Percent;
+use mars_inspect::view::token;
 use mars_types::AssetAmount;
 use mars_types::fixed_income::{DateResponse, QueryMsg, ReserveResponse};
 
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::price::show::points;
 use crate::failure::Failure;
-use crate::input::percent::Percent;
-use crate::output::units::token;
 
 /// Warns a new lender or provider of the maturity's insolvent loans, and refuses if the loss reserve is too small for
 /// them.

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::{debts, message};
+use mars_format::refusal::refusal_text;
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
@@ -13,11 +15,10 @@ use mars_types::fixed_income::{
 use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
 
 use super::foreclose::{IS_PAUSED, would_take_paused};
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
-use crate::failure::refusal::refusal_text;
 use crate::failure::{Failure, Outcome};
-use crate::output::{Output, event};
+use crate::output::Output;
+use crate::receipt::event;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, execute, submit};
 

@@ -20,3 +20,18 @@ impl FromStr for NoteDate {
         date.map(Self).ok_or_else(|| format!("{text:?} is not a date like 2027-06-01"))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_is_a_day_or_seconds() {
+        for text in ["2027-06-01", "1811808000"] {
+            assert_eq!(text.parse(), Ok(NoteDate(1_811_808_000)), "{text}");
+        }
+        for text in ["90d", "31.5.2027", "2027-13-01", ""] {
+            assert!(text.parse::<NoteDate>().is_err(), "{text}");
+        }
+    }
+}

@@ -1,15 +1,15 @@
 //! Forecloses one loan.
 
 use mars_client::coins::Lookup;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::{older, pauses};
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::{AssetUnchecked, events};
 
 use super::args::Loan;
 use crate::context::Context;
-use crate::context::names::FIXED_INCOME;
 use crate::failure::{Failure, Outcome};
-use crate::output::event::show_income;
+use crate::receipt::event::show_income;
 use crate::submit::execute;
 use crate::submit::flags::TxArgs;
 

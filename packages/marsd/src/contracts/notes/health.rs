@@ -2,15 +2,15 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::value::{LoanHealth, Prices, Risk, Status};
+use mars_format::figures::{decimal, price_status, usd};
 use mars_types::Asset;
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params, QueryMsg};
 use serde::Serialize;
 
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
-use crate::output::figures::{decimal, price_status, usd};
 
 /// A response or a receipt, with the health of its loan.
 #[derive(Serialize)]

@@ -1,18 +1,18 @@
 //! Slippage and price impact of trades in notes.
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::{PoolLoss, Purpose, points};
 use mars_types::Bps;
 use mars_types::fixed_income::{DAY, DateResponse, QueryMsg};
 
 use super::args::PoolLimits;
 use super::tx::tolerated;
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::Failure;
 
-pub const YEAR: u64 = 365 * DAY;
+const YEAR: u64 = 365 * DAY;
 
 /// Lenders buy notes, and so does a borrower who repays early.
 #[derive(Clone, Copy)]
@@ -73,5 +73,37 @@ impl Trade {
         };
         // Rounding is not an impact.
         Decimal::checked_from_ratio(given.saturating_sub(got).saturating_sub(Uint128::one()), given).ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use mars_format::percent::SLIPPAGE;
+
+    use super::*;
+    use crate::submit::terms::{LossArgs, PriceArgs};
+
+    #[test]
+    fn impact_is_measured_against_the_rate_of_a_small_trade() {
+        // At 10% a year, 1,000 notes are worth 950 USDM half a year before their date.
+        let impact = |side, notes: u128, usdm: u128| {
+            let trade = Trade { date: YEAR, side, notes: notes.into(), usdm: usdm.into() };
+            trade.impact(Uint128::new(1_000), Uint128::new(1_000), YEAR / 2).unwrap()
+        };
+        assert_eq!(impact(Side::Sell, 1_000, 930), Decimal::percent(2));
+        assert_eq!(impact(Side::Buy, 1_000, 960), Decimal::from_ratio(9u8, 960u16));
+        assert_eq!(impact(Side::Buy, 2_000, 1_950), Decimal::zero());
+    }
+
+    #[test]
+    fn the_margin_is_a_hundredth_of_the_interest_or_the_slippage() {
+        let margin = |slippage, usdm: u128| {
+            let price = PriceArgs { loss: LossArgs { max_loss: None }, max_impact: None };
+            let limits = PoolLimits { slippage, price };
+            limits.margin(Uint128::new(20_000_000), usdm.into()).u128()
+        };
+        assert_eq!(margin(None, 19_300_000), 7_000);
+        assert_eq!(margin(None, 20_100_000), 0);
+        assert_eq!(margin(Some(SLIPPAGE), 19_300_000), 96_500);
     }
 }

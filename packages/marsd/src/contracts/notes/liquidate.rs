@@ -1,8 +1,13 @@
 //! Liquidates a loan, or bids in its auction.
 
 use cosmwasm_std::Uint128;
+use mars_client::json::json_of;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::value::Prices;
 use mars_client::warnings::{liquidation_floor, liquidation_loss};
+use mars_format::figures::usd;
+use mars_format::percent::Percent;
+use mars_inspect::view::token;
 use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
 
@@ -10,16 +15,12 @@ use super::args::{Call, Loan};
 use super::show::liquidate_receipt;
 use super::tx::{send_usdm, simulate, tolerated};
 use crate::context::assets::of_token;
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
-use crate::input::percent::Percent;
-use crate::output::event::show_income;
-use crate::output::figures::usd;
-use crate::output::units::token;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_income;
 
 pub async fn run(
     context: &Context,

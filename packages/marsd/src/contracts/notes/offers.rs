@@ -2,10 +2,10 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::network::names::FIXED_INCOME;
 use mars_types::fixed_income::{CollateralResponse, DAY, DateResponse, QueryMsg, Switch};
 use mars_types::pause::PausesResponse;
 
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
 

@@ -1,6 +1,8 @@
 //! Adds liquidity to a maturity's pool, with a limit on the sender's own notes that go with it.
 
 use cosmwasm_std::Uint128;
+use mars_client::json::json_of;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::Purpose;
 use mars_types::events;
 use mars_types::fixed_income::{Cw20HookMsg, ProvideReceipt, QueryMsg};
@@ -13,10 +15,9 @@ use super::show::provide_receipt;
 use super::tx::{simulate, tolerated};
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::names::FIXED_INCOME;
 use crate::failure::Outcome;
-use crate::output::event::show_income;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_income;
 use crate::submit::{Draft, send_token, submit};
 
 pub async fn run(

@@ -1,6 +1,8 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::trusted;
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt, Loan,
@@ -16,12 +18,11 @@ use super::show::{
     account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
 };
 use crate::context::assets::of_token;
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Subcommand)]
 pub enum Notes {

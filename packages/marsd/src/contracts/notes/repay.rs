@@ -1,8 +1,11 @@
 //! Repays a loan, limiting the cost to the simulated amount plus a small margin.
 
 use cosmwasm_std::Uint128;
+use mars_client::json::json_of;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::Purpose;
 use mars_client::{message, warnings};
+use mars_inspect::view::token;
 use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
 
@@ -10,14 +13,12 @@ use super::args::{Call, Loan, PoolLimits};
 use super::limits::{Side, Trade};
 use super::show::{repay_receipt, state};
 use super::tx::simulate;
-use crate::account::balance::Funds;
 use crate::context::assets::of_token;
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
-use crate::output::event::show_income;
-use crate::output::units;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_income;
+use crate::submit::balance::Funds;
 use crate::submit::flags::GasFlag;
 use crate::submit::{Draft, send_token, submit};
 
@@ -110,13 +111,24 @@ pub fn warn_of_lost_interest(
     context.warn(format!(
         "repaying costs face value while notes do not trade{cause}; \
          if your loan is safe, waiting can save up to {} of interest",
-        units::token(context, "usdm", interest)?
+        token(context, "usdm", interest)?
     ));
     Ok(())
 }
 
 /// The late fee of a debt for this time, uusdm.
-pub fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
+fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
     let share = (daily_fee.u128().saturating_mul(seconds.into()), Bps::ONE.u128().saturating_mul(DAY.into()));
     notes.checked_mul_ceil(share).unwrap_or(Uint128::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_late_fee_grows_by_the_second() {
+        let fees = [0, 1, 864].map(|seconds| late_fee(Uint128::new(20_000_000), Bps(10), seconds).u128());
+        assert_eq!(fees, [0, 1, 200]);
+    }
 }

@@ -1,6 +1,9 @@
 //! Formats loans and notes by maturity.
 
 use cosmwasm_std::Uint128;
+use mars_format::figures::{day, decimal, utc};
+use mars_format::refusal::refusal_text;
+use mars_inspect::view::token;
 use mars_types::fixed_income::{
     AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
     DatesResponse, LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt,
@@ -12,15 +15,7 @@ use super::health::{WithHealth, liquidation_price, ratio};
 use super::offers::Offers;
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::failure::refusal::refusal_text;
-use crate::output::figures::{decimal, utc};
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-
-/// A day, like `2027-06-01`.
-pub fn day(date: u64) -> String {
-    utc(date).split(' ').next().unwrap_or_default().into()
-}
 
 /// Formats an annual rate in basis points as a percentage.
 fn yearly(bps: Uint128) -> String {

@@ -1,9 +1,12 @@
 //! Fixed-rate lending, borrowing and liquidity. Commands simulate a trade before sending it.
 
 use cosmwasm_std::Uint128;
+use mars_client::json::json_of;
 use mars_client::message;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::{Purpose, trusted};
+use mars_format::figures::day;
 use mars_types::fixed_income::{
     AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LoanResponse, QueryMsg,
     RepayReceipt, RollReceipt, SellReceipt, Size,
@@ -15,14 +18,13 @@ use super::args::{Call, Cap, Loan, Notes, PoolLimits, Stop};
 use super::date::NoteDate;
 use super::health::{self, WithHealth};
 use super::limits::{Side, Trade};
-use super::show::{borrow_receipt, day, lend_receipt, roll_receipt, sell_receipt};
+use super::show::{borrow_receipt, lend_receipt, roll_receipt, sell_receipt};
 use super::{bad_debt, claim, foreclose, liquidate, provide, repay};
 use crate::context::assets::of_token;
-use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
-use crate::output::event::show_income;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_income;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, Receipt, execute, send_token, submit, submit_to_contract};
 

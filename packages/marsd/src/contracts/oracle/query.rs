@@ -1,18 +1,19 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
+use mars_client::network::names::ORACLE;
+use mars_format::figures::{count, grouped, length, percent, span, utc};
+use mars_inspect::oracle::reports::{Ignored, reports, sources, why_no_price};
+use mars_inspect::switches::until;
 use mars_types::oracle::{InspectResponse, MarketResponse, PriceResponse, PricesResponse, QueryMsg, Source};
 use mars_types::{AssetUnchecked, Price};
 
-use super::reports::{Ignored, reports, sources, why_no_price};
 use super::show::price_table;
-use crate::context::names::ORACLE;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
-use crate::operate::pauses::switches::until;
-use crate::output::figures::{count, grouped, length, percent, span, utc};
+use crate::output::Output;
 use crate::output::table::{fields_of, list};
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Oracle {

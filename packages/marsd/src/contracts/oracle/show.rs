@@ -1,10 +1,10 @@
 use mars_client::chain::Chain;
+use mars_format::figures::grouped;
+use mars_inspect::oracle::reports::{price_age, sources, why_no_price};
 use mars_types::oracle::PriceResponse;
 
-use super::reports::{price_age, sources, why_no_price};
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::grouped;
 use crate::output::table::{Table, list};
 
 pub async fn price_table(

@@ -5,6 +5,7 @@ use clap::{Args, Subcommand};
 use cosmwasm_std::Decimal;
 use mars_client::chain::{Chain, Included};
 use mars_client::moment::{interval, seconds};
+use mars_client::network::names::ORACLE;
 use mars_client::tx::Signer;
 use mars_client::{Error, Kind, decimal, message};
 use mars_types::oracle::{ExecuteMsg, FeederRules, PoolRules, Report, SourceUnchecked};
@@ -13,12 +14,11 @@ use serde_json::{Value, json};
 use tokio::time::MissedTickBehavior;
 
 use crate::context::Context;
-use crate::context::names::ORACLE;
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::list;
-use crate::output::tx::report_progress;
+use crate::receipt::tx::report_progress;
 use crate::submit::flags::{TxArgs, TxFlags};
 use crate::submit::{Draft, submit, submit_to_contract};
 
@@ -306,7 +306,7 @@ async fn report_time(context: &Context, chain: &Chain) -> Result<u64, Failure> {
         return Ok(now);
     }
     tokio::time::sleep(std::time::Duration::from_secs(1)).await;
-    context.now().await
+    Ok(context.now().await?)
 }
 
 fn quote(context: &Context, text: &str) -> Result<Quote, Failure> {
@@ -333,7 +333,7 @@ fn is_temporary(kind: Kind) -> bool {
 
 /// Completes on SIGTERM.
 fn termination() -> Result<impl Future<Output = ()>, Failure> {
-    let mut terminate = crate::cli::signal::listen(tokio::signal::unix::SignalKind::terminate())?;
+    let mut terminate = crate::signal::listen(tokio::signal::unix::SignalKind::terminate())?;
     Ok(async move {
         terminate.recv().await;
     })

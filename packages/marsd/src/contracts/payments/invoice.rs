@@ -7,6 +7,8 @@ use mars_client::Error;
 use mars_client::checkout::Details;
 use mars_client::invoice::SignedInvoice;
 use mars_client::moment::Moment;
+use mars_client::network::names::PAYMENTS;
+use mars_inspect::view::token;
 use mars_types::payments::{self, PayReceipt, QueryMsg};
 use mars_types::{AssetUnchecked, RefusalCode, Simulation};
 use qrcode::render::svg;
@@ -17,14 +19,12 @@ use serde_json::json;
 use super::details::with_details;
 use super::lookup::payment_of;
 use super::price::PriceArgs;
-use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Gift;
 use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::units::token;
 use crate::submit::gifts::refused_payee;
+use crate::submit::terms::Gift;
 
 #[derive(Debug, Args)]
 pub struct Invoice {

@@ -3,9 +3,9 @@
 use mars_client::chain::Chain;
 use mars_client::checkout::DETAILS_MARK;
 use mars_client::invoice::SignedInvoice;
+use mars_client::network::names::PAYMENTS;
 use mars_types::payments::{InvoiceResponse, QueryMsg};
 
-use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
 

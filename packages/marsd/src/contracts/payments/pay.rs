@@ -7,7 +7,9 @@ use mars_client::chain::{Chain, Included};
 use mars_client::checkout::{Details, Funding, Payment};
 use mars_client::invoice::SignedInvoice;
 use mars_client::keyring::Backend;
+use mars_client::network::names::{PAYMENTS, TREASURY};
 use mars_client::trade::{Purpose, Quote, compare_payments, with_margin};
+use mars_format::percent::{Percent, SLIPPAGE, slippage};
 use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
 use mars_types::swap::Hop;
 use mars_types::treasury::{self, MintReceipt};
@@ -16,14 +18,12 @@ use mars_types::{AssetUnchecked, Refusal, RefusalCode, Simulation};
 use super::details::with_details;
 use super::lookup::{check_network, payment_of_link};
 use super::show::{paid, payment_expected};
-use crate::account::balance::Funds;
-use crate::context::names::{PAYMENTS, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
-use crate::input::percent::{Percent, SLIPPAGE, slippage};
-use crate::input::terms::{Gift, PriceArgs};
+use crate::submit::balance::Funds;
 use crate::submit::flags::TxArgs;
+use crate::submit::terms::{Gift, PriceArgs};
 use crate::submit::{Draft, submit};
 
 #[derive(Debug, Args)]

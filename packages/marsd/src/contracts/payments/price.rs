@@ -5,12 +5,12 @@ use std::time::UNIX_EPOCH;
 use clap::Args;
 use cosmwasm_std::{Decimal, Fraction, Uint128};
 use mars_client::checkout::{Currency, LocalPrice, Rate};
+use mars_format::figures::utc;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::failure::Failure;
-use crate::output::figures::utc;
 
 #[derive(Debug, Args)]
 pub struct PriceArgs {

@@ -1,19 +1,20 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::invoice::SignedInvoice;
+use mars_client::json::json_of;
 use mars_client::list::{self, PAGE};
+use mars_client::network::names::PAYMENTS;
+use mars_inspect::view::token;
 use mars_types::payments::{MerchantsResponse, PaymentResponse, PaymentsResponse, QueryMsg};
 
 use super::lookup::{check_network, payment_of, payment_of_link};
 use super::show::{merchants, payments};
 use super::statement::Statement;
 use crate::context::Context;
-use crate::context::names::PAYMENTS;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
-use crate::output::units::token;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Subcommand)]
 pub enum Payments {

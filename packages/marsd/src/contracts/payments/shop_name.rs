@@ -40,20 +40,20 @@ fn imitates_delimiter(c: char) -> bool {
 
 /// Whether Unicode recommends a character for identifiers. It does so for some that pass for ASCII: the dotless i,
 /// click and phonetic letters, dashes and apostrophes.
-pub fn is_usual(c: char) -> bool {
+fn is_usual(c: char) -> bool {
     let is_twin = matches!(c, 'ı' | '\u{1c0}'..='\u{1c3}' | '\u{250}'..='\u{2ff}' | '\u{2010}'..='\u{201b}' | '\u{a720}'..='\u{a7ff}' | '\u{ab30}'..='\u{ab6f}');
     c.is_ascii() || (c.identifier_allowed() && !is_twin)
 }
 
 /// Whether a character fails to tell a name from one in ASCII.
-pub fn is_like_ascii(c: char) -> bool {
+fn is_like_ascii(c: char) -> bool {
     let is_punctuation = is_usual(c) && !c.is_alphanumeric() && !is_combining_mark(c);
     // Unicode's list of confusable characters lacks these Cyrillic and Greek letters.
     is_punctuation || "пьκχ".contains(c) || skeleton(&c.nfkc().collect::<String>()).all(|c| c.is_ascii())
 }
 
 /// Why a name may not be what it seems, by the rules of Unicode Technical Standard 39.
-pub fn suspicion(name: &str) -> Option<&'static str> {
+fn suspicion(name: &str) -> Option<&'static str> {
     if name.is_ascii() {
         None
     } else if !name.is_single_script() {
@@ -64,5 +64,67 @@ pub fn suspicion(name: &str) -> Option<&'static str> {
         Some("has unusual characters")
     } else {
         None
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn accents_are_composed() {
+        assert_eq!(normalized("Cafe\u{301}"), "Caf\u{e9}");
+    }
+
+    #[test]
+    fn shared_vectors() {
+        let vectors = include_str!("../../../../../tests/vectors/shop-names.json");
+        let vectors: std::collections::BTreeMap<String, Vec<String>> = serde_json::from_str(vectors).unwrap();
+        for name in &vectors["ordinary"] {
+            assert_eq!(shown(name), format!("\"{name}\""));
+        }
+        for name in &vectors["suspicious"] {
+            assert!(suspicion(name).is_some(), "{name}");
+        }
+    }
+
+    /// Browsers do not have Unicode's security data.
+    #[test]
+    fn the_web_app_has_the_same_character_classes() {
+        let usual: Vec<char> = ('\u{80}'..=char::MAX).filter(|c| is_usual(*c)).collect();
+        let ranges = |class: fn(char) -> bool| {
+            let points: Vec<u32> = usual.iter().copied().filter(|c| class(*c)).map(u32::from).collect();
+            let ranges = points.chunk_by(|a, b| a + 1 == *b).map(|run| match run {
+                [first, .., last] => format!("{first:x}-{last:x}"),
+                _ => format!("{:x}", run[0]),
+            });
+            ranges.collect::<Vec<_>>().join(" ")
+        };
+        let classes = serde_json::json!({"like_ascii": ranges(is_like_ascii), "usual": ranges(is_usual)});
+        let classes = format!("{classes:#}\n");
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../mars-types/meanings/characters.json");
+        if std::env::var_os("UPDATE_SNAPSHOTS").is_some() {
+            std::fs::write(file, &classes).unwrap();
+        }
+        assert!(std::fs::read_to_string(file).unwrap() == classes, "run this test with UPDATE_SNAPSHOTS=1");
+    }
+
+    #[test]
+    fn imitations_are_spelled_out() {
+        for (name, warning) in [
+            ("M\u{430}rs", r#"mixes scripts: "M\u{430}rs""#),
+            ("\u{421}\u{43e}\u{43e}\u{440}", "only looks like ASCII"),
+            ("\u{ff2d}ars", "only looks like ASCII"),
+            ("Cafe\u{301}", r#"unusual characters: "Cafe\u{301}""#),
+            ("C\u{251}fé", "unusual characters"),
+        ] {
+            assert!(shown(name).contains(warning), "{}", shown(name));
+        }
+    }
+
+    #[test]
+    fn a_name_cannot_leave_its_quotes() {
+        let text = shown("a\"\u{201d}│\n\u{202e}");
+        assert_eq!(text.lines().next(), Some(r#""a\"\u{201d}\u{2502}\n\u{202e}""#));
     }
 }

@@ -1,6 +1,8 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::checkout::{Funding, Payment};
+use mars_format::figures::utc;
+use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::payments::{Invoice, MerchantResponse, PaymentResponse};
 use serde_json::json;
@@ -8,10 +10,9 @@ use serde_json::json;
 use super::shop_name;
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 pub fn merchants(context: &Context, merchants: &[MerchantResponse]) -> Result<Table, Failure> {
     let mut rows = Vec::new();

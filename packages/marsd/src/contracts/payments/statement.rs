@@ -4,14 +4,15 @@ use std::collections::HashMap;
 
 use clap::Args;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
+use mars_client::network::names::PAYMENTS;
 use mars_client::statement::{self, Format, Period, Request, Status, Zone};
+use mars_format::figures::utc;
+use mars_inspect::view::token;
 
 use crate::context::Context;
-use crate::context::names::PAYMENTS;
 use crate::failure::Outcome;
-use crate::output::figures::utc;
-use crate::output::units::token;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Args)]
 pub struct Statement {

@@ -3,6 +3,7 @@
 use clap::Subcommand;
 use cosmwasm_std::HexBinary;
 use mars_client::coins::Lookup;
+use mars_client::network::names::PAYMENTS;
 use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
 use mars_types::{Bps, events};
 
@@ -12,12 +13,11 @@ use super::shop_name::normalized;
 use super::show::merchant_set;
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::names::PAYMENTS;
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Gift;
-use crate::output::event::show_income;
+use crate::receipt::event::show_income;
 use crate::submit::flags::TxArgs;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, execute, send_token, submit, submit_to_contract};
 
 #[derive(Debug, Subcommand)]

@@ -1,13 +1,13 @@
 //! Says why a trade does not go through, and what would.
 
 use mars_client::trade::{Comparison, Declined, Limits, Purpose, Unavailable, Way};
+use mars_format::figures::amount_text;
+use mars_format::refusal::refusal_text_about;
+use mars_inspect::view::token;
 
 use super::show::{amounts, dollars, points};
 use crate::context::Context;
-use crate::context::assets::amount_text;
 use crate::failure::Failure;
-use crate::failure::refusal::refusal_text_about;
-use crate::output::units::token;
 
 pub(super) fn explain(
     context: &Context,

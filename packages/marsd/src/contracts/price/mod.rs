@@ -7,13 +7,13 @@ mod warn;
 use cosmwasm_std::Uint128;
 use mars_client::trade::{self, Comparison, Deal, Limits, PoolLoss, Prices, Purpose, Quote, WARN_LOSS};
 use mars_client::{Error, Kind};
+use mars_format::percent::Percent;
 use mars_types::{Asset, AssetUnchecked};
 use serde_json::json;
 
 use self::show::{amounts, points};
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::input::percent::Percent;
 use crate::output::Output;
 
 /// Takes the best way within the limits, and prints its warnings. `goal` is for errors, like "turn 5USDM into USDC".

@@ -1,10 +1,10 @@
 //! The figures of a quote, as text.
 
 use cosmwasm_std::Uint128;
+use mars_format::figures::{decimal, usd};
 use mars_types::AssetAmount;
 
 use crate::context::Context;
-use crate::output::figures::{decimal, usd};
 
 pub fn amounts(context: &Context, all: &[AssetAmount]) -> String {
     all.iter().map(|each| context.show_amount(&each.asset, each.amount)).collect::<Vec<_>>().join(" + ")

@@ -1,11 +1,11 @@
 //! Prints a quote's warnings.
 
 use mars_client::trade::{Coverage, Quote, WARN_LOSS, Warning, Way};
+use mars_format::figures::percent;
 use mars_types::Asset;
 
 use super::show::{amounts, dollars, points};
 use crate::context::Context;
-use crate::output::figures::percent;
 
 pub fn of(context: &Context, quote: &Quote) {
     for warning in &quote.warnings {

@@ -2,7 +2,9 @@
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_client::network::names::{GENESIS, SALE};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::{DepositResponse, DepositsResponse};
 use mars_types::{Asset, Simulation, genesis, sale};
@@ -10,13 +12,12 @@ use serde_json::json;
 
 use super::show::{deposits, genesis_event, launch, outcome, sale_event};
 use super::terms::{genesis_terms, sale_terms};
-use crate::context::names::{GENESIS, SALE};
 use crate::context::{Context, ask};
 use crate::contracts::standard::answers::simulated;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Page;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Subcommand)]
 pub enum Genesis {

@@ -1,14 +1,15 @@
 use mars_client::chain::Included;
+use mars_format::figures::utc;
+use mars_inspect::view::token;
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::{DepositResponse, Status};
 use mars_types::{Asset, events, genesis, sale};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 /// The status of the genesis event.
 pub fn genesis_event(

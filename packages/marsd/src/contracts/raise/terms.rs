@@ -1,9 +1,9 @@
 //! The terms of the genesis event and the sale, which name their deposit asset.
 
 use mars_client::chain::Chain;
+use mars_client::network::names::{GENESIS, SALE};
 use mars_types::{genesis, sale};
 
-use crate::context::names::{GENESIS, SALE};
 use crate::context::{Context, ask};
 use crate::failure::Failure;
 

@@ -1,19 +1,20 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_client::network::names::STAKING;
+use mars_format::figures::percent;
+use mars_inspect::view::token;
 use mars_types::staking::{AprResponse, PoolResponse, QueryMsg, StakerResponse, StakersResponse};
 use mars_types::voting::VotingPowerResponse;
 
 use super::show::{pool, staker};
-use crate::context::names::STAKING;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
-use crate::output::figures::percent;
+use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::units::token;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Staking {

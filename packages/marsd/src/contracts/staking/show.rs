@@ -1,13 +1,14 @@
 use mars_client::chain::Included;
+use mars_format::figures::{span, utc};
+use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::staking::{PoolResponse, StakerResponse, StreamResponse};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::{span, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 pub fn pool(context: &Context, response: &PoolResponse) -> Result<Table, Failure> {
     let stream = |stream: &StreamResponse| -> Result<String, Failure> {

@@ -1,17 +1,18 @@
 use clap::{Args, Subcommand};
 use mars_client::chain::Included;
+use mars_client::json::json_of;
 use mars_client::moment::seconds;
+use mars_client::network::names::STAKING;
 use mars_types::events;
 use mars_types::staking::{Cw20HookMsg, Emission, ExecuteMsg, Params, QueryMsg, StakerResponse, Switch};
 
 use super::show::{claimed, staked, staker, unstaked};
 use crate::context::assets::of_token;
-use crate::context::names::STAKING;
 use crate::context::{Context, ask};
 use crate::contracts::standard::roles::{Roles, delegate};
 use crate::failure::Outcome;
-use crate::output::event::show_event;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_event;
 use crate::submit::flags::TxArgs;
 use crate::submit::payment::send_xms;
 use crate::submit::{Draft, execute, submit, submit_to_contract};

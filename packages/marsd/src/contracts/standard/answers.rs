@@ -1,16 +1,17 @@
 //! Responses that several contracts share: simulations, invariants, pauses.
 
+use mars_client::json::json_of;
+use mars_format::refusal::refusal_text;
+use mars_inspect::switches::{name as switch_name, stops, until};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::{InvariantsResponse, Simulation};
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::context::Context;
-use crate::failure::refusal::refusal_text;
 use crate::failure::{Failure, Outcome};
-use crate::operate::pauses::switches::{name as switch_name, stops, until};
+use crate::output::Output;
 use crate::output::table::{Table, list};
-use crate::output::{Output, json_of};
 
 /// Shows a simulation. A refusal is a valid result here, not an error.
 pub fn simulated<T: Serialize>(

@@ -1,11 +1,11 @@
 //! Shows a contract's configuration.
 
+use mars_inspect::describe::parameters::Parameter;
+use mars_inspect::describe::text::indented;
+use mars_inspect::describe::values::{NONE, leaves};
 use serde_json::Value;
 
 use crate::context::Context;
-use crate::describe::parameters::Parameter;
-use crate::describe::text::indented;
-use crate::describe::values::{NONE, leaves};
 use crate::output::Output;
 use crate::output::table::fields;
 
@@ -25,4 +25,21 @@ pub fn config(context: &Context, contract: &str, response: Value) -> Output {
         }
     }
     Output::new(response, format!("{}{}", fields(rows), effects.concat()))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_configuration_has_labels_but_its_json_does_not() {
+        let response = json!({"params": {"levels": [{"line": 9_000}, {"line": 8_000}]}});
+        let output = config(&Context::for_tests(), "fixed-income", response.clone());
+        assert_eq!(output.json(), &response);
+        let text = output.text();
+        assert!(text.contains("(params.levels.1.line)"), "{text}");
+        assert_eq!(text.matches("Liquidation threshold\n  Anyone can liquidate").count(), 1, "{text}");
+    }
 }

@@ -2,6 +2,5 @@
 
 pub mod answers;
 pub mod config;
-pub mod outdated;
 pub mod query;
 pub mod roles;

@@ -1,6 +1,7 @@
 use clap::Subcommand;
 use cw_ownable::Ownership;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_types::pause::PausesResponse;
 use serde_json::{Value, json};
 
@@ -8,7 +9,6 @@ use super::answers::{invariants, pauses};
 use super::config::config;
 use crate::context::{Context, ask};
 use crate::failure::Outcome;
-use crate::output::json_of;
 use crate::output::table::fields_of;
 
 /// Queries that most contracts have.

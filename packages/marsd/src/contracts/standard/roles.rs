@@ -3,11 +3,11 @@
 use clap::{Args, Subcommand};
 use cw_ownable::Action;
 use mars_client::moment::Moment;
+use mars_client::network::names::STAKING;
 use mars_types::{GuardianUnchecked, staking};
 use serde_json::json;
 
 use crate::context::Context;
-use crate::context::names::STAKING;
 use crate::contracts::staking::tx::{Delegate, SetMembership};
 use crate::failure::{Failure, Outcome};
 use crate::submit::flags::TxArgs;

@@ -4,8 +4,8 @@ use mars_types::Bps;
 use mars_types::swap::{Fee, Switch};
 
 use crate::contracts::standard::roles::Roles;
-use crate::input::terms::{Limits, PriceArgs, Terms};
 use crate::submit::flags::TxArgs;
+use crate::submit::terms::{Limits, PriceArgs, Terms};
 
 #[derive(Debug, Subcommand)]
 pub enum Swap {

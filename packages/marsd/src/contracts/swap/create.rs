@@ -2,12 +2,12 @@
 
 use cw20::{Cw20ExecuteMsg, Expiration};
 use mars_client::message;
+use mars_client::network::names::SWAP;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::swap::{ConfigResponse, ExecuteMsg, QueryMsg};
 use mars_types::{Asset, AssetAmount, RefusalCode};
 
 use crate::context::assets::amount_of_asset;
-use crate::context::names::SWAP;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::submit::flags::TxArgs;

@@ -3,7 +3,9 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::deploy::provide_messages;
+use mars_client::json::json_of;
 use mars_client::message;
+use mars_client::network::names::SWAP;
 use mars_client::trade::{Limits, Prices, Purpose, deposit_loss, withdrawal_loss};
 use mars_types::AssetUnchecked;
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg, PoolResponse, ProvideReceipt, QueryMsg, WithdrawReceipt};
@@ -12,11 +14,10 @@ use super::args::{Provide, Withdraw};
 use super::pools::{in_order, lp_amount};
 use super::show::{collected, provide_receipt, provided, withdraw_receipt, withdrawn};
 use super::tx::{receipt_or_refusal, send};
-use crate::context::names::SWAP;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
-use crate::output::{Output, json_of};
+use crate::output::Output;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
 

@@ -1,6 +1,8 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::{PAGE, pools};
+use mars_client::network::names::SWAP;
 use mars_client::pools::pool_of;
 use mars_client::route::Goal;
 use mars_client::trade::SwapQuote;
@@ -11,15 +13,14 @@ use mars_types::swap::{ObserveResponse, PoolResponse, QueryMsg, Switch};
 use super::args::Routing;
 use super::pools::quote;
 use super::show::{observed, pool_fields, pool_row, swap_receipt};
-use crate::context::names::SWAP;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::standard::answers::{pauses, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Limit;
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Swap {

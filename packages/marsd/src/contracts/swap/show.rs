@@ -1,5 +1,8 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
+use mars_client::json::json_of;
+use mars_format::figures::{decimal, lp_text, span, utc};
+use mars_format::percent::Percent;
 use mars_types::events;
 use mars_types::swap::{
     PoolKind, PoolObservation, PoolResponse, ProvideReceipt, SwapReceipt, WithdrawReceipt,
@@ -7,11 +10,9 @@ use mars_types::swap::{
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::input::percent::Percent;
-use crate::output::event::{self, EventReceipt};
-use crate::output::figures::{decimal, lp_text, span, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields};
-use crate::output::{Output, json_of};
+use crate::receipt::event::{self, EventReceipt};
 
 /// The simulated result of a swap, with its price impact.
 pub fn swap_receipt(context: &Context, receipt: &SwapReceipt, impact: Option<Decimal>) -> Table {

@@ -9,13 +9,13 @@ use super::args::{Buy, Sell};
 use super::pools::quote;
 use super::show::{swap_expected, swapped};
 use super::tx::receipt_or_refusal;
-use crate::account::balance::Funds;
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
 use crate::contracts::price;
 use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
+use crate::submit::balance::Funds;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
 

@@ -1,5 +1,6 @@
 use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
+use mars_client::network::names::SWAP;
 use mars_client::{Any, older};
 use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params, Switch};
 use mars_types::{Bps, Refusal, Simulation};
@@ -9,7 +10,6 @@ use super::create::create;
 use super::liquidity::{collect_fees, provide, withdraw};
 use super::trade::{buy, sell};
 use crate::context::Context;
-use crate::context::names::SWAP;
 use crate::failure::{Failure, Outcome};
 use crate::submit::flags::TxArgs;
 use crate::submit::{send_token, submit_to_contract};

@@ -10,9 +10,8 @@ use mars_types::token::{CoinsResponse, ExecuteMsg, QueryMsg};
 use super::tx::Coins;
 use crate::context::Context;
 use crate::context::assets::token_of;
-use crate::contracts::standard::outdated;
 use crate::failure::{Failure, Outcome};
-use crate::output::event::show_moved;
+use crate::receipt::event::show_moved;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, Receipt, submit};
 
@@ -68,7 +67,7 @@ async fn open(context: &Context, tx: &TxArgs, unissued: &str, max_locked: &str) 
     }
     let (_, token) = token_of(context, symbol)?;
     let CoinsResponse { denom, .. } =
-        outdated::query(&context.chain()?, symbol, &token, &QueryMsg::Coins {}).await?;
+        mars_inspect::query::query(&context.chain()?, symbol, &token, &QueryMsg::Coins {}).await?;
     let denom = denom
         .ok_or_else(|| Failure::usage(format!("{symbol} has no coin; a migration must set its denom")))?;
     let funds = vec![Coin { denom, amount: unissued.value.to_string() }];

@@ -3,19 +3,19 @@ use cosmwasm_std::Uint128;
 use cw20::{AllAllowancesResponse, AllowanceInfo, AllowanceResponse};
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_format::figures::expiration;
 use mars_types::token::{CoinsResponse, QueryMsg};
 use serde::Deserialize;
 use serde_json::json;
 
 use crate::context::Context;
 use crate::context::assets::token_of;
-use crate::contracts::standard::outdated;
 use crate::failure::Outcome;
 use crate::input::page::Limit;
+use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::units::expiration;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Token {
@@ -104,7 +104,7 @@ impl Token {
             Self::Coins { token } => {
                 let (asset, address) = token_of(context, &token)?;
                 let response: CoinsResponse =
-                    outdated::query(chain, &asset.symbol, &address, &QueryMsg::Coins {}).await?;
+                    mars_inspect::query::query(chain, &asset.symbol, &address, &QueryMsg::Coins {}).await?;
                 let rows = [
                     ("denom", response.denom.clone().unwrap_or("none".into())),
                     ("conversion", if response.open { "open" } else { "not open" }.into()),

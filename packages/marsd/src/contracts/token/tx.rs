@@ -9,9 +9,9 @@ use crate::context::Context;
 use crate::context::assets::token_of;
 use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
-use crate::input::terms::Gift;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, submit};
 
 #[derive(Debug, Subcommand)]

@@ -3,13 +3,13 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Uint128;
 use mars_client::moment::Moment;
+use mars_format::percent::Percent;
 use mars_types::Bps;
 use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};
 
 use crate::contracts::standard::roles::Roles;
-use crate::input::percent::Percent;
-use crate::input::terms::{Gift, LossArgs, Terms};
 use crate::submit::flags::TxArgs;
+use crate::submit::terms::{Gift, LossArgs, Terms};
 
 #[derive(Debug, Subcommand)]
 pub enum Treasury {

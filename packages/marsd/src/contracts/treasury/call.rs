@@ -1,16 +1,17 @@
 //! Calls of the treasury, simulated first.
 
+use mars_client::json::json_of;
 use mars_client::message;
+use mars_client::network::names::TREASURY;
 use mars_types::Simulation;
 use mars_types::treasury::{ExecuteMsg, QueryMsg};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
+use crate::output::Output;
 use crate::output::table::Table;
-use crate::output::{Output, json_of};
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, Receipt, submit};
 

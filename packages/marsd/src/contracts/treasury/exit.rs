@@ -1,6 +1,8 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
+use mars_client::json::json_of;
+use mars_client::network::names::TREASURY;
 use mars_client::trade::{Deal, Order, Purpose, Quote, Shortfall, floors};
 use mars_types::Simulation;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, QueryMsg};
@@ -9,14 +11,13 @@ use super::args::{BasketArgs, ClaimBasket, Exit};
 use super::call::{send, simulate};
 use super::exit_quote::{ExpectedExit, basket_receipt, claimed, expected_exit};
 use crate::context::assets::of_token;
-use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::LossArgs;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
+use crate::submit::terms::LossArgs;
 use crate::submit::{Draft, submit};
 
 pub async fn exit(context: &Context, args: Exit) -> Outcome {

@@ -2,19 +2,20 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
+use mars_client::network::names::TREASURY;
 use mars_client::trade::{Quote, Warning};
+use mars_format::figures::{percent, usd};
+use mars_inspect::treasury::reserve_limits;
+use mars_inspect::view::token;
 use mars_types::treasury::{BasketReceipt, ExitWindowResponse, QueryMsg};
 use mars_types::{Asset, Bps, events};
 use serde::Serialize;
 
-use super::reserve_limits;
-use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
-use crate::output::figures::{percent, usd};
+use crate::output::Output;
 use crate::output::table::{Table, fields};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 /// The simulated receipt, with figures from the oracle and the exit window.
 #[derive(Serialize)]

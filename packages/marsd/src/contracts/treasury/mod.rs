@@ -7,7 +7,6 @@ pub mod exit_quote;
 pub mod positions;
 pub mod query;
 pub mod queue;
-pub mod reserve_limits;
 pub mod show;
 pub mod solvency;
 pub mod trade;

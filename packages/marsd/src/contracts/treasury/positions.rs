@@ -4,20 +4,21 @@ use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::Included;
 use mars_client::moment::Moment;
+use mars_client::network::names::SWAP;
+use mars_format::figures::{lp_text, usd};
+use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::swap::{PoolResponse, QueryMsg as QueryPool};
 use mars_types::treasury::{AllocateReceipt, ExecuteMsg, PositionKind, PositionsResponse, QueryMsg};
 
 use super::call::{expected, send, simulate};
-use crate::context::names::SWAP;
 use crate::context::{Context, ask};
 use crate::contracts::swap::pools::in_order;
 use crate::contracts::swap::show::amounts;
 use crate::failure::{Failure, Outcome};
-use crate::output::figures::{lp_text, usd};
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 use crate::submit::flags::TxArgs;
 
 pub async fn allocate(context: &Context, pool: u32, amount: &str, deadline: Moment, tx: &TxArgs) -> Outcome {

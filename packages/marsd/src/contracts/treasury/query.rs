@@ -1,7 +1,10 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_client::network::names::TREASURY;
 use mars_client::trade::Deal;
+use mars_inspect::treasury::reserve_limits;
 use mars_types::treasury::{
     AssetsResponse, ClaimEntry, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt,
     MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt,
@@ -12,19 +15,18 @@ use serde_json::Value;
 
 use super::exit_quote::exit_window;
 use super::positions::positions;
-use super::show::{epoch, mint_receipt, redeem_receipt};
+use super::queue;
+use super::show::{epoch, limits_table, mint_receipt, redeem_receipt};
 use super::solvency::Solvency;
-use super::{queue, reserve_limits};
 use crate::context::assets::of_token;
-use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::standard::answers::{simulated, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Limit;
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Treasury {
@@ -157,7 +159,7 @@ impl Treasury {
             }
             Self::ReserveLimits => {
                 let limits = reserve_limits::query(context, chain).await?;
-                let table = reserve_limits::table(context, limits.as_ref())?;
+                let table = limits_table(context, limits.as_ref())?;
                 Ok(Output::new(json_of(&ReserveLimitsResponse { limits })?, table))
             }
             Self::Recovery => {

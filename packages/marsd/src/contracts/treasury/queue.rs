@@ -1,6 +1,8 @@
 //! The redemption queue.
 
 use mars_client::chain::Included;
+use mars_format::figures::{count, utc};
+use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::treasury::{
     CancelReceipt, ClaimsResponse, Clock, ExecuteMsg, QueryMsg, Queue, RecoveryResponse, SettleReceipt,
@@ -11,10 +13,9 @@ use super::call::{expected, send, simulate};
 use super::warn;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::output::figures::{count, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 use crate::submit::flags::TxArgs;
 
 /// The columns of a list of settled claims.

@@ -1,14 +1,15 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
-use mars_types::treasury::{CapTerm, EpochResponse, MintReceipt, RedeemReceipt};
+use mars_format::figures::{grouped, usd, utc};
+use mars_inspect::view::token;
+use mars_types::treasury::{CapTerm, EpochResponse, MintReceipt, RedeemReceipt, ReserveLimits};
 use mars_types::{TokenBucket, events};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::{grouped, usd, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 pub fn mint_receipt(context: &Context, receipt: &MintReceipt) -> Result<Table, Failure> {
     Ok(fields([
@@ -109,4 +110,15 @@ pub fn redeemed(context: &Context, tx: &Included) -> Option<Output> {
         ("to", receipt.text("recipient").to_string()),
     ];
     Some(receipt.with(fields(rows.into_iter().chain(waits.into_iter().flatten()))))
+}
+
+pub fn limits_table(context: &Context, limits: Option<&ReserveLimits>) -> Result<Table, Failure> {
+    let Some(ReserveLimits { per_day, per_usdm }) = limits else {
+        return Ok(fields([("limits", "none: the price of XMS decides how much of it leaves".to_string())]));
+    };
+    Ok(fields([
+        ("redemptions, per day", token(context, "xms", per_day.capacity)?),
+        ("  available now", token(context, "xms", per_day.level)?),
+        ("exits, per USDM", format!("{per_usdm} XMS")),
+    ]))
 }

@@ -2,18 +2,19 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::network::names::TREASURY;
 use mars_client::value::{Holding, Reserves, Status};
+use mars_format::figures::{decimal, percent, price_status, span, usd, utc};
+use mars_inspect::treasury::backing::{coverage, partial_sum, total};
+use mars_inspect::treasury::reserve_limits;
+use mars_inspect::view::token;
 use mars_types::treasury::{Level, QueryMsg, ReserveLimits, SolvencyResponse};
 use serde::Serialize;
 
-use super::reserve_limits;
 use super::show::binding;
-use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::failure::Failure;
-use crate::output::figures::{decimal, percent, price_status, span, usd, utc};
 use crate::output::table::{Table, fields};
-use crate::output::units::token;
 
 type Rows = Vec<(&'static str, String)>;
 
@@ -136,24 +137,5 @@ impl Solvency {
         }
         rows.push(("  can be spent today", usd(self.response.spend_left)));
         rows
-    }
-}
-
-pub fn coverage(backing: &Reserves) -> String {
-    if backing.unpriced.is_empty() { percent(backing.coverage) } else { "unknown".into() }
-}
-
-/// The value of the holdings, or as much of it as is known.
-pub fn total<'a>(mut holdings: impl Iterator<Item = &'a Holding> + Clone) -> String {
-    let sum = holdings.clone().filter_map(|each| each.value).fold(Uint128::zero(), Uint128::saturating_add);
-    partial_sum(sum, holdings.all(|each| each.value.is_some()))
-}
-
-/// Formats µUSD that leave out assets without a price, unless `is_complete`.
-fn partial_sum(sum: Uint128, is_complete: bool) -> String {
-    match (is_complete, sum.is_zero()) {
-        (true, _) => usd(sum),
-        (false, true) => "unknown".into(),
-        (false, false) => format!("at least {}", usd(sum)),
     }
 }

@@ -2,9 +2,12 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
+use mars_client::json::json_of;
 use mars_client::network::Asset;
+use mars_client::network::names::TREASURY;
 use mars_client::trade::{self, Deal, PoolLoss, Purpose, Quote, trusted};
 use mars_client::{Any, message};
+use mars_inspect::view::token;
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{AssetAmount, Refusal, RefusalCode, Simulation};
 
@@ -12,12 +15,10 @@ use super::args::Trade;
 use super::show::{mint_receipt, minted, redeem_receipt, redeemed};
 use super::warn;
 use crate::context::assets::of_token;
-use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
-use crate::output::units::token;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 use crate::submit::Draft;
 use crate::submit::max::submit_spending;
 

@@ -1,6 +1,7 @@
 use std::path::Path;
 
 use mars_client::amount::Amount;
+use mars_client::network::names::{SWAP, TREASURY};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{json, message, text};
 use mars_types::Bps;
@@ -11,7 +12,6 @@ use super::args::{LowerLimitsArgs, Switch, Treasury};
 use super::trade::{mint, redeem};
 use super::{exit, positions, queue};
 use crate::context::assets::of_token;
-use crate::context::names::{SWAP, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::swap::pools::{in_order, lp_amount};
 use crate::failure::{Failure, Outcome};

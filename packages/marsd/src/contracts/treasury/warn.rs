@@ -1,20 +1,20 @@
 //! Tells a holder why a redemption pays little, or late. A query that fails never stops it.
 
 use mars_client::chain::Chain;
+use mars_client::network::names::{ORACLE, TREASURY};
 use mars_client::trade::{Deal, appraise};
 use mars_client::warnings::redemption_lags;
+use mars_format::figures::{count, decimal};
+use mars_inspect::view::token;
 use mars_types::oracle::{self, MarketResponse};
 use mars_types::treasury::{
     BasketReceipt, BasketTerms, CancelReceipt, EpochResponse, QueryMsg, Queue, RedeemReceipt,
 };
 use mars_types::{AssetUnchecked, Simulation};
 
-use crate::context::names::{ORACLE, TREASURY};
 use crate::context::{Context, ask};
 use crate::contracts::price::show::{amounts, dollars};
 use crate::failure::Failure;
-use crate::output::figures::{count, decimal};
-use crate::output::units::token;
 
 /// Explains a redemption's loss after XMS has fallen.
 pub async fn of_redemption(context: &Context, chain: &Chain) {

@@ -1,20 +1,21 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use mars_client::list::PAGE;
+use mars_client::network::names::VESTING;
+use mars_inspect::view::token;
 use mars_types::vesting::{
     AccountResponse, AccountsResponse, PlanKey, PlanResponse, PlansResponse, QueryMsg,
 };
 use mars_types::voting::VotingPowerResponse;
 
 use super::show::{account, plans};
-use crate::context::names::VESTING;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Page;
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::units::token;
-use crate::output::{Output, json_of};
 
 #[derive(Debug, Subcommand)]
 pub enum Vesting {

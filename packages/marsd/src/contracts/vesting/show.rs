@@ -1,13 +1,14 @@
 use mars_client::chain::Included;
+use mars_format::figures::{count, span, utc};
+use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::vesting::{AccountResponse, ClaimReceipt, PlansResponse, Schedule, Start};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::figures::{count, span, utc};
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
-use crate::output::units::token;
-use crate::output::{Output, event};
+use crate::receipt::event;
 
 /// When XMS is released: `540 days from the launch, in steps of 30 days`.
 pub fn schedule(schedule: &Schedule) -> String {

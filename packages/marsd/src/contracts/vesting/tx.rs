@@ -1,4 +1,6 @@
 use clap::{Args, Subcommand};
+use mars_client::json::json_of;
+use mars_client::network::names::VESTING;
 use mars_types::events;
 use mars_types::vesting::{
     ClaimReceipt, Cw20HookMsg, ExecuteMsg, Grant, GrantorRole, GrantorUnchecked, QueryMsg,
@@ -8,18 +10,17 @@ use super::query::all_plans;
 use super::show::{claim_receipt, vested};
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::names::VESTING;
 use crate::contracts::staking::tx::Delegate;
 use crate::contracts::standard::roles::Ownership;
 use crate::failure::{Failure, Outcome};
 use crate::input::schedule::ScheduleArgs;
-use crate::input::terms::Gift;
-use crate::output::event::show_event;
-use crate::output::{Output, json_of};
+use crate::output::Output;
+use crate::receipt::event::show_event;
 use crate::submit::flags::TxArgs;
 use crate::submit::payment::send_xms;
 use crate::submit::simulated::{Asked, submit_simulated};
 use crate::submit::submit_to_contract;
+use crate::submit::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Vesting {

@@ -4,9 +4,9 @@ use mars_types::token::ExecuteMsg;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Gift;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, coin};
 
 #[derive(Debug, Subcommand)]

@@ -3,4 +3,5 @@
 pub mod origin;
 pub mod query;
 pub mod receiver;
+pub mod show;
 pub mod tx;

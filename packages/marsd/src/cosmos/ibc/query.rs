@@ -1,11 +1,12 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::json::json_of;
 use serde_json::{Value, json};
 
 use super::origin::origin;
-use crate::contracts::bridge::show::{channels, denom as way};
+use crate::cosmos::ibc::show::{channels, denom as way};
 use crate::failure::Outcome;
-use crate::output::{Output, json_of};
+use crate::output::Output;
 
 #[derive(Debug, Subcommand)]
 pub enum Ibc {

@@ -3,24 +3,25 @@ use std::time::Duration;
 use clap::{Args, Subcommand};
 use cosmwasm_std::Uint128;
 use mars_client::ibc::{MsgTransfer, TRANSFER_PORT};
+use mars_client::json::json_of;
 use mars_client::moment::seconds;
+use mars_client::network::names::BRIDGE;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_format::figures::utc;
 use mars_types::bridge::{PortResponse, QueryMsg, TransferMsg, TransferReceipt};
 use mars_types::{AssetUnchecked, Simulation, events};
 use serde_json::json;
 
 use super::receiver::check_chain;
-use crate::context::names::BRIDGE;
 use crate::context::{Context, ask};
-use crate::contracts::bridge::show::transfer;
+use crate::cosmos::ibc::show::transfer;
 use crate::failure::{Failure, Outcome};
-use crate::input::terms::Gift;
-use crate::output::event::show_event;
-use crate::output::figures::utc;
+use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::{Output, json_of};
+use crate::receipt::event::show_event;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, coin, send_token};
 
 #[derive(Debug, Subcommand)]

@@ -6,14 +6,14 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use cosmwasm_vm::internals::compile_module;
+use mars_client::wasm;
 use serde::Serialize;
 use serde_json::json;
 
-use super::rules::{self, WasmCheckError};
 use crate::failure::{Failure, Outcome};
-use crate::input::wasm;
 use crate::output::Output;
 use crate::output::table::list;
+use crate::wasm_rules::{self, WasmCheckError};
 
 /// The entry points that a chain calls.
 const ENTRY_POINTS: [&str; 18] = [
@@ -76,7 +76,7 @@ impl Check {
         let mut rows = Vec::new();
         let mut found: usize = 0;
         for file in &self.files {
-            let code = wasm(file)?;
+            let code = wasm::read(file)?;
             let name = file.display().to_string();
             let checksum = hex::encode(mars_client::wasm::checksum(&code));
             match compile(&code) {
@@ -100,7 +100,7 @@ impl Check {
 
 /// Checks a contract, and compiles it as a chain would.
 pub fn compile(wasm: &[u8]) -> Result<Report, WasmCheckError> {
-    rules::check(wasm)?;
+    wasm_rules::check(wasm)?;
     let (module, _engine) = compile_module(wasm, None)?;
 
     let exports: BTreeSet<String> =
@@ -114,4 +114,28 @@ pub fn compile(wasm: &[u8]) -> Result<Report, WasmCheckError> {
             .map(str::to_owned)
             .collect(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::wasm_rules::tests::contract;
+
+    #[test]
+    fn reports_entry_points_capabilities_and_size_of_an_accepted_contract() {
+        let wasm = contract(
+            r#"(func (export "requires_iterator")) (func (export "requires_cosmwasm_2_2"))
+        (func (export "query") (param i32 i32) (result i32) i32.const 0)
+        (func (export "execute") (param i32 i32 i32) (result i32) i32.const 0)
+        (func (export "helper"))"#,
+        );
+        assert_eq!(
+            compile(&wasm).unwrap(),
+            Report {
+                size: wasm.len(),
+                entry_points: ["execute", "query"].map(String::from).into(),
+                required_capabilities: ["cosmwasm_2_2", "iterator"].map(String::from).into(),
+            }
+        );
+    }
 }

@@ -2,6 +2,5 @@
 
 pub mod check;
 pub mod query;
-pub mod rules;
 pub mod show;
 pub mod tx;

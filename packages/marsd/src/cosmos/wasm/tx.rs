@@ -2,16 +2,17 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, Subcommand};
 use mars_client::message::{self, Instance};
+use mars_client::wasm;
 use serde_json::value::RawValue;
 
-use super::rules;
 use super::show::{new_contract, stored_code};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::input::bytes::Salt;
-use crate::input::{json_message, wasm};
+use crate::input::json_message;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, coins, submit};
+use crate::wasm_rules;
 
 #[derive(Debug, Subcommand)]
 pub enum Wasm {
@@ -131,8 +132,8 @@ impl Wasm {
         let sender = sender.as_ref();
         let draft = match &self {
             Self::Store { file, .. } => {
-                let code = wasm(file)?;
-                rules::check(&code).map_err(|error| Failure::Wasm { file: file.clone(), error })?;
+                let code = wasm::read(file)?;
+                wasm_rules::check(&code).map_err(|error| Failure::Wasm { file: file.clone(), error })?;
                 let messages = vec![message::store_code(sender, &code)?];
                 Draft { messages, expected: None, receipt: Box::new(stored_code) }
             }

@@ -5,7 +5,7 @@ use tracing_appender::non_blocking::WorkerGuard;
 use tracing_subscriber::EnvFilter;
 
 use super::{Format, Log};
-use crate::cli::Globals;
+use crate::context::Globals;
 use crate::failure::Failure;
 
 impl Log {

@@ -1,7 +1,4 @@
-pub mod access;
-mod genesis;
 pub mod log;
-pub mod ready_file;
 pub mod show;
 
 use std::net::IpAddr;
@@ -12,6 +9,10 @@ use std::{fs, io};
 use clap::{Args, ValueEnum};
 use mars_client::moment::{duration, interval};
 use mars_client::{json, text};
+use mars_deploy::test_accounts;
+use mars_devnet::announcement::Announcement;
+use mars_devnet::ready_file::ReadyFile;
+use mars_devnet::{access, genesis};
 use mars_node::{
     Backend, Chain, ClockSource, Coin, Disk, DiskError, Genesis, Memory, Mining, Node, NodeError, Retention,
     Settings, coin, faucet, grpc, metrics, rest, rpc,
@@ -20,14 +21,11 @@ use tempfile::TempDir;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
-use self::ready_file::ReadyFile;
-use self::show::Announcement;
 use super::ports::{AllowedOrigin, url};
-use super::test_accounts;
-use crate::cli::{Globals, signal};
-use crate::context;
+use crate::context::{self, Globals};
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, say};
+use crate::signal;
 
 pub const FAUCET_COOLDOWN: &str = "20s";
 /// Where a home has its chain.
@@ -149,18 +147,20 @@ impl Start {
         let announcement = &mut chain.announcement;
         if !announcement.accounts.is_empty() && !self.public {
             // The chain works without them, for example if the home directory is read-only.
-            match context::home(globals).and_then(|home| access::prepare(&home, announcement, self.reset)) {
+            match context::home(globals)
+                .and_then(|home| Ok(access::prepare(&home, announcement, self.reset)?))
+            {
                 Ok(network) => announcement.network = network,
                 Err(failure) => {
                     say(format_args!("test keys and network file were not stored: {}", failure.text()))
                 }
             }
         }
-        announcement.output().print_line(globals.style()).map_err(Failure::internal)?;
+        show::output(announcement).print_line(globals.style()).map_err(Failure::internal)?;
         let _ready = self
             .ready_file
             .as_deref()
-            .map(|path| ReadyFile::write(path, &announcement.json()))
+            .map(|path| ReadyFile::write(path, &show::json(announcement)))
             .transpose()?;
 
         let ended = tokio::select! {

@@ -6,16 +6,16 @@ use std::time::Duration;
 
 use mars_client::chain::Chain;
 use mars_client::deploy::Upload;
+use mars_deploy::test_accounts::{self, LOCAL_CHAIN_ID};
+use mars_devnet::announcement::Announcement;
+use mars_devnet::demo;
 use mars_node::{Mining, Node, Retention};
 use tokio::time::{Instant, sleep};
 
 use super::Up;
-use crate::cli::Globals;
+use crate::context::Globals;
 use crate::failure::Failure;
-use crate::local::demo;
-use crate::local::start::show::Announcement;
 use crate::local::start::{FAUCET_COOLDOWN, Ports, Running, Start};
-use crate::local::test_accounts::{self, LOCAL_CHAIN_ID};
 
 const BLOCK_TIME: Duration = Duration::from_millis(500);
 /// How long another process may take to produce its first block.

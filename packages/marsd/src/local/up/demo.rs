@@ -7,12 +7,12 @@ use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use mars_client::network::Network;
+use mars_devnet::demo::{self, Console, Prices};
 
 use super::chain::LocalChain;
 use super::{Setup, file_error};
-use crate::cli::Globals;
+use crate::context::Globals;
 use crate::failure::Failure;
-use crate::local::demo::{self, Prices};
 use crate::local::start::{CHAIN_FOLDER, Ports, Running, Start, delete_chain};
 
 const UNFINISHED: &str = "unfinished-demo";
@@ -20,7 +20,7 @@ const NETWORK: &str = "network.json";
 /// The week's first round begins after the deployment.
 const DEPLOYMENT_SECONDS: u64 = 300;
 
-impl Setup<'_> {
+impl<C: Console> Setup<'_, C> {
     /// Returns false if `stop` came first. The home then is as it was.
     pub(super) async fn create_demo(&self, stop: impl Future<Output = ()>) -> Result<bool, Failure> {
         let prices = Prices::read(&self.prices)?;
@@ -84,7 +84,8 @@ impl Setup<'_> {
         })?;
         node.mine(1, None).await.map_err(Failure::internal)?;
         self.deploy(globals, chain).await?;
-        demo::play(&node, globals, prices, now, &|day| self.progress(&format!("      {day}"))).await
+        let console = (self.console)(globals)?;
+        Ok(demo::play(&node, console, prices, now, &|day| self.progress(&format!("      {day}"))).await?)
     }
 
     /// The chain moves last, because a home without one gets a new demo.

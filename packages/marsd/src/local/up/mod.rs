@@ -2,7 +2,6 @@
 
 mod chain;
 mod demo;
-pub mod notes;
 pub mod show;
 
 use std::fs::{self, File};
@@ -13,26 +12,30 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use mars_client::deploy::{Deployment, Event};
+use mars_client::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::GAS_ADJUSTMENT;
+use mars_deploy::built_in;
+use mars_deploy::test_accounts::LOCAL_CHAIN_ID;
+use mars_devnet::app::{self, Site};
+use mars_devnet::demo::Console;
+use mars_devnet::ready_file::ReadyFile;
+use mars_devnet::{access, notes};
 use mars_keeper::{Config, Job, Keeper, price_list};
 use mars_node::admission::Listener;
 use serde_json::json;
 
 use self::chain::LocalChain;
 use self::show::Ready;
-use super::app::{self, Site};
 use super::ports;
-use super::start::ready_file::ReadyFile;
-use super::start::{CHAIN_FOLDER, Log, Ports, access};
-use super::test_accounts::LOCAL_CHAIN_ID;
-use crate::cli::{Globals, signal};
-use crate::context::{self, Context};
+use super::start::{CHAIN_FOLDER, Log, Ports};
+use crate::context::{self, Context, Globals};
 use crate::failure::{Failure, Outcome};
-use crate::operate::deploy::{Deploy, built_in};
+use crate::operate::deploy::Deploy;
 use crate::operate::keeper;
-use crate::output::{Output, OutputFormat, Style, json_of, say};
+use crate::output::{Output, OutputFormat, Style, say};
+use crate::signal;
 use crate::submit::flags::{GasFlag, TxFlags};
 
 /// Starts a local chain, deploys the protocol, stores the test keys, reports prices and serves the web app, until
@@ -81,8 +84,10 @@ const APP_PORT: u16 = 8_180;
 const DEMO_DEPLOYMENT: &str = "local/demo";
 const TX_TIMEOUT: Duration = Duration::from_secs(60);
 
+type OpenConsole<C> = fn(&Globals) -> Result<C, Failure>;
+
 /// The resources that `marsd up` checks and opens before starting the chain.
-struct Setup<'a> {
+struct Setup<'a, C> {
     up: &'a Up,
     home: PathBuf,
     /// The options of the commands that it combines.
@@ -93,10 +98,12 @@ struct Setup<'a> {
     feeder: Config,
     prices: PathBuf,
     started: Instant,
+    console: OpenConsole<C>,
 }
 
 impl Up {
-    pub async fn run(self, user: &Globals) -> Outcome {
+    /// `console` opens the command line that plays the demo.
+    pub async fn run<C: Console>(self, user: &Globals, console: OpenConsole<C>) -> Outcome {
         if let Some(id) = &user.chain_id {
             return Err(Failure::usage(format!(
                 "marsd up always runs {LOCAL_CHAIN_ID}, so leave out --chain-id {id:?}; for a chain with another \
@@ -106,7 +113,7 @@ impl Up {
         let mut stop = std::pin::pin!(signal::stop()?);
         let built_in = built_in::unpack()
             .map_err(|error| Failure::config(format!("cannot write to a temporary folder: {error}")))?;
-        let setup = Setup::new(&self, user, built_in.path())?;
+        let setup = Setup::new(&self, user, built_in.path(), console)?;
         let app = self.ports.listen(self.ports.or_default(self.app_port, APP_PORT)).await?;
 
         let needs_demo = self.demo && (self.reset || !setup.has_chain());
@@ -127,15 +134,15 @@ impl Up {
     }
 }
 
-impl<'a> Setup<'a> {
-    fn new(up: &'a Up, user: &'a Globals, built_in: &Path) -> Result<Self, Failure> {
+impl<'a, C: Console> Setup<'a, C> {
+    fn new(up: &'a Up, user: &'a Globals, built_in: &Path, console: OpenConsole<C>) -> Result<Self, Failure> {
         let started = Instant::now();
         let mut home = context::home(user)?;
         if up.before_launch && user.home.is_none() {
             home.push("before-launch");
         }
         if up.demo && user.home.is_none() {
-            home.push(super::demo::NAME);
+            home.push(mars_devnet::demo::NAME);
         }
         fs::create_dir_all(&home).map_err(file_error(&home))?;
         // MARSD_NETWORK or MARSD_NODE may name a real network, which must never get this deployment.
@@ -158,7 +165,7 @@ impl<'a> Setup<'a> {
             fs::write(&prices, built_in::PRICES).map_err(file_error(&prices))?;
         }
         let feeder = feeder_config(&prices)?;
-        let setup = Self { up, home, globals, user, deployment, feeder, prices, started };
+        let setup = Self { up, home, globals, user, deployment, feeder, prices, started, console };
         setup.require_same_deployment()?;
         Ok(setup)
     }
@@ -273,8 +280,10 @@ impl<'a> Setup<'a> {
         if !self.up.demo {
             return None;
         }
-        let link = Box::pin(super::demo::invoice(&self.globals, &show::named(app))).await;
-        link.inspect_err(|failure| say(failure.text())).ok()
+        let link = async {
+            Ok(mars_devnet::demo::invoice((self.console)(&self.globals)?, &show::named(app)).await?)
+        };
+        Box::pin(link).await.inspect_err(|failure: &Failure| say(failure.text())).ok()
     }
 
     async fn deploy(&self, globals: &Globals, chain: &LocalChain) -> Result<(), Failure> {

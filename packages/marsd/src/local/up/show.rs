@@ -4,10 +4,11 @@ use std::path::Path;
 use std::time::Duration;
 
 use mars_client::network::Network;
+use mars_devnet::announcement::Announcement;
+use mars_devnet::app;
 use serde_json::json;
 
-use crate::local::app;
-use crate::local::start::show::Announcement;
+use crate::local::start;
 use crate::operate::deploy::show::contract_rows;
 use crate::output::Output;
 use crate::output::table::list;
@@ -30,7 +31,7 @@ pub struct Ready<'a> {
 
 impl Ready<'_> {
     pub fn output(&self) -> Output {
-        let mut json = self.chain.json();
+        let mut json = start::show::json(self.chain);
         if let Some(fields) = json.as_object_mut() {
             fields.insert("app".into(), json!(app::is_built_in().then_some(&self.app)));
             fields.insert("prices".into(), json!(self.prices.to_string_lossy()));
@@ -47,7 +48,7 @@ impl Ready<'_> {
         let text = format!(
             "\n{contracts}\n\n{}\nTo change a price, edit {}. The logs are in {}.\n\
              Everything is ready after {} s. Stop it with Ctrl-C.\n\n{}\n{app}\n\nTry in another terminal\n{}",
-            self.chain.tables(),
+            start::show::tables(self.chain),
             self.prices.display(),
             self.home.display(),
             self.took.as_secs(),
@@ -93,5 +94,16 @@ pub fn quoted(path: &Path) -> String {
     match text.chars().all(|c| c.is_ascii_alphanumeric() || "/._-".contains(c)) {
         true => text.into_owned(),
         false => format!("'{}'", text.replace('\'', r"'\''")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn paths_are_quoted_for_the_shell() {
+        assert_eq!(quoted(Path::new("/opt/mars-1.0/bin")), "/opt/mars-1.0/bin");
+        assert_eq!(quoted(Path::new("/my $files/it's")), r"'/my $files/it'\''s'");
     }
 }

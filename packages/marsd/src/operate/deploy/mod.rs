@@ -1,4 +1,3 @@
-pub mod built_in;
 pub mod show;
 
 use std::panic::resume_unwind;
@@ -8,22 +7,22 @@ use std::thread;
 use clap::Args;
 use mars_client::chain::{Chain, Status};
 use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan, Upload, is_for_tests};
+use mars_client::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::{FeeChoice, Signer};
 use mars_client::{AccountId, Error, atomic_file};
+use mars_deploy::test_accounts;
+use mars_format::figures::utc;
 
 use self::show::{Comparison, report_event, table};
 use crate::context::Context;
-use crate::cosmos::wasm::rules;
 use crate::failure::{Failure, Outcome};
-use crate::local::test_accounts;
-use crate::output::figures::utc;
-use crate::output::tx::fee_text;
-use crate::output::{Output, json_of};
+use crate::output::{Output, print_tx};
+use crate::receipt::tx::fee_text;
 use crate::submit::account;
 use crate::submit::flags::TxFlags;
-use crate::tx_file;
+use crate::wasm_rules;
 
 /// Compares the file with the chain and applies only what is missing or different, so a second run changes
 /// nothing. Changes that only the MarsDAO can make are written to a proposal file. Saves the addresses in the
@@ -115,7 +114,7 @@ impl Deploy {
             return Ok(Output::nothing());
         };
         let deployer = account(context, plan.deployer())?;
-        tx_file::print(&flags.unsigned(context, chain, deployer, &next.messages).await?)?;
+        print_tx(&flags.unsigned(context, chain, deployer, &next.messages).await?)?;
         context.say(table(&next.steps));
         let (steps, all) = (next.steps.len(), comparison.steps.len());
         context.say(format!(
@@ -194,7 +193,7 @@ impl Deploy {
             let checks: Vec<_> = plan
                 .uploads()
                 .iter()
-                .map(|upload| (upload, scope.spawn(move || rules::check(&upload.wasm))))
+                .map(|upload| (upload, scope.spawn(move || wasm_rules::check(&upload.wasm))))
                 .collect();
             for (upload, check) in checks {
                 let outcome = check.join().unwrap_or_else(|panic| resume_unwind(panic));

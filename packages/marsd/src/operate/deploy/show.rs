@@ -7,8 +7,8 @@ use serde_json::json;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::table::{Table, list};
-use crate::output::tx::report_progress;
 use crate::output::{Output, OutputFormat, say, say_json};
+use crate::receipt::tx::report_progress;
 
 pub fn report_event(context: &Context, event: Event) {
     match event {

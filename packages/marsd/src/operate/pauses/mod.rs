@@ -2,5 +2,3 @@
 
 pub mod pause_all;
 mod reach;
-pub mod show;
-pub mod switches;

@@ -5,7 +5,11 @@ use std::collections::BTreeMap;
 use clap::Args;
 use cosmwasm_std::{CosmosMsg, WasmMsg, from_json};
 use mars_client::chain::{Chain, Included};
+use mars_client::network::names::{FIXED_INCOME, HYPERLANE, ORACLE, SWAP};
 use mars_client::{message, older, pools};
+use mars_format::figures::{count, length};
+use mars_inspect::governance::open::open_proposals;
+use mars_inspect::switches::{self, Switch, until};
 use mars_types::events::Paused;
 use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use mars_types::governance::ProposalResponse;
@@ -13,14 +17,11 @@ use serde::de::IgnoredAny;
 use serde_json::json;
 
 use super::reach;
-use super::switches::{self, Switch, until};
-use crate::context::names::{FIXED_INCOME, HYPERLANE, ORACLE, SWAP};
 use crate::context::{Context, ask};
-use crate::contracts::gov::open::open_proposals;
 use crate::failure::{Failure, Outcome};
-use crate::output::figures::{count, length};
+use crate::output::Output;
 use crate::output::table::list;
-use crate::output::{Output, event};
+use crate::receipt::event;
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
 

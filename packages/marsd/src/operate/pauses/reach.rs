@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use mars_client::tx::simulate_for_contract;
 use mars_client::{Any, Error, guardian};
+use mars_inspect::switches::Switch;
 
-use super::switches::Switch;
 use crate::context::Context;
 use crate::failure::Failure;
 

@@ -5,21 +5,21 @@ use std::path::{Path, PathBuf};
 use mars_client::airdrop::{Layout, Published, Summary};
 use mars_client::amount::decimal_text;
 use mars_client::atomic_file;
+use mars_client::network::names::AIRDROP;
 use mars_client::proposal::{Action, Proposal};
 use mars_client::recipient::is_burn_address;
 use mars_client::text::quoted;
+use mars_format::figures::count;
 use mars_types::airdrop::MAX_LABEL;
 use serde_json::json;
 
 use super::Build;
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::names::AIRDROP;
 use crate::contracts::airdrop::show::{summary, xms};
 use crate::failure::{Failure, Outcome};
 use crate::input;
 use crate::output::columns;
-use crate::output::figures::count;
 
 impl Build {
     pub fn run(self, context: &Context) -> Outcome {

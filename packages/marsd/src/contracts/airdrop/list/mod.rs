@@ -12,7 +12,7 @@ use mars_client::airdrop::{Mark, Unit};
 use crate::context::Context;
 use crate::failure::Outcome;
 use crate::input::table::TableArgs;
-use crate::input::terms::Gift;
+use crate::submit::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {

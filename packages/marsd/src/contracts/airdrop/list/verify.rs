@@ -4,22 +4,22 @@ use cosmwasm_std::HexBinary;
 use mars_client::Error;
 use mars_client::airdrop::{Entry, Summary};
 use mars_client::chain::Chain;
+use mars_client::network::names::DAO;
 use mars_client::proposal::{Simulated, dry_run};
 use mars_client::text::quoted;
+use mars_format::figures::utc;
+use mars_format::refusal::refusal_text;
+use mars_inspect::governance::open::{is_open, open_proposals};
 use mars_types::airdrop::{self, CampaignResponse, ClaimedResponse, MAX_INDICES};
 use mars_types::governance::{ProposalResponse, QueryMsg};
 use serde_json::json;
 
 use super::Verify;
 use super::funding::Funding;
-use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::contracts::airdrop::campaigns::{campaigns, published};
 use crate::contracts::airdrop::show::{summary, xms};
-use crate::contracts::gov::open::{is_open, open_proposals};
-use crate::failure::refusal::refusal_text;
 use crate::failure::{Failure, Outcome};
-use crate::output::figures::utc;
 
 type Result<T> = std::result::Result<T, Failure>;
 

@@ -1,0 +1,11 @@
+//! How the protocol's values are written: figures and refusals for people, and transaction files for other signers.
+//!
+//! Nothing here queries a chain or prints.
+
+pub mod escape;
+pub mod figures;
+pub mod meaning;
+pub mod percent;
+pub mod refusal;
+pub mod subject;
+pub mod tx_file;

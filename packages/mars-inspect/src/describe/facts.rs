@@ -1,0 +1,105 @@
+//! Queries what is needed to describe messages.
+
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+
+use cosmwasm_std::CosmosMsg;
+use mars_client::network::names::{HYPERLANE, PAYMENTS};
+use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
+use mars_client::{Error, Kind};
+use mars_types::hyperlane::{self, RouteTerms, RoutesResponse};
+use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
+use mars_types::{AssetUnchecked, delegator};
+use serde_json::Value;
+
+use super::messages::describe_all;
+use super::settings::Responses;
+use crate::{InspectError, NetworkView};
+
+/// What is known about the chain when a message executes. Each message updates it for the next.
+#[derive(Debug, Default, Clone)]
+pub struct Facts {
+    /// The responses that hold the current settings.
+    pub responses: Responses,
+    /// The code and the admin of contracts, by address.
+    pub contracts: BTreeMap<String, ContractInfo>,
+    /// The terms of the Hyperlane routes by domain, if they are known.
+    pub routes: Option<BTreeMap<u32, RouteTerms>>,
+    pub checksums: BTreeMap<u64, String>,
+    pub merchants: BTreeMap<u32, Merchant>,
+    /// The asset that each delegator stakes, by its address; `None` if the query fails.
+    pub staked: BTreeMap<String, Option<AssetUnchecked>>,
+    /// Contracts that earlier messages migrate.
+    pub migrated: BTreeSet<String>,
+}
+
+impl Facts {
+    /// Queries what these messages refer to. Settings are compared only if the messages can still be executed.
+    pub(super) async fn load(
+        &mut self,
+        view: &NetworkView,
+        messages: &[CosmosMsg],
+        is_upcoming: bool,
+    ) -> Result<(), InspectError> {
+        let chain = view.chain()?;
+        for draft in describe_all(view, &mut Self::default(), messages) {
+            for id in draft.code_ids {
+                if self.checksums.contains_key(&id) {
+                    continue;
+                }
+                let code = existing(chain.code(id).await)?;
+                self.checksums.extend(code.map(|(code, _)| (id, hex::encode(code.data_hash))));
+            }
+            for address in draft.delegators {
+                if let Entry::Vacant(entry) = self.staked.entry(address) {
+                    let config: Option<delegator::ConfigResponse> =
+                        existing(chain.smart(entry.key(), &delegator::QueryMsg::Config {}).await)?;
+                    entry.insert(config.map(|config| config.asset.into()));
+                }
+            }
+            if !is_upcoming {
+                continue;
+            }
+            for query in draft.queries {
+                let Entry::Vacant(entry) = self.responses.entry(query) else { continue };
+                let (address, query) = entry.key();
+                let query: Value = serde_json::from_str(query).unwrap_or_default();
+                // A contract that cannot be queried may be the very one that a proposal repairs.
+                let response = match chain.smart(address, &query).await {
+                    Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
+                    response => response.ok(),
+                };
+                entry.insert(response);
+            }
+            for address in draft.contracts {
+                if let Entry::Vacant(entry) = self.contracts.entry(address)
+                    && let Ok(info) = chain.contract_info(entry.key()).await
+                {
+                    entry.insert(info);
+                }
+            }
+            if self.routes.is_none() && !draft.routes.is_empty() {
+                let address = &view.network()?.contract(HYPERLANE)?.address;
+                let found: Option<RoutesResponse> =
+                    existing(chain.smart(address, &hyperlane::QueryMsg::Routes {}).await)?;
+                self.routes = found.map(|found| {
+                    found.routes.into_iter().map(|route| (route.terms.domain, route.terms)).collect()
+                });
+            }
+            for merchant in draft.merchants {
+                let payments = &view.network()?.contract(PAYMENTS)?.address;
+                let shop: Option<MerchantResponse> =
+                    existing(chain.smart(payments, &QueryMsg::Merchant { merchant }).await)?;
+                self.merchants.extend(shop.map(|shop| (merchant, shop.details)));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn existing<T>(response: mars_client::Result<T>) -> mars_client::Result<Option<T>> {
+    match response {
+        Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => Ok(None),
+        response => response.map(Some),
+    }
+}

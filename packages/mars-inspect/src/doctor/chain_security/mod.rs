@@ -1,0 +1,127 @@
+//! Checks the attack paths to the treasury that bypass the MarsDAO: counterfeit coins, the chain's
+//! governance, and its consensus. Also checks that no stranger can jam the Mars chain.
+
+pub mod coins;
+mod consensus;
+mod denial_of_service;
+mod edits;
+mod gas_prices;
+pub mod governance;
+pub mod modules;
+pub mod proposed;
+
+use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::network::names::DAO;
+use mars_client::{Error, Kind};
+use mars_deploy::mars_chain::XMS;
+use mars_format::figures::{count, decimal, length, span};
+use mars_types::governance::{ConfigResponse, QueryMsg};
+
+use self::modules::Modules;
+use crate::query::ask;
+use crate::{InspectError, NetworkView};
+
+/// The check's result, or the problem it found.
+type Verdict = Result<String, String>;
+/// Fails if the chain could not be queried.
+type Finding = Result<Verdict, InspectError>;
+
+const OVERRULE: &str = "who can overrule the DAO";
+/// The name of a check, and its token.
+const COINS: [(&str, &str); 2] = [("USDM coins", "usdm"), ("XMS coins", "xms")];
+/// Stands between the problems of a [`Verdict`].
+const SEPARATOR: &str = "; ";
+
+/// Returns the checks by name.
+pub async fn check(view: &NetworkView, chain: &Chain) -> Vec<(String, Verdict)> {
+    if !has_dao(view) {
+        return Vec::new();
+    }
+    let mut findings = Vec::new();
+    for (name, token) in COINS {
+        let found = coins::check(view, Modules::today(chain), token).await;
+        findings.extend(found.transpose().map(|found| (name, found)));
+    }
+    match of_chain(view, chain).await {
+        Ok(found) => findings.extend(found),
+        Err(failure) => findings.push((OVERRULE, Err(failure))),
+    }
+    let verdict = |found: Finding| found.unwrap_or_else(|failure| Err(failure.text()));
+    findings.into_iter().map(|(name, found)| (name.into(), verdict(found))).collect()
+}
+
+async fn of_chain(view: &NetworkView, chain: &Chain) -> Result<Vec<(&'static str, Finding)>, InspectError> {
+    if !is_mars_chain(chain).await? {
+        let found = if_supported(host(view, chain).await)?.unwrap_or_else(|| {
+            "the validators and the wasm authority of this chain, which has its own kind of governance".into()
+        });
+        return Ok(vec![(OVERRULE, Ok(Ok(found)))]);
+    }
+    let dao: ConfigResponse = ask(view, chain, DAO, &QueryMsg::Config {}).await?;
+    let modules = Modules::today(chain);
+    Ok(vec![
+        ("chain parameters", governance::parameters(modules, &dao).await),
+        ("chain permissions", governance::permissions(view, modules).await),
+        ("chain fees", denial_of_service::fees(view, modules).await),
+        ("gas prices", gas_prices::check(view, chain).await),
+        ("chain messages", denial_of_service::messages(modules).await),
+        ("chain proposals", governance::proposals(view, chain).await),
+        ("chain upgrades", governance::upgrades(chain).await),
+        ("bond", consensus::bond(view, chain, &dao).await),
+        ("validators", consensus::validators(chain, dao.pace).await),
+        ("deployer's XMS", consensus::deployer(view, chain, &dao).await),
+        ("pinned codes", governance::pins(view, modules).await),
+    ])
+}
+
+fn has_dao(view: &NetworkView) -> bool {
+    view.network().is_ok_and(|network| network.contract(DAO).is_ok())
+}
+
+async fn is_mars_chain(chain: &Chain) -> Result<bool, Error> {
+    let staking = if_supported(Modules::today(chain).staking().await)?;
+    Ok(staking.is_some_and(|params| params.bond_denom == XMS.denom))
+}
+
+/// Reports who controls a third-party chain. This is informational, since the protocol's operators cannot
+/// change it.
+async fn host(view: &NetworkView, chain: &Chain) -> Result<String, Error> {
+    let modules = Modules::today(chain);
+    let (denom, rules) = (modules.staking().await?.bond_denom, modules.rules().await?);
+    let stakes = consensus::Stakes::new(&chain.bonded_validators().await?);
+    let show = |amount: Uint128| view.show_coin(&denom, &amount.to_string());
+    let quorum = stakes.total().checked_mul_ceil(rules.quorum).unwrap_or(Uint128::MAX);
+    // Chains before SDK 0.50 have no expedited proposals.
+    let fastest = if rules.expedited_voting == 0 { rules.voting } else { rules.expedited_voting };
+    Ok(format!(
+        "the chain's stakers: unopposed, {} of the {} staked can replace any contract within {}; {} can \
+         sign any block",
+        show(quorum),
+        show(stakes.total()),
+        span(fastest),
+        count(length(stakes.fewest_above(2, 3)), "validator"),
+    ))
+}
+
+/// None if the chain or the contract does not know the query.
+fn if_supported<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
+    let is_unknown =
+        |log: &str| ["unknown query path", "unknown variant"].iter().any(|text| log.contains(text));
+    match response {
+        Err(error)
+            if error.kind() == Kind::Rejected && error.refused().is_some_and(|why| is_unknown(&why.log)) =>
+        {
+            Ok(None)
+        }
+        other => other.map(Some),
+    }
+}
+
+fn verdict(problems: Vec<String>, otherwise: String) -> Verdict {
+    if problems.is_empty() { Ok(otherwise) } else { Err(problems.join(SEPARATOR)) }
+}
+
+fn xms(amount: Uint128) -> String {
+    format!("{} XMS", decimal(amount, 6))
+}

@@ -1,0 +1,39 @@
+//! Checks that the accounts of each contract add up, and says what is too long to check.
+
+use mars_client::chain::Chain;
+use mars_client::invariants::{self, Audit, Gap};
+use mars_client::network::Network;
+use mars_format::figures::{count, length};
+
+use super::{Checkup, contracts};
+use crate::InspectError;
+
+impl Checkup {
+    pub(super) async fn invariants(&mut self, chain: &Chain, network: &Network) {
+        for contract in contracts(network) {
+            let name = format!("invariants of {contract}");
+            let audit = invariants::audit(chain, network, contract).await;
+            if let Ok(Audit { gap: Some(gap @ Gap::TreasuryOutOfGas), .. }) = &audit {
+                self.warn(&name, format!("not checked in the treasury: {gap}"));
+            }
+            self.record(name, audit.map_err(|error| InspectError::from(error).text()).and_then(verdict));
+        }
+    }
+}
+
+fn verdict(Audit { invariants, gap }: Audit) -> Result<String, String> {
+    let broken: Vec<&str> = invariants.iter().filter(|law| !law.holds).map(|law| law.name.as_str()).collect();
+    if !broken.is_empty() {
+        return Err(format!("broken: {}", broken.join(", ")));
+    }
+    let held = match invariants.len() {
+        0 => "nothing to check yet".into(),
+        1 => "1 invariant holds".into(),
+        number => format!("{} hold", count(length(number), "invariant")),
+    };
+    match gap {
+        None => Ok(held),
+        Some(gap @ Gap::TokenOutOfGas) => Err(format!("not checked: {gap}")),
+        Some(gap) => Ok(format!("{held} for {}; not checked: {gap}", gap.scope())),
+    }
+}

@@ -1,0 +1,87 @@
+//! Says why a proposal has its status, and what happens next.
+
+use mars_client::chain::Chain;
+use mars_client::network::names::DAO;
+use mars_client::older;
+use mars_format::figures::utc;
+use mars_types::governance::{ProposalResponse, QueryMsg, Status, Tally, TimelockResponse};
+
+use crate::query::ask;
+use crate::view::token;
+use crate::{InspectError, NetworkView};
+
+/// A proposal, with what decides its outcome.
+pub struct Standing {
+    pub proposal: ProposalResponse,
+    /// The votes of circulating XMS, if they need a majority of their own.
+    pub circulating: Option<Tally>,
+    /// Until it is queued.
+    pub timelock: Option<TimelockResponse>,
+}
+
+impl Standing {
+    pub async fn query(view: &NetworkView, chain: &Chain, id: u64) -> Result<Self, InspectError> {
+        let proposal: ProposalResponse = ask(view, chain, DAO, &QueryMsg::Proposal { proposal: id }).await?;
+        let dao = &view.network()?.contract(DAO)?.address;
+        let circulating = older::circulating_votes(chain, dao, id).await?;
+        let unqueued = matches!(proposal.status, Status::Pending | Status::Active | Status::Succeeded);
+        let timelock = match unqueued && !proposal.messages.is_empty() {
+            true => older::timelock(chain, dao, &proposal.messages).await?,
+            false => None,
+        };
+        Ok(Self { proposal, circulating, timelock })
+    }
+
+    /// The earliest time at which an open proposal can be executed.
+    pub fn executable(&self, now: u64) -> u64 {
+        let timelock = self.timelock.as_ref().map_or(0, |timelock| timelock.seconds);
+        self.proposal.eta.unwrap_or(self.proposal.ends).max(now).saturating_add(timelock)
+    }
+
+    pub fn explain(&self, view: &NetworkView) -> Result<String, InspectError> {
+        let ProposalResponse { proposal: id, status, quorum, tally, starts, ends, expires, .. } =
+            self.proposal;
+        let votes = |Tally { votes_for, against, .. }| -> Result<String, InspectError> {
+            Ok(format!("{} for and {} against", token(view, "xms", votes_for)?, token(view, "xms", against)?))
+        };
+        let ended = format!("voting ended at {} with {}", utc(ends), votes(tally)?);
+        let next = |step: &str| format!("next: {}", step_command(&format!("{step} {id}")));
+        Ok(match status {
+            Status::Pending => format!("voting begins at {}; see marsd tx gov vote --help", utc(starts)),
+            Status::Active => format!("voting ends at {}; see marsd tx gov vote --help", utc(ends)),
+            Status::Defeated if tally.votes_for < quorum => {
+                format!("{ended}, so it missed the quorum of {} in favor", token(view, "xms", quorum)?)
+            }
+            Status::Defeated => match self.circulating.filter(|_| tally.votes_for >= tally.against) {
+                Some(circulating) => format!(
+                    "{ended}, but it also needed a majority of the circulating votes, which were {}",
+                    votes(circulating)?
+                ),
+                None => format!("{ended}, so it had no majority"),
+            },
+            Status::Succeeded if self.proposal.messages.is_empty() => {
+                format!("{ended}; it passed, and has no messages to queue or execute")
+            }
+            Status::Succeeded => format!("{ended}; it passed; {}", next("queue")),
+            Status::Queued | Status::Ready => {
+                format!("{ended}; it is already queued; {}", next("execute"))
+            }
+            Status::Expired => {
+                let step = if self.proposal.eta.is_some() { "executed" } else { "queued" };
+                format!(
+                    "{ended}; it passed, but nobody {step} it by {}, so it must be proposed again",
+                    utc(expires)
+                )
+            }
+            Status::Executed | Status::Vetoed | Status::Cancelled => {
+                let when = self.proposal.closed_at.map(|time| format!(" at {}", utc(time)));
+                format!("it was {status}{}, with {}", when.unwrap_or_default(), votes(tally)?)
+            }
+        })
+    }
+}
+
+/// The command that takes a step, such as `queue 7`, as soon as it is possible.
+pub fn step_command(step: &str) -> String {
+    format!("marsd tx gov {step} --wait --from KEY")
+}

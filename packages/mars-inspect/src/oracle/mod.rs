@@ -1,0 +1,4 @@
+//! Why an asset has its price, or none.
+
+mod pools;
+pub mod reports;

@@ -1,0 +1,219 @@
+//! All pause switches of the protocol and their state.
+
+use mars_client::chain::Chain;
+use mars_client::network::Network;
+use mars_client::network::names::{
+    AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, HYPERLANE, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING,
+    SWAP, TREASURY,
+};
+use mars_client::{list, older, pauses};
+use mars_format::figures::utc;
+use mars_types::pause::{PauseEntry, PauseSwitch};
+use mars_types::{Asset, Contract};
+use serde_json::{Value, json};
+
+use crate::{InspectError, NetworkView};
+
+/// A pause switch of a contract.
+pub struct Switch {
+    /// The contract's name in the network file.
+    pub contract: &'static str,
+    /// The switch as it appears in messages of the contract.
+    pub id: Value,
+    pub state: PauseSwitch,
+    pub paused: bool,
+}
+
+impl Switch {
+    /// Describes what does not work while it is paused.
+    pub fn stops(&self, view: &NetworkView) -> String {
+        stops(view, self.contract, &name(&self.id))
+    }
+
+    /// When an active pause ends.
+    pub fn until(&self) -> String {
+        until(self.state.pause.and_then(|pause| pause.until))
+    }
+
+    /// The end of an active pause, if it has one.
+    pub fn end(&self) -> Option<u64> {
+        self.state.pause.filter(|_| self.paused)?.until
+    }
+
+    /// Whether a guardian can pause it now, or renew its pause.
+    pub async fn may_be_paused(&self, view: &NetworkView, now: u64) -> Result<bool, InspectError> {
+        if !self.paused {
+            return Ok(self.state.guardian_rests_until <= now);
+        }
+        Ok(!self.has_cooldown(view).await? && self.is_adjustable(view).await?)
+    }
+
+    /// Whether the guardian must wait between two pauses, and so cannot renew one. The stored state does not
+    /// tell, because another release may have written it.
+    pub async fn has_cooldown(&self, view: &NetworkView) -> Result<bool, InspectError> {
+        Ok(self.contract == STAKING
+            || (self.contract == BRIDGE
+                && self.is_inbound()
+                && older::has_inbound_cooldown(&view.chain()?, self.address(view)?).await?))
+    }
+
+    /// Whether it stops transfers that arrive over the bridge, or returns over a Hyperlane route.
+    pub fn is_inbound(&self) -> bool {
+        matches!(self.contract, BRIDGE | HYPERLANE) && self.id.get("home").is_some()
+    }
+
+    /// Whether it has a pause whose end the guardian can move.
+    pub async fn is_adjustable(&self, view: &NetworkView) -> Result<bool, InspectError> {
+        Ok(self.end().is_some() && older::has_adjustable_pauses(&view.chain()?, self.address(view)?).await?)
+    }
+
+    fn address<'a>(&self, view: &'a NetworkView) -> Result<&'a str, InspectError> {
+        Ok(&view.network()?.contract(self.contract)?.address)
+    }
+
+    /// Its message with this name: `pause` or `unpause`.
+    pub fn message(&self, name: &str) -> Value {
+        let field = match self.contract {
+            ORACLE => "asset",
+            AIRDROP => "label",
+            _ => "switch",
+        };
+        json!({name: {field: self.id}})
+    }
+}
+
+/// Names of the contracts that have switches.
+pub fn contracts(network: &Network) -> Vec<&'static str> {
+    // Not every network has these.
+    let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, HYPERLANE, AIRDROP];
+    let optional = optional.into_iter().filter(|contract| network.contract(contract).is_ok());
+    [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
+}
+
+/// Fails if any contract does not answer.
+pub async fn all(view: &NetworkView, chain: &Chain) -> Result<Vec<Switch>, InspectError> {
+    let (switches, broken) = readable(view, chain).await?;
+    broken.into_iter().next().map_or(Ok(switches), |(_, failure)| Err(failure))
+}
+
+/// The switches of the contracts that answer, and the other contracts with their failures.
+pub async fn readable(
+    view: &NetworkView,
+    chain: &Chain,
+) -> Result<(Vec<Switch>, Vec<(&'static str, InspectError)>), InspectError> {
+    let network = view.network()?;
+    let (mut switches, mut broken) = (vec![], vec![]);
+    for contract in contracts(network) {
+        match of_contract(view, chain, contract).await {
+            Ok(found) => switches.extend(found),
+            Err(failure) => broken.push((contract, failure)),
+        }
+    }
+    if let Some(cooldown) = older::SharedCooldown::query(chain, network, view.now().await?).await? {
+        for Switch { contract, id, state, .. } in &mut switches {
+            let end = Contract::from_key(contract).and_then(|contract| cooldown.end_for(contract, &name(id)));
+            state.guardian_rests_until = end.unwrap_or(state.guardian_rests_until);
+        }
+    }
+    Ok((switches, broken))
+}
+
+/// Leaves out ended airdrops, and what is not paused in pools of unknown tokens.
+async fn of_contract(
+    view: &NetworkView,
+    chain: &Chain,
+    contract: &'static str,
+) -> Result<Vec<Switch>, InspectError> {
+    let mut entries = pauses::watched(chain, view.network()?, contract).await?;
+    if contract == AIRDROP {
+        let open = open_campaigns(view, chain).await?;
+        entries.retain(|entry| open.contains(&entry.switch));
+    }
+    let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
+    Ok(entries.into_iter().map(switch).collect())
+}
+
+/// Labels of the campaigns that can still be claimed from.
+async fn open_campaigns(view: &NetworkView, chain: &Chain) -> Result<Vec<Value>, InspectError> {
+    let now = view.now().await?;
+    let campaigns = list::campaigns(chain, &view.network()?.contract(AIRDROP)?.address).await?;
+    let open = campaigns.into_iter().filter(|campaign| campaign.end > now);
+    Ok(open.map(|campaign| campaign.label.into()).collect())
+}
+
+/// The switch's name in events: `mint`, `swap:3`, `native:uusdc`.
+pub fn name(id: &Value) -> String {
+    match id {
+        Value::String(name) => name.clone(),
+        Value::Object(fields) => match fields.iter().next() {
+            Some((kind, asset)) if kind == "asset" => name(asset),
+            Some((kind, Value::String(text))) => format!("{kind}:{text}"),
+            Some((kind, number)) => format!("{kind}:{number}"),
+            None => String::new(),
+        },
+        other => other.to_string(),
+    }
+}
+
+/// Describes what does not work while `switch` is paused.
+pub fn stops(view: &NetworkView, contract: &str, switch: &str) -> String {
+    let symbol = || match Asset::from_key(switch) {
+        Ok(asset) => view.symbol(&asset),
+        Err(_) => switch.into(),
+    };
+    match (contract, switch) {
+        (TREASURY, "mint") => "minting USDM".into(),
+        (TREASURY, "redeem") => "redeeming USDM".into(),
+        (TREASURY, "settle") => "paying the redemption queue".into(),
+        (TREASURY, "allocate") => "adding treasury liquidity".into(),
+        (TREASURY, _) => format!("minting USDM with {}", symbol()),
+        (STAKING, _) => "staking XMS".into(),
+        (COLLECTOR, "convert") => "converting fees to XMS".into(),
+        (COLLECTOR, _) => "distributing XMS to stakers".into(),
+        (ORACLE, _) => format!("the price of {}", symbol()),
+        (INCENTIVES, "deposit") => "staking LP tokens".into(),
+        (INCENTIVES, _) => "trading rewards".into(),
+        (FIXED_INCOME, "trade") => "trading notes, and new loans".into(),
+        (FIXED_INCOME, _) => "new loans".into(),
+        (MEMBERSHIP, _) => "minting membership tokens".into(),
+        (PAYMENTS, _) => "paying invoices".into(),
+        (AIRDROP, label) => format!("claims of the airdrop {label}"),
+        (BRIDGE, switch) => match switch.split_once(':') {
+            Some(("out", channel)) => format!("outbound transfers over {channel}"),
+            Some((_, channel)) => format!("inbound transfers over {channel}"),
+            None => switch.into(),
+        },
+        (HYPERLANE, switch) => match switch.split_once(':') {
+            Some(("out", domain)) => format!("Hyperlane transfers to domain {domain}"),
+            Some((_, domain)) => format!("Hyperlane returns from domain {domain}"),
+            None => switch.into(),
+        },
+        (_, switch) => match switch.split_once(':') {
+            Some(("swap", pool)) => format!("swaps in pool {pool}"),
+            Some(("provide", pool)) => format!("adding liquidity to pool {pool}"),
+            _ => switch.into(),
+        },
+    }
+}
+
+/// Formats the end of a pause. Without an end, only the owner can lift it.
+pub fn until(end: Option<u64>) -> String {
+    end.map_or("the owner lifts it".into(), utc)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn switches_are_named_as_in_events() {
+        for (id, text) in [
+            (json!("mint"), "mint"),
+            (json!({"asset": {"native": "uusdc"}}), "native:uusdc"),
+            (json!({"cw20": "mars1xms"}), "cw20:mars1xms"),
+            (json!({"provide": 3}), "provide:3"),
+        ] {
+            assert_eq!(name(&id), text);
+        }
+    }
+}

@@ -1,0 +1,249 @@
+//! Reads the protocol from a node at one height. Strangers can add contracts, coins and pools, so it takes only what
+//! the network file, the DAO's settings and the proposal name.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cosmwasm_std::CosmosMsg;
+use mars_client::chain::Chain;
+use mars_client::json::json_of;
+use mars_client::network::names::{DAO, GATEWAY, INCENTIVES, ORACLE, SWAP, TREASURY};
+use mars_client::pools::{self, Selection};
+use mars_client::proto::cosmos::auth::v1beta1::{BaseAccount, QueryParamsRequest, QueryParamsResponse};
+use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::proto::cosmwasm::wasm::v1::{
+    CodeInfo, Model, QueryCodesRequest, QueryCodesResponse, QueryContractInfoRequest,
+    QueryPinnedCodesRequest, QueryPinnedCodesResponse,
+};
+use mars_client::{AccountId, Error, http, storage, wasm};
+use mars_deploy::releases::Released;
+use mars_format::figures::{count, length};
+use mars_inspect::recipient::CONTRACT_ADDRESS_BYTES;
+use mars_inspect::{InspectError, NetworkView};
+use mars_node::proto::{ContractInfo, QueryContractInfoResponse};
+use mars_types::oracle;
+use mars_types::swap::{PoolResponse, QueryMsg};
+use serde_json::json;
+
+use crate::Progress;
+use crate::mentions::Mentions;
+
+/// How many entries of one contract lie between two lines of progress.
+const PROGRESS_ENTRIES: usize = 5_000;
+
+#[derive(Default)]
+pub struct Download {
+    pub height: u64,
+    pub time: u64,
+    pub codes: BTreeMap<u64, Code>,
+    pub contracts: BTreeMap<String, Instance>,
+    /// The other addresses that were looked up, with their accounts.
+    pub accounts: BTreeMap<String, Option<BaseAccount>>,
+    /// Of the coins of USDM and XMS.
+    pub supplies: Vec<Coin>,
+    /// The addresses in the proposal.
+    pub named: BTreeSet<String>,
+}
+
+pub struct Code {
+    pub info: CodeInfo,
+    pub wasm: Vec<u8>,
+    pub is_pinned: bool,
+}
+
+pub struct Instance {
+    pub info: ContractInfo,
+    pub state: Vec<Model>,
+    pub coins: Vec<Coin>,
+}
+
+/// A client for the block that `--height` names, or else the latest. Fails unless the node has its state.
+pub async fn pinned(chain: &Chain) -> Result<Chain, InspectError> {
+    let live = chain.clone().at(chain.pinned_height().filter(|height| *height > 0)).pinned().await?;
+    let response: Result<QueryParamsResponse, _> =
+        live.query("/cosmos.auth.v1beta1.Query/Params", &QueryParamsRequest {}).await;
+    response.map_err(|error| explained(&live, error.into()))?;
+    Ok(live)
+}
+
+/// Says what to do if a failure is due to pruning.
+pub fn explained(live: &Chain, failure: InspectError) -> InspectError {
+    if !failure.to_string().contains("failed to load state") {
+        return failure;
+    }
+    let height = live.pinned_height().unwrap_or_default();
+    InspectError::from(Error::NotFound(format!(
+        "the node has pruned the state of block {height}, so nothing was rehearsed; select a node that keeps more \
+         blocks with --node"
+    )))
+}
+
+/// None if the node's error has one of these texts. Its code is not enough: a pruned block is "not found" too.
+fn unless<T>(reasons: &[&str], response: Result<T, Error>) -> Result<Option<T>, Error> {
+    let is_expected = |text: &str| reasons.iter().any(|reason| text.contains(reason));
+    match response {
+        Err(Error::NotFound(text)) if is_expected(&text) => Ok(None),
+        Err(Error::Rejected(refused)) if is_expected(&refused.log) => Ok(None),
+        response => response.map(Some),
+    }
+}
+
+/// A contract that cannot be queried may be the very one that the proposal repairs.
+fn unless_broken<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
+    match response {
+        Err(error) if error.is_unexpected_contract_response() => Ok(None),
+        response => unless(&["query wasm contract failed", "wasmvm error", "out of gas"], response),
+    }
+}
+
+/// None if the chain has no such account. A copy needs only its key.
+pub async fn account(live: &Chain, address: &str) -> Result<Option<BaseAccount>, Error> {
+    let found = unless(&[&format!("{address} not found")], live.account_with_key(address).await)?;
+    Ok(found.map(|(_, pub_key)| BaseAccount { address: address.into(), pub_key, ..Default::default() }))
+}
+
+/// None if there is no contract at this address.
+pub async fn contract_info(live: &Chain, address: &str) -> Result<Option<ContractInfo>, Error> {
+    if address.parse::<AccountId>().is_ok_and(|id| id.to_bytes().len() != CONTRACT_ADDRESS_BYTES) {
+        return Ok(None);
+    }
+    let request = QueryContractInfoRequest { address: address.into() };
+    let response: Option<QueryContractInfoResponse> =
+        unless(&["no such contract"], live.query("/cosmwasm.wasm.v1.Query/ContractInfo", &request).await)?;
+    Ok(response.and_then(|response| response.contract_info))
+}
+
+impl Download {
+    /// `live` must be [`pinned`].
+    pub async fn of(
+        view: &NetworkView,
+        live: &Chain,
+        messages: &[CosmosMsg],
+        progress: &Progress<'_>,
+    ) -> Result<Self, InspectError> {
+        let height = live.pinned_height().unwrap_or_default();
+        progress(&format!("copying block {height} from {}", http::redact(live.node())));
+        let mut wanted = Mentions::default();
+        wanted.add(view.prefix(), &json_of(&messages)?);
+        let (time, named) = (live.block_time().await?, wanted.addresses.clone());
+        let mut download = Self { height, time, named, ..Self::default() };
+        let pools = add_protocol(view, live, &mut wanted).await?;
+        download.add_addresses(view, live, &wanted, &Selection::new(&pools), progress).await?;
+        for (name, listed) in &view.network()?.mars.contracts {
+            if !download.contracts.contains_key(&listed.address) {
+                return Err(InspectError::config(format!(
+                    "block {height} has no {name} contract at {}",
+                    listed.address
+                )));
+            }
+        }
+        wanted.codes.extend(download.contracts.values().map(|contract| contract.info.code_id));
+        download.add_codes(live, wanted.codes).await?;
+        for denom in wanted.denoms.into_iter().filter(|denom| view.token_behind(denom).is_some()) {
+            let supply: QuerySupplyOfResponse =
+                live.query("/cosmos.bank.v1beta1.Query/SupplyOf", &QuerySupplyOfRequest { denom }).await?;
+            download.supplies.extend(supply.amount);
+        }
+        Ok(download)
+    }
+
+    pub fn unreleased_codes(&self) -> Vec<u64> {
+        let is_released = |code: &Code| Released::find(&hex::encode(&code.info.code_hash)).is_some();
+        self.codes.iter().filter(|(_, code)| !is_released(code)).map(|(id, _)| *id).collect()
+    }
+
+    async fn add_addresses(
+        &mut self,
+        view: &NetworkView,
+        live: &Chain,
+        wanted: &Mentions,
+        pools: &Selection,
+        progress: &Progress<'_>,
+    ) -> Result<(), Error> {
+        for address in &wanted.addresses {
+            let Some(info) = contract_info(live, address).await? else {
+                self.accounts.insert(address.clone(), account(live, address).await?);
+                continue;
+            };
+            let (name, mut reported) = (view.name(address), 0);
+            let seek = |key: &[u8]| Some(if name == SWAP { pools.seek(key) } else { key.into() });
+            let report = |entries: usize| {
+                if entries >= reported + PROGRESS_ENTRIES {
+                    reported = entries;
+                    progress(&format!("  {name}: {} so far", count(length(entries), "record")));
+                }
+            };
+            let state = storage::scan(live, address, storage::MAX_PAGE, seek, report).await?;
+            let coins = live.balances_including(address, || wanted.denoms.iter().cloned().collect()).await?;
+            self.contracts.insert(address.clone(), Instance { info, state, coins });
+        }
+        Ok(())
+    }
+
+    /// Reads the list of codes from each missing id on, and downloads only the wasm that marsd does not carry.
+    async fn add_codes(&mut self, live: &Chain, mut missing: BTreeSet<u64>) -> Result<(), Error> {
+        while let Some(&first) = missing.first() {
+            let key = first.to_be_bytes().into();
+            let pagination = Some(PageRequest { key, limit: storage::MAX_PAGE, ..Default::default() });
+            let request = QueryPinnedCodesRequest { pagination: pagination.clone() };
+            let pinned: QueryPinnedCodesResponse =
+                live.query("/cosmwasm.wasm.v1.Query/PinnedCodes", &request).await?;
+            let page: QueryCodesResponse =
+                live.query("/cosmwasm.wasm.v1.Query/Codes", &QueryCodesRequest { pagination }).await?;
+            for listed in page.code_infos.into_iter().filter(|listed| missing.remove(&listed.code_id)) {
+                let wasm = match Released::find(&hex::encode(&listed.data_hash)).and_then(|it| it.wasm) {
+                    Some(built_in) => built_in.into(),
+                    None => live.code(listed.code_id).await?.1,
+                };
+                if wasm::checksum(&wasm) != *listed.data_hash {
+                    let reason = format!("code {} does not match its checksum", listed.code_id);
+                    return Err(Error::Protocol { node: http::redact(live.node()), reason });
+                }
+                let info = CodeInfo {
+                    code_hash: listed.data_hash,
+                    creator: listed.creator,
+                    instantiate_config: listed.instantiate_permission,
+                };
+                let is_pinned = pinned.code_ids.contains(&listed.code_id);
+                self.codes.insert(listed.code_id, Code { info, wasm, is_pinned });
+            }
+            // The chain may have no such code.
+            missing.remove(&first);
+        }
+        Ok(())
+    }
+}
+
+/// Adds the contracts of the network file, and what their settings name. Returns the pools among that.
+async fn add_protocol(
+    view: &NetworkView,
+    live: &Chain,
+    wanted: &mut Mentions,
+) -> Result<Vec<PoolResponse>, InspectError> {
+    let (network, coins) = (view.network()?, view.coins()?);
+    wanted.addresses.extend(network.mars.contracts.values().map(|listed| listed.address.clone()));
+    wanted.denoms.extend(network.assets.iter().filter_map(|asset| coins.denom(&asset.into())));
+    let configs = [DAO, TREASURY, SWAP, GATEWAY].map(|name| (name, json!({"config": {}})));
+    let lists = [
+        (TREASURY, json!({"assets": {}})),
+        (ORACLE, json!({"sources": {"limit": oracle::MAX_ASSETS}})),
+        (INCENTIVES, json!({"pools": {}})),
+    ];
+    for (name, query) in configs.into_iter().chain(lists) {
+        if let Ok(contract) = network.contract(name)
+            && let Some(settings) = unless_broken(live.smart(&contract.address, &query).await)?
+        {
+            wanted.add(view.prefix(), &settings);
+        }
+    }
+    let mut pools = unless_broken(pools::known(live, network, &[]).await)?.unwrap_or_default();
+    for &pool in &wanted.pools {
+        if pools.iter().all(|known| known.pool != pool) {
+            let swap = &network.contract(SWAP)?.address;
+            pools.extend(unless_broken::<PoolResponse>(live.smart(swap, &QueryMsg::Pool { pool }).await)?);
+        }
+    }
+    wanted.add(view.prefix(), &json_of(&pools)?);
+    Ok(pools)
+}

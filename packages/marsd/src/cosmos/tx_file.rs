@@ -1,0 +1,115 @@
+//! Explains and sends transactions that are signed elsewhere.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+use mars_client::Error;
+use mars_client::chain::Chain;
+use mars_client::moment::duration;
+use mars_client::tx::{Progress, hash};
+use mars_format::tx_file::TxFile;
+use mars_format::tx_file::multisig::Multisig;
+
+use crate::context::Context;
+use crate::cosmos::wasm::show::{new_contract, stored_code};
+use crate::failure::{Failure, Outcome};
+use crate::receipt::tx::{accepted, report_progress, with_receipt};
+use crate::receipt::tx_file::explained;
+
+#[derive(Debug, Args)]
+pub struct Show {
+    /// Transaction in Cosmos SDK JSON, signed or unsigned, or - for standard input
+    pub file: PathBuf,
+}
+
+#[derive(Debug, Args)]
+pub struct Broadcast {
+    /// The output of wasmd tx sign or wasmd tx multisign, or - for standard input
+    pub file: PathBuf,
+    /// Return once the node has accepted the transaction, before it is in a block
+    #[arg(long)]
+    pub no_wait: bool,
+    /// How long to wait for the transaction to be included in a block
+    #[arg(long, default_value = "60s", value_name = "DURATION", value_parser = duration)]
+    pub timeout: Duration,
+}
+
+impl Show {
+    pub async fn run(self, context: &Context) -> Outcome {
+        Ok(explained(context, &TxFile::load(&self.file)?).await)
+    }
+}
+
+impl Broadcast {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let file = TxFile::load(&self.file)?;
+        let bytes = file.signed_bytes()?;
+        require_thresholds(&file)?;
+        let chain = context.chain()?;
+        context.checked_status(&chain).await?;
+        let txhash = hash(&bytes);
+        if let Err(failure) = require_success(&chain, &bytes, file.fee().gas_limit).await {
+            require_unexecuted(&chain, &txhash).await?;
+            context.warn("if this file was sent before, it may still be executed; sign it again only with its sequence");
+            return Err(failure);
+        }
+        match chain.broadcast(bytes).await {
+            Ok(()) => report_progress(context, Progress::Broadcast { txhash: txhash.clone() }),
+            Err(Error::Unconfirmed { .. }) if !self.no_wait => {}
+            Err(error) => return Err(error.into()),
+        }
+        if self.no_wait {
+            return Ok(accepted(txhash));
+        }
+        let tx = chain.wait(&txhash, self.timeout).await?.success()?;
+        let created = stored_code(context, &tx).or_else(|| new_contract(context, &tx));
+        Ok(with_receipt(context, &tx, created.filter(|_| file.messages.len() == 1)))
+    }
+}
+
+/// The chain would blame the chain id or the account number for a missing signature.
+fn require_thresholds(file: &TxFile) -> Result<(), Failure> {
+    let mut multisigs = file.auth_info.signer_infos.iter().filter_map(Multisig::of);
+    match multisigs.find(|multisig| multisig.signed < multisig.threshold) {
+        Some(multisig) => Err(Failure::Guarded {
+            message: format!("the transaction is signed by only {multisig}"),
+            hint: "nothing was sent; collect the missing signatures and combine them with wasmd tx multisign"
+                .into(),
+        }),
+        None => Ok(()),
+    }
+}
+
+/// A file that was executed earlier is neither a failed payment nor a new one.
+async fn require_unexecuted(chain: &Chain, txhash: &str) -> Result<(), Failure> {
+    match Box::pin(chain.tx(txhash)).await {
+        Ok(Some(tx)) if tx.code == 0 => Err(Failure::Guarded {
+            message: format!("this transaction has already succeeded, in block {}", tx.height),
+            hint: format!(
+                "nothing was sent now; signing it again would repeat it. See marsd query tx {txhash}"
+            ),
+        }),
+        _ => Ok(()),
+    }
+}
+
+/// Simulates the transaction, which may be hours old. If it failed in a block, its fee and its signatures would
+/// be spent.
+async fn require_success(chain: &Chain, bytes: &[u8], gas_limit: u64) -> Result<(), Failure> {
+    match chain.simulate(bytes.to_vec()).await {
+        Ok(needed) if needed <= gas_limit => Ok(()),
+        Ok(needed) => Err(Failure::Guarded {
+            message: format!("the transaction needs {needed} gas, but its limit is {gas_limit}"),
+            hint: "nothing was sent; generate and sign it again".into(),
+        }),
+        Err(Error::Rejected(refused)) if refused.expected_sequence().is_some() => Err(Failure::Guarded {
+            message: format!("this is not the account's next transaction: {refused}"),
+            hint: format!(
+                "before you sign it again, check that it was not sent already: marsd query tx {}",
+                hash(bytes)
+            ),
+        }),
+        Err(error) => Err(error.into()),
+    }
+}

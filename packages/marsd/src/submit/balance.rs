@@ -1,0 +1,55 @@
+//! An account's spendable balance.
+
+use cosmwasm_std::Uint128;
+use mars_types::AssetUnchecked;
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::flags::TxArgs;
+
+/// More than the gas limit of any trade.
+const TRADE_GAS: u64 = 2_500_000;
+
+/// The sender's balance of an asset.
+pub struct Funds {
+    pub balance: Uint128,
+    /// The amount reserved for a fee in this asset.
+    pub fee: Uint128,
+}
+
+impl Funds {
+    pub async fn query(context: &Context, tx: &TxArgs, asset: &AssetUnchecked) -> Result<Self, Failure> {
+        let (coins, chain, sender) = (context.coins()?, context.chain()?, tx.sender(context)?);
+        let balance = coins.balance(&chain, sender.as_ref(), asset).await?;
+        let denom = coins.denom(asset);
+        let accepted =
+            context.network()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
+        let fee = match accepted {
+            Some(fee) if chain.balance(sender.as_ref(), &fee.denom).await?.amount != "0" => {
+                fee.gas_price()?.times(TRADE_GAS)?
+            }
+            _ => Uint128::zero(),
+        };
+        Ok(Self { balance, fee })
+    }
+
+    /// The amount to send for something that costs `cost` now and may cost up to `max`. An account that has
+    /// enough for the cost must not fail for lack of the margin, or because the margin takes its fee.
+    pub fn affordable(&self, cost: Uint128, max: Uint128) -> Uint128 {
+        if self.balance >= cost { max.min(self.balance.saturating_sub(self.fee).max(cost)) } else { max }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_margin_gives_way_to_the_fee() {
+        let sent = |balance: u128| {
+            let funds = Funds { balance: balance.into(), fee: Uint128::new(3) };
+            funds.affordable(Uint128::new(100), Uint128::new(110)).u128()
+        };
+        assert_eq!([200, 110, 102, 99].map(sent), [110, 107, 100, 110]);
+    }
+}

@@ -1,3 +1,0 @@
-mod receiver;
-mod wasm_check;
-mod wasm_rules;

@@ -1,4 +1,0 @@
-mod access;
-mod app;
-mod test_accounts;
-mod up;
