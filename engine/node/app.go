@@ -82,7 +82,7 @@ func open(
 		n.queue.admit, // which runs the checks above
 		n.gasPrice.noteFee,
 	))
-	app.SetPostHandler(n.withOutlook(completeEstimate))
+	app.SetPostHandler(n.withHealthCheck(completeEstimate))
 	app.SetInitChainer(n.importGenesis)
 	app.SetPrepareProposal(n.propose)
 	app.SetBeginBlocker(n.beginBlock)

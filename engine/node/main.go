@@ -9,7 +9,7 @@
 //   - auction.go, execution.go: filling a block in a trial run, and executing a proposal during the votes
 //   - price.go: the recommended gas price
 //   - estimate.go, simulate_gov.go: gas estimates, and simulating a proposal's messages
-//   - outlook.go, outlook_blocks.go, outlook_users.go: whether the chain could go on after those messages
+//   - health_check.go, health_check_blocks.go, health_check_users.go: whether the chain could go on after those messages
 //   - requests.go, queries.go, ranges.go, simulations.go, embedded_tx.go: serving requests without disturbing a block
 //   - verified.go, database.go: verifying a signature only once, tuning the database, and surviving a crash
 //   - export.go: exporting the state, and starting a chain from it

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -131,7 +132,8 @@ func (q *queue) refresh(ctx sdk.Context) {
 		if b.age >= maxWait || !b.reserved && (b.places > places || time.Now().After(deadline)) {
 			continue
 		}
-		if stays[b] = q.mayPay(ctx, b) && q.charge(ctx, b); stays[b] && !b.reserved {
+		stays[b] = q.mayPay(ctx, b) && q.charge(ctx, b)
+		if stays[b] && !b.reserved {
 			places -= b.places
 		}
 	}
@@ -167,7 +169,11 @@ func (q *queue) mayPay(ctx sdk.Context, b *bid) bool {
 
 // charge takes a bid's fee and sequences from the mempool's state, unless a check fails or panics.
 func (q *queue) charge(ctx sdk.Context, b *bid) (paid bool) {
-	defer func() { _ = recover() }()
+	defer func() {
+		if reason := recover(); reason != nil {
+			ctx.Logger().Error("dropped a waiting transaction because its check panicked", "hash", fmt.Sprintf("%X", b.key), "reason", reason)
+		}
+	}()
 	tx, err := q.app.TxConfig().TxDecoder()(b.bytes)
 	if err != nil {
 		return false

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"runtime"
 	"slices"
 	"strings"
 	"testing"
 
+	"cosmossdk.io/log"
 	"github.com/cosmos/cosmos-sdk/testutil/sims"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	banktypes "github.com/cosmos/cosmos-sdk/x/bank/types"
@@ -46,6 +49,17 @@ func TestWaitingEndsAndFreesTheSequence(t *testing.T) {
 	m.commit()
 	require.Empty(t, m.mempool)
 	m.proposes(m.send(offer{from: alice, memo: "another"}))
+}
+
+func TestACheckThatPanicsIsLoggedAndDoesNotCharge(t *testing.T) {
+	m := newMarket(t)
+	tx := m.send(offer{from: alice})
+	var logged strings.Builder
+	q := *m.node().queue
+	q.ante = func(sdk.Context, sdk.Tx, bool) (sdk.Context, error) { panic("a broken check") }
+	require.False(t, q.charge(m.state().WithLogger(log.NewLogger(&logged)), q.waiting[0]))
+	require.Contains(t, logged.String(), "a broken check")
+	require.Contains(t, logged.String(), fmt.Sprintf("%X", sha256.Sum256(tx)))
 }
 
 func TestRefusedAndSimulatedTransactionsAreNotQueued(t *testing.T) {

@@ -17,7 +17,7 @@ func TestAProposalCanBeSimulatedAndLeavesNoTrace(t *testing.T) {
 	c.block()
 	gov := authtypes.NewModuleAddress("gov")
 	simulate := func(messages ...sdk.Msg) error {
-		_, err := c.outlook("", messages...)
+		_, err := c.healthCheck("", messages...)
 		return err
 	}
 	upgrade := &upgradetypes.MsgSoftwareUpgrade{Authority: gov.String(), Plan: upgradetypes.Plan{Name: "next", Height: 1000}}

@@ -52,14 +52,14 @@ func (c *chain) asGovernance(memo string, messages ...sdk.Msg) []byte {
 	return must(c.TxConfig().TxEncoder()(builder.GetTx()))
 }
 
-// outlook simulates messages as governance, and returns a line for each finding.
-func (c *chain) outlook(memo string, messages ...sdk.Msg) (findings string, err error) {
+// healthCheck simulates messages as governance, and returns a line for each finding.
+func (c *chain) healthCheck(memo string, messages ...sdk.Msg) (findings string, err error) {
 	_, result, err := c.Simulate(c.asGovernance(memo, messages...))
 	if err != nil {
 		return "", err
 	}
 	last := result.Events[len(result.Events)-1]
-	require.Equal(c.t, outlookEvent, last.Type)
+	require.Equal(c.t, healthCheckEvent, last.Type)
 	for _, found := range last.Attributes {
 		findings += found.Key + ": " + found.Value + "\n"
 	}
@@ -103,7 +103,7 @@ func scheduling(name string) sdk.Msg {
 	return &upgradetypes.MsgSoftwareUpgrade{Authority: governor.String(), Plan: upgradetypes.Plan{Name: name, Height: 1000}}
 }
 
-func TestTheOutlookNamesEachMistakeAndLeavesNoTrace(t *testing.T) {
+func TestTheHealthCheckNamesEachMistakeAndLeavesNoTrace(t *testing.T) {
 	c, untouched := governed(t), governed(t)
 	onlyFeeCoin := func(denom string) sdk.Msg {
 		return c.decree("bank.v1beta1.MsgSetSendEnabled", `"send_enabled":[{"denom":"`+denom+`","enabled":true}],"use_default_for":["uxms","uusdm"]`)
@@ -156,7 +156,7 @@ func TestTheOutlookNamesEachMistakeAndLeavesNoTrace(t *testing.T) {
 		"has LEVEL_SOME_MSGS.*MsgSend":   c.authorizing(`"level":"LEVEL_SOME_MSGS","limit_type_urls":["/cosmos.bank.v1beta1.MsgSend"]`),
 		"has LEVEL_ALL_MSGS":             c.authorizing(`"level":"LEVEL_ALL_MSGS"`),
 	} {
-		findings, err := c.outlook(outlookMemo, message)
+		findings, err := c.healthCheck(healthCheckMemo, message)
 		t.Run(cause, func(t *testing.T) {
 			require.NoError(t, err)
 			require.Regexp(t, "(?m)^obstacle: .*"+cause, findings)
@@ -170,7 +170,7 @@ func TestTheOutlookNamesEachMistakeAndLeavesNoTrace(t *testing.T) {
 	require.Equal(t, untouched.LastCommitID(), c.LastCommitID())
 }
 
-func TestSoundProposalsHaveAClearOutlook(t *testing.T) {
+func TestSoundProposalsHaveAClearHealthCheck(t *testing.T) {
 	c, gift := governed(t), coins(t, "5stake")
 	c.enact(banktypes.NewMsgSend(holder, governor, gift), banktypes.NewMsgSend(holder, newcomer, gift))
 	must(c.StakingKeeper.Slash(c.state(), sdk.ConsAddress(voteKey.Address()), c.LastBlockHeight(), 7, math.LegacyNewDecWithPrec(7, 2)))
@@ -193,7 +193,7 @@ func TestSoundProposalsHaveAClearOutlook(t *testing.T) {
 		c.breaker("Trip", "/cosmos.staking.v1beta1.MsgEditValidator"),
 		c.authorizing(`"level":"LEVEL_NONE_UNSPECIFIED"`),
 	} {
-		require.Empty(t, must(c.outlook("", message)), message)
+		require.Empty(t, must(c.healthCheck("", message)), message)
 	}
 }
 
@@ -202,10 +202,10 @@ func TestAnExistingObstacleIsNotBlamedOnAProposal(t *testing.T) {
 	const unjail = "/cosmos.slashing.v1beta1.MsgUnjail"
 	repairs := []sdk.Msg{c.breaker("Reset", unjail), c.changing("staking", `"max_entries":7`)}
 	c.enact(c.breaker("Trip", unjail), c.changing("staking", `"unbonding_time":"3600s"`))
-	require.Regexp(t, "^existing: late evidence.*\n$", must(c.outlook(outlookMemo, repairs[0])))
-	require.Empty(t, must(c.outlook(outlookMemo, repairs...)))
-	require.Contains(t, must(c.outlook(outlookMemo, c.changing("staking", `"unbonding_time":"60s"`))), "obstacle: late evidence")
-	require.Contains(t, must(c.outlook(outlookMemo, c.breaker("Trip", "/cosmwasm.wasm.v1.MsgExecuteContract"))), "obstacle: a vital")
+	require.Regexp(t, "^existing: late evidence.*\n$", must(c.healthCheck(healthCheckMemo, repairs[0])))
+	require.Empty(t, must(c.healthCheck(healthCheckMemo, repairs...)))
+	require.Contains(t, must(c.healthCheck(healthCheckMemo, c.changing("staking", `"unbonding_time":"60s"`))), "obstacle: late evidence")
+	require.Contains(t, must(c.healthCheck(healthCheckMemo, c.breaker("Trip", "/cosmwasm.wasm.v1.MsgExecuteContract"))), "obstacle: a vital")
 }
 
 func TestAShorterWindowKeepsTheBlocksThatWereMissed(t *testing.T) {
@@ -214,7 +214,7 @@ func TestAShorterWindowKeepsTheBlocksThatWereMissed(t *testing.T) {
 	info.MissedBlocksCounter = 30
 	require.NoError(t, c.SlashingKeeper.SetValidatorSigningInfo(c.state(), address, info))
 	c.block()
-	require.Contains(t, must(c.outlook("", c.changing("slashing", `"signed_blocks_window":"50"`))), "obstacle: jailing")
+	require.Contains(t, must(c.healthCheck("", c.changing("slashing", `"signed_blocks_window":"50"`))), "obstacle: jailing")
 }
 
 func TestRewardsAreTriedWithCoinsThatNoBlockHasHadYet(t *testing.T) {
@@ -222,26 +222,26 @@ func TestRewardsAreTriedWithCoinsThatNoBlockHasHadYet(t *testing.T) {
 	fund := pooltypes.ContinuousFund{Recipient: holder.String(), Percentage: math.LegacyNewDec(2)}
 	require.NoError(t, c.ProtocolPoolKeeper.ContinuousFunds.Set(c.state(), holder, fund))
 	c.block()
-	require.Contains(t, must(c.outlook("", scheduling("next"))), "existing: paying rewards would halt the chain")
+	require.Contains(t, must(c.healthCheck("", scheduling("next"))), "existing: paying rewards would halt the chain")
 }
 
-func TestAClientThatIgnoresTheOutlookIsStillWarnedOfTheCircuit(t *testing.T) {
+func TestAClientThatIgnoresTheHealthCheckIsStillWarnedOfTheCircuit(t *testing.T) {
 	c := governed(t)
-	_, err := c.outlook("", c.breaker("Trip", "/cosmos.gov.v1.MsgVote"))
+	_, err := c.healthCheck("", c.breaker("Trip", "/cosmos.gov.v1.MsgVote"))
 	require.ErrorContains(t, err, "the circuit breaker stops /cosmos.gov.v1.MsgVote")
 }
 
-func TestContractsInAnOutlookRunWithinItsGas(t *testing.T) {
+func TestContractsInAHealthCheckRunWithinItsGas(t *testing.T) {
 	c := launch(t, oursWith(sims.AppOptionsMap{"wasm.simulation_gas_limit": "4000000"}))
 	contract := must(newContract(c.state(), &c.WasmKeeper, holder, testdata.HackatomContractWasm(),
 		fmt.Sprintf(`{"verifier":"%s","beneficiary":"%[1]s"}`, holder)))
 	c.block()
-	_, err := c.outlook(outlookMemo, execute(governor, contract, `{"cpu_loop":{}}`))
+	_, err := c.healthCheck(healthCheckMemo, execute(governor, contract, `{"cpu_loop":{}}`))
 	require.ErrorContains(t, err, "out of gas")
-	require.Regexp(t, "existing: the bond could not vote: .*unknown variant", must(c.outlook(outlookMemo+contract.String(), scheduling("next"))))
+	require.Regexp(t, "existing: the bond could not vote: .*unknown variant", must(c.healthCheck(healthCheckMemo+contract.String(), scheduling("next"))))
 
 	costly := slices.Repeat([]sdk.Msg{c.changing("gov", `"quorum":"0.5"`)}, 250)
-	require.Regexp(t, `untried: the \d+ gas for probes ran out`, must(c.outlook(outlookMemo, costly...)))
+	require.Regexp(t, `untried: the \d+ gas for probes ran out`, must(c.healthCheck(healthCheckMemo, costly...)))
 }
 
 func TestASimulationNeverStoresAHugeValidatorCount(t *testing.T) {
@@ -267,6 +267,6 @@ func TestAFullSetOfValidatorsFitsAProxiedSimulation(t *testing.T) {
 				stake, longest, stakingtypes.NewCommissionRates(rate, rate, rate), math.OneInt())))
 	}
 	c.enact(messages...)
-	require.Empty(t, must(c.outlook(outlookMemo, scheduling("next"))))
-	require.Regexp(t, "^obstacle: no proposal.*\n$", must(c.outlook(outlookMemo, c.changing("gov", `"quorum":"1"`))))
+	require.Empty(t, must(c.healthCheck(healthCheckMemo, scheduling("next"))))
+	require.Regexp(t, "^obstacle: no proposal.*\n$", must(c.healthCheck(healthCheckMemo, c.changing("gov", `"quorum":"1"`))))
 }

@@ -15,10 +15,10 @@ import (
 // only advice: no block runs any of it.
 
 const (
-	// outlookEvent cannot come from a contract, because wasmd starts the types of their events with "wasm".
-	outlookEvent = "outlook"
-	// outlookMemo starts the memo of a client that reads the event. The address of the DAO's bond may follow.
-	outlookMemo = "outlook:"
+	// healthCheckEvent cannot come from a contract, because wasmd starts the types of their events with "wasm".
+	healthCheckEvent = "outlook"
+	// healthCheckMemo starts the memo of a client that reads the event. The address of the DAO's bond may follow.
+	healthCheckMemo = "outlook:"
 	// maxProbeGas is for all probes together. They also stay within what the messages have left of the simulation's limit.
 	maxProbeGas = 15_000_000
 )
@@ -71,8 +71,8 @@ type prober struct {
 	bond     sdk.AccAddress // nil unless the client names it
 }
 
-// withOutlook adds the event to a post handler's result. The gas that the simulation reports excludes the probes.
-func (n *node) withOutlook(first sdk.PostHandler) sdk.PostHandler {
+// withHealthCheck adds the event to a post handler's result. The gas that the simulation reports excludes the probes.
+func (n *node) withHealthCheck(first sdk.PostHandler) sdk.PostHandler {
 	return func(ctx sdk.Context, tx sdk.Tx, simulate, succeeded bool) (sdk.Context, error) {
 		ctx, err := first(ctx, tx, simulate, succeeded)
 		before, asGovernance := ctx.Value(stateBeforeKey{}).(storetypes.MultiStore)
@@ -82,7 +82,7 @@ func (n *node) withOutlook(first sdk.PostHandler) sdk.PostHandler {
 		meter := storetypes.NewGasMeter(min(ctx.GasMeter().GasRemaining(), maxProbeGas))
 		after := ctx.WithGasMeter(meter).WithLogger(log.NewNopLogger())
 		p := &prober{node: n, before: after.WithMultiStore(before), messages: tx.GetMsgs()}
-		bond, readsEvent := strings.CutPrefix(tx.(sdk.TxWithMemo).GetMemo(), outlookMemo)
+		bond, readsEvent := strings.CutPrefix(tx.(sdk.TxWithMemo).GetMemo(), healthCheckMemo)
 		if readsEvent && bond != "" {
 			if p.bond, err = sdk.AccAddressFromBech32(bond); err != nil {
 				return ctx, sdkerrors.ErrInvalidAddress.Wrapf("the bond in the memo: %s", err)
@@ -95,7 +95,7 @@ func (n *node) withOutlook(first sdk.PostHandler) sdk.PostHandler {
 				return ctx, sdkerrors.ErrInvalidRequest.Wrap(findings[i].String())
 			}
 		}
-		ctx.EventManager().EmitEvent(sdk.NewEvent(outlookEvent, findings...))
+		ctx.EventManager().EmitEvent(sdk.NewEvent(healthCheckEvent, findings...))
 		return ctx, nil
 	}
 }
