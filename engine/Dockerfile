@@ -34,7 +34,7 @@ COPY Cargo.toml ./
 COPY engine/node engine/node
 RUN --mount=type=cache,id=mars,target=/cache,sharing=locked engine/compile engine/build --node "$PREFIX"
 
-FROM node:22-bookworm-slim AS app
+FROM node:22.22.3-bookworm-slim AS app
 WORKDIR /src
 COPY --from=build-scripts / ./
 COPY packages/mars-types/meanings packages/mars-types/meanings

@@ -24,7 +24,7 @@ provide_docker() {
 # Prints the network through which builds download their dependencies. A private engine has only the host's.
 build_network() { if docker network inspect bridge >/dev/null 2>&1; then echo default; else echo host; fi; }
 
-base_images() { awk '$1 == "FROM" && $2 ~ /:/ { print $2 }' "$root/engine/Dockerfile" | sort; }
+base_images() { awk '$1 == "FROM" && $2 ~ /:/ { print $2 }' "$root"/{engine/,contracts.}Dockerfile | sort --unique; }
 
 provide_image() {
     if docker image inspect "$1" >/dev/null 2>&1; then
@@ -106,7 +106,7 @@ provide_plugin() {
     say "$(docker "$1" version)"
 }
 
-# The rest creates stand-ins for the base images of engine/Dockerfile, on a Debian machine that cannot pull them. Each
+# The rest creates stand-ins for the base images of our Dockerfiles, on a Debian machine that cannot pull them. Each
 # has the toolchain that its tag names, and no program that the official image lacks.
 
 debian=debian:bookworm-slim
@@ -148,8 +148,8 @@ create_debian() {
 # from FOLDER. The image trusts this machine's certificates, as a package mirror may require. The options are for `docker run`.
 extend() {
     local container
-    container=$(docker create --network host --volume "$2:/mnt:ro" --volume "$certificates:/run/certificates:ro" "${@:5}" \
-        "$debian" bash -euo pipefail -c "
+    container=$(docker create --network host --volume "$2:/mnt:ro" --volume "$certificates:/run/certificates:ro" \
+        --env NODE_EXTRA_CA_CERTS=$certificates "${@:5}" "$debian" bash -euo pipefail -c "
             ${3:+apt-get update; apt-get install --yes --no-install-recommends $3}
             install -D --mode 644 /run/certificates $certificates
             cd /mnt
@@ -168,18 +168,21 @@ create_golang() {
         'cp --recursive . /usr/local/go; ln --symbolic /usr/local/go/bin/go /usr/local/bin' --env GOTOOLCHAIN=local
 }
 
-# With the components of rustup's minimal profile.
+# With the components of rustup's minimal profile. It has no rustup, so it also has rust-src, which a build would add.
 create_rust() {
+    local source
+    source=$(realpath "$("$root/ci/bootstrap/tools" rust-src)/rust-src")
     [[ $(rustc --version) = "rustc $2 "* ]] || die "the stand-in for $1 needs Rust $2, found $(rustc --version)"
     extend "$1" "$(rustc --print sysroot)" 'gcc libc6-dev xz-utils' \
         "cut --delimiter : --fields 2 lib/rustlib/manifest-{cargo,rustc,rust-std}-$(rustc --print host-tuple) |
-            xargs cp --recursive --parents --target-directory /usr/local"
+            xargs cp --recursive --parents --target-directory /usr/local
+        mkdir --parents /usr/local/lib/rustlib/src/rust
+        cp --recursive /run/library /usr/local/lib/rustlib/src/rust" --volume "$source:/run/library:ro"
 }
 
 create_node() {
     [ -e "$cache/nodejs-$2/bin" ] ||
         micromamba create --quiet --yes --prefix "$cache/nodejs-$2" --override-channels --channel conda-forge "nodejs=$2" >&2
     extend "$1" "$cache/nodejs-$2" '' \
-        'cp --archive . /opt/node; ln --symbolic /opt/node/bin/{node,npm,npx} /usr/local/bin' \
-        --env NODE_EXTRA_CA_CERTS=$certificates
+        'cp --archive lib /usr/local; cp --archive bin/{node,npm,npx} /usr/local/bin'
 }
