@@ -18,7 +18,7 @@ checks.nightly := $(checks.release) test-unpinned
 .PHONY: $(checks.nightly) help format build build-tests build-node require-tools require-go
 
 # The Rust tests are divided by package and module, in the filter language of cargo-nextest.
-rust.nightly := test(/(^|::)night::/)
+rust.nightly := test(/(^|::)nightly::/)
 rust.long := package(=marsd) | test(/(^|::)long::/)
 rust.unit := not ($(rust.long)) & not $(rust.nightly)
 rust.integration := ($(rust.long)) & not $(rust.nightly)
@@ -260,7 +260,7 @@ test-release:: require-tools
 test-release:: require-tools
 	tests/wasm determinism
 
-test-docker: require-tools ## The containers of docker-compose.yml
+test-docker: require-tools ## The containers, and the auditors' build of the contracts
 	tests/containers/run
 
 # These can fail without a change of ours: the fuzzer has no seed, and the other projects' dependencies are not locked.

@@ -20,7 +20,7 @@ const inBrowser = (name: string, files: string | string[], globalSetup = "e2e/se
 });
 
 const inEngine = (engine: "webkit" | "firefox") => ({
-  test: { ...inBrowser(engine, ["e2e/engines/tour.ts", "e2e/night/tour.ts"]).test, provide: { engine } },
+  test: { ...inBrowser(engine, ["e2e/engines/tour.ts", "e2e/extended/tour.ts"]).test, provide: { engine } },
 });
 
 export default defineConfig({
@@ -37,7 +37,7 @@ export default defineConfig({
           ...limits,
         },
       },
-      inBrowser("browser", ["e2e/*.test.ts", "e2e/night/*.test.ts"]),
+      inBrowser("browser", ["e2e/*.test.ts", "e2e/extended/*.test.ts"]),
       inEngine("webkit"),
       inEngine("firefox"),
       inBrowser("long-history", "e2e/long-history.ts"),

@@ -87,12 +87,12 @@ create_mars_chain() {
 
 # Sends the keeper's 1 USDC back to orbit, and fails unless it arrives. bring_usdc defines `relay`.
 return_usdc() {
-    local abroad before
+    local remote before
     describe_orbit >"$home/launch/orbit.json"
     on_orbit() { MARSD_NETWORK=$home/launch/orbit.json "$marsd" "$@"; }
-    abroad=$(on_orbit keys show keeper --address)
+    remote=$(on_orbit keys show keeper --address)
     before=$(on_orbit query bank balances keeper)
-    "$marsd" tx ibc transfer "$abroad" 1USDC --channel channel-0 --from keeper --gas-prices 0.08uxms --yes \
+    "$marsd" tx ibc transfer "$remote" 1USDC --channel channel-0 --from keeper --gas-prices 0.08uxms --yes \
         >>"$home/logs/deploy.log" 2>&1 ||
         die "USDC cannot be sent back: $(tail --lines 3 "$home/logs/deploy.log")"
     relay

@@ -74,10 +74,10 @@ function checkRoute(route: Route, end?: Asset): void {
 function isReencoded({ file }: Network, owner: string, receiver: string): boolean {
   if (ethereumKeyType(file) !== undefined) return false;
   const payload = owner.slice(owner.lastIndexOf("1") + 1, -6);
-  const abroad = receiver.trim().toLowerCase();
+  const remote = receiver.trim().toLowerCase();
   const matches = (other: NetworkFile) =>
-    ethereumKeyType(other) !== undefined && abroad.startsWith(`${other.bech32_prefix}1${payload}`);
-  return abroad === `0x${bech32Bytes(owner)}` || (file.mars.chains ?? []).some(matches);
+    ethereumKeyType(other) !== undefined && remote.startsWith(`${other.bech32_prefix}1${payload}`);
+  return remote === `0x${bech32Bytes(owner)}` || (file.mars.chains ?? []).some(matches);
 }
 
 /** Leaves out any other fields, which the gateway would reject. */

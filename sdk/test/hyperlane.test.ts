@@ -197,7 +197,7 @@ test.each([
   [40n, 100n, { atOnce: 0n, wait: 172_800, uncovered: 0n }],
   [0n, 0n, { wait: 0, ahead: 300_000_000n }],
   [30n, 355n, { ahead: 0n, deficit: 55_000_000n }],
-])("a return of %s USDM, with %s of the escrow's 300 abroad", (amount, supply, outlook) => {
+])("a return of %s USDM, with %s of the escrow's 300 on the remote chain", (amount, supply, outlook) => {
   expect(returnOutlook(route, amount * 1_000_000n, supply * 1_000_000n)).toMatchObject(outlook);
 });
 

@@ -7,7 +7,7 @@ import { file, network } from "./network.js";
 const REFUSAL = /is a burn address: everything sent to it is lost\. The option gift accepts that\.$/;
 const GIFT = { gift: true };
 const [burn, account] = [`mars1${"q".repeat(38)}`, `mars1${"p".repeat(38)}`];
-const burnAbroad = burn.replace("mars", "noble");
+const remoteBurn = burn.replace("mars", "noble");
 
 test("burn addresses are those of the vectors", () => {
   expect([...vectors.burn, ...vectors.not_burn].filter(isBurnAddress)).toEqual(vectors.burn);
@@ -29,7 +29,7 @@ test("a transfer on this chain to a burn address must be a gift", () => {
 
 test("a transfer over IBC to a burn address must be a gift", () => {
   const coin = { denom: "uusdm", amount: "1" };
-  const transfer = { port: "transfer", channel: "channel-0", coin, receiver: burnAbroad, timeout: 1 };
+  const transfer = { port: "transfer", channel: "channel-0", coin, receiver: remoteBurn, timeout: 1 };
   expect(() => ibcTransfer(transfer)).toThrow(REFUSAL);
   expect(ibcTransfer(transfer, GIFT)).toEqual([transfer]);
   expect(ibcTransfer({ ...transfer, receiver: account })).toHaveLength(1);
@@ -37,7 +37,7 @@ test("a transfer over IBC to a burn address must be a gift", () => {
 
 test.each([
   ["owner", { owner: burn }],
-  ["forward receiver", { owner: account, forward: { receiver: burnAbroad, channel: "channel-0" } }],
+  ["forward receiver", { owner: account, forward: { receiver: remoteBurn, channel: "channel-0" } }],
 ])("an order whose %s is a burn address must be a gift", (_, addresses) => {
   const order = { action: { mint: { min_out: "1" } }, deadline: 1, ...addresses };
   const paid = network.amount("1 USDC");

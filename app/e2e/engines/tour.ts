@@ -1,4 +1,4 @@
-// Every page, a mint and a payment, in the engines of Safari and Firefox. night/tour.ts has the rest.
+// Every page, a mint and a payment, in the engines of Safari and Firefox. extended/tour.ts has the rest.
 
 import { beforeAll, describe, expect, test } from "vitest";
 

@@ -54,14 +54,14 @@ export async function readReach(chain: Querier, network: Network): Promise<Reach
 export function mayBeUsed(network: Network, came: string[]): (channel: Channel) => boolean {
   const { network_type, mars } = network.file;
   const listed = [...came, ...(mars.channels ?? [])];
-  const abroad = (mars.chains ?? []).flatMap((file) =>
+  const remote = (mars.chains ?? []).flatMap((file) =>
     withNode(network, file.chain_id) ? new Network(file).assets : [],
   );
   return (channel) =>
     network_type === "devnet" ||
     listed.includes(channel.here.channel) ||
     channel.here.port === `wasm.${mars.contracts.bridge?.address}` ||
-    abroad.some((coin) => network.knownAsset(voucherOf(coin, channel).id));
+    remote.some((coin) => network.knownAsset(voucherOf(coin, channel).id));
 }
 
 /** The network file's entry for another chain, if it names a node. */

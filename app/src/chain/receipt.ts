@@ -6,7 +6,7 @@ export type Parties = {
   /** Everybody who received something, other than the sender and the protocol's contracts. */
   recipients: string[];
   /** Whether they are on another chain, where anybody can imitate an address of this one. */
-  isAbroad: boolean;
+  isRemote: boolean;
   /** The numbers of the shops that were paid. */
   shops: number[];
   fee: AssetAmount[];
@@ -20,7 +20,7 @@ export function partiesOf(network: Network, events: Event[]): Parties {
   // Any contract can emit events that look like those of a token or the bridge.
   const ours = ({ _contract_address: cw20 = "" }: Record<string, string>) =>
     network.contractAt(cw20) ?? network.knownAsset({ cw20 });
-  const abroad = [...all("ibc_transfer"), ...all("wasm-mars_bridge_out").filter(ours)].flatMap(
+  const remote = [...all("ibc_transfer"), ...all("wasm-mars_bridge_out").filter(ours)].flatMap(
     ({ receiver }) => receiver ?? [],
   );
   const here = [
@@ -39,8 +39,8 @@ export function partiesOf(network: Network, events: Event[]): Parties {
   return {
     sender,
     shops: [...new Set(payments.map(({ merchant }) => Number(merchant)))],
-    recipients: [...new Set(abroad.length > 0 ? abroad : others)],
-    isAbroad: abroad.length > 0,
+    recipients: [...new Set(remote.length > 0 ? remote : others)],
+    isRemote: remote.length > 0,
     fee: [...fee.matchAll(/(\d+)([^,]+)/g)].map(([, amount = 0, denom = ""]) => ({
       asset: network.assetOfCoin(denom),
       amount: BigInt(amount),

@@ -32,9 +32,9 @@ export const linkName = (asset: Asset): string =>
 export const sendLink = (asset: Asset): string => `/send?pay=${encodeURIComponent(linkName(asset))}`;
 
 /** Whether forms may offer assets on other chains. */
-export const tradesAbroad = (network: Network): boolean =>
+export const tradesRemotely = (network: Network): boolean =>
   network.has("gateway") && Boolean(network.file.mars.chains?.length);
 
 /** The form that sells USDM for dollars on the chain that issues them. */
 export const sellLink = (network: Network): string =>
-  tradesAbroad(network) ? "/gateway?pay=USDM" : "/swap?pay=USDM&get=USDC";
+  tradesRemotely(network) ? "/gateway?pay=USDM" : "/swap?pay=USDM&get=USDC";

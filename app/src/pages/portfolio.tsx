@@ -15,9 +15,9 @@ import { Uncounted, useHasUnlisted } from "../features/wallet/uncounted";
 import { t } from "../i18n";
 import { formatDollars, UNKNOWN } from "../money/amount";
 import { dollarValue } from "../money/dollars";
-import { sellLink, tradesAbroad } from "../money/located";
+import { sellLink, tradesRemotely } from "../money/located";
 import type { Holding } from "../portfolio/holdings";
-import { useAbroad } from "../portfolio/use-balances";
+import { useRemoteBalances } from "../portfolio/use-balances";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
@@ -43,13 +43,13 @@ export default function Portfolio() {
 function Yours({ address }: { address: string }) {
   const { network } = useApp();
   const hasUnlisted = useHasUnlisted(address);
-  const abroad = useAbroad();
+  const remote = useRemoteBalances();
   const prices = usePrices().value;
-  const sections = usePortfolio(address, abroad.amounts);
+  const sections = usePortfolio(address, remote.amounts);
   const all = sections.flatMap(({ holdings }) => holdings.value ?? []);
   const assets = new Map(all.flatMap(({ amounts }) => amounts).map(({ asset }) => [asset.key, asset]));
   const complete = sections.every(({ holdings }) => holdings.value !== undefined);
-  const total = prices && complete ? worth(sections, prices, abroad.complete) : undefined;
+  const total = prices && complete ? worth(sections, prices, remote.complete) : undefined;
   return (
     <>
       <div className="lead">
@@ -72,7 +72,7 @@ function Yours({ address }: { address: string }) {
       <UsdmNotice />
       <div className="beside portfolio">
         <div className="slip stack">
-          {tradesAbroad(network) && (
+          {tradesRemotely(network) && (
             <Suspense fallback={null}>
               <InFlight />
             </Suspense>
@@ -90,8 +90,8 @@ function Yours({ address }: { address: string }) {
         <div className="limits">
           {network.has("gateway") && <Outbox />}
           <UnseenTokens />
-          <Uncounted chains={abroad.chains} hasUnlisted={hasUnlisted} />
-          {complete && abroad.complete && all.length === 0 && !hasUnlisted && (
+          <Uncounted chains={remote.chains} hasUnlisted={hasUnlisted} />
+          {complete && remote.complete && all.length === 0 && !hasUnlisted && (
             <p>
               {t("This account holds nothing yet.")} <Link href="/mint">{t("Get USDM")}</Link>
             </p>

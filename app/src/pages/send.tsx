@@ -16,7 +16,7 @@ import { useForeignAssets } from "../state/use-reach";
 import { lazy } from "../ui/lazy";
 import { Missing } from "../ui/missing";
 
-const SendAbroad = lazy(() => import("../features/send/send-abroad"));
+const SendRemote = lazy(() => import("../features/send/send-remote"));
 
 /** Sends an asset to an address on the asset's chain. A link or a scanned code can fill in the form. */
 export default function Send() {
@@ -60,7 +60,7 @@ export default function Send() {
       <div className="desk send">
         {isForeign(pay) ? (
           <Suspense key={`${scans} ${pay.chain.file.chain_id}`} fallback={loading}>
-            <SendAbroad asset={pay} assets={assets} scanner={scanner} />
+            <SendRemote asset={pay} assets={assets} scanner={scanner} />
           </Suspense>
         ) : (
           <SendForm key={scans} assets={assets} scanner={scanner} />

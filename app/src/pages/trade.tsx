@@ -98,16 +98,16 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
   const assets = local.toSpliced(2, 0, ...foreign);
   const cash = local[1]?.symbol ?? "XMS";
   // Most people's dollars are on the chain that issues them.
-  const abroad = foreign.find((each) => accepted.some(({ key }) => key === each.local.key));
-  const hasHere = useAnswer(account && abroad ? balance(account, abroad.local) : undefined).value;
-  const startsAbroad = abroad && (path === "/gateway" || (!hasHere && asked.size === 0));
+  const remote = foreign.find((each) => accepted.some(({ key }) => key === each.local.key));
+  const hasHere = useAnswer(account && remote ? balance(account, remote.local) : undefined).value;
+  const startsRemotely = remote && (path === "/gateway" || (!hasHere && asked.size === 0));
   const search = withPair(
     asked,
     chosen === "exit"
       ? ["USDM", cash]
       : chosen === "redeem" || (path === "/swap" && chosen !== "mint")
         ? ["USDM", "XMS"]
-        : [startsAbroad ? linkName(abroad) : cash, "USDM"],
+        : [startsRemotely ? linkName(remote) : cash, "USDM"],
   );
   const { pay, get } = readAddress(search, assets, assets);
   const goal = get?.symbol === "USDM" ? "get" : pay?.symbol === "USDM" ? "sell" : "swap";
@@ -124,7 +124,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
   };
   useTitle(GOALS[goal]);
 
-  const [unreachable] = useState(!crosses && (namesChain(asked) || (path === "/gateway" && !abroad)));
+  const [unreachable] = useState(!crosses && (namesChain(asked) || (path === "/gateway" && !remote)));
 
   const choose = (way: Way | undefined) => {
     const next = new URLSearchParams(search);

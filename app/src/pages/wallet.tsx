@@ -13,9 +13,9 @@ import { HoldingList } from "../features/wallet/holding-list";
 import { Uncounted, useHasUnlisted } from "../features/wallet/uncounted";
 import { t } from "../i18n";
 import { formatDollars } from "../money/amount";
-import { sellLink, tradesAbroad } from "../money/located";
+import { sellLink, tradesRemotely } from "../money/located";
 import { spendable } from "../portfolio/holdings";
-import { useAbroad, useBalances } from "../portfolio/use-balances";
+import { useRemoteBalances, useBalances } from "../portfolio/use-balances";
 import { useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
 import { lazy } from "../ui/lazy";
@@ -30,15 +30,15 @@ export default function Wallet({ address }: { address: string }) {
   useTitle(t("Wallet"));
   const { network } = useApp();
   const here = useBalances(address);
-  const abroad = useAbroad();
+  const remote = useRemoteBalances();
   const hasUnlisted = useHasUnlisted(address);
-  const [local, foreign] = [(here.value ?? []).map(spendable), abroad.amounts.map(spendable)];
+  const [local, foreign] = [(here.value ?? []).map(spendable), remote.amounts.map(spendable)];
   const amounts = [...local, ...foreign].flatMap((each) => each.amounts);
   const assets = amounts.map(({ asset }) => asset);
   const hasUsdm = assets.some(({ symbol }) => symbol === "USDM");
   const prices = usePrices(assets).value;
   const total = here.value && prices && totalValue(prices, amounts);
-  const isWhole = abroad.complete && total?.unpriced.length === 0;
+  const isWhole = remote.complete && total?.unpriced.length === 0;
   const dollars = total?.value ?? (isWhole ? 0n : undefined);
   const sources = network.file.mars.rate_sources ?? [];
   return (
@@ -72,8 +72,8 @@ export default function Wallet({ address }: { address: string }) {
       {here.error !== undefined && <p className="note bad">{t("The balances could not be updated.")}</p>}
       {network.has("fixed-income") && <YourLoans address={address} />}
       <UsdmNotice />
-      <Uncounted chains={abroad.chains} hasUnlisted={hasUnlisted} />
-      <Suspense fallback={null}>{tradesAbroad(network) && <InFlight />}</Suspense>
+      <Uncounted chains={remote.chains} hasUnlisted={hasUnlisted} />
+      <Suspense fallback={null}>{tradesRemotely(network) && <InFlight />}</Suspense>
       {network.has("gateway") && <Outbox />}
       {foreign.length > 0 && (
         <section className="slip">

@@ -2,13 +2,13 @@
 
 import { type AssetAmount, balance, mapQuery } from "mars-sdk";
 import { mapAnswer, together } from "../features/figures/answer";
-import { tradesAbroad } from "../money/located";
+import { tradesRemotely } from "../money/located";
 import { type Answered, useAccount, useAnswers, useApp, useLoad } from "../state/hooks";
 import { useReach } from "../state/use-reach";
-import type { Abroad } from "./read-abroad";
+import type { RemoteBalances } from "./read-remote";
 
 /** In milliseconds. */
-const ABROAD_EVERY = 10_000;
+const REMOTE_EVERY = 10_000;
 
 /** The balances on this chain that are above zero. */
 export function useBalances(address: string | undefined): Answered<AssetAmount[]> {
@@ -20,18 +20,18 @@ export function useBalances(address: string | undefined): Answered<AssetAmount[]
 }
 
 /** `complete`: no chain is missing from `amounts`. */
-export function useAbroad(): { chains: Answered<Abroad[]>; amounts: AssetAmount[]; complete: boolean } {
+export function useRemoteBalances(): { chains: Answered<RemoteBalances[]>; amounts: AssetAmount[]; complete: boolean } {
   const app = useApp();
   const account = useAccount();
-  const offered = tradesAbroad(app.network);
+  const offered = tradesRemotely(app.network);
   const reach = useReach(offered);
   const foreign = reach.value?.spendable;
   const loaded = useLoad(
-    ["abroad", account?.address, foreign?.map(({ key }) => key)],
-    account && foreign && (async () => (await import("./read-abroad")).readAbroad(app, account, foreign)),
-    { every: ABROAD_EVERY },
+    ["remote", account?.address, foreign?.map(({ key }) => key)],
+    account && foreign && (async () => (await import("./read-remote")).readRemote(app, account, foreign)),
+    { every: REMOTE_EVERY },
   );
-  const chains: Answered<Abroad[]> = offered
+  const chains: Answered<RemoteBalances[]> = offered
     ? foreign
       ? loaded
       : mapAnswer(reach, () => [])

@@ -16,11 +16,11 @@ const joined = (answers: Answered<Holding[]>[]) =>
   mapAnswer(together(...answers), (all) => all.flat().filter(({ amounts }) => amounts.length > 0));
 
 /** Everything that belongs to the connected account, in sections that load and fail separately. */
-export function usePortfolio(address: string, abroad: AssetAmount[]): Section[] {
+export function usePortfolio(address: string, remote: AssetAmount[]): Section[] {
   const wallet = mapAnswer(useBalances(address), (all) => all.map(spendable));
   return [
     { name: t("In your wallet"), holdings: wallet },
-    { name: t("On other chains"), holdings: { value: abroad.map(spendable) } },
+    { name: t("On other chains"), holdings: { value: remote.map(spendable) } },
     ...usePositions(address),
   ];
 }

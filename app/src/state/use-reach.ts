@@ -1,5 +1,5 @@
 import type { Reach } from "../chain/reach";
-import { type Foreign, tradesAbroad } from "../money/located";
+import { type Foreign, tradesRemotely } from "../money/located";
 import { type Answered, useApp, useLoad } from "./hooks";
 
 /** The chains that the protocol's chain is connected to. */
@@ -14,7 +14,7 @@ export function useReach(wanted = true): Answered<Reach> {
 export function useForeignAssets(kind: "foreign" | "spendable" = "foreign"): Foreign[] | undefined {
   const app = useApp();
   const { network } = app.home ?? app;
-  const offered = tradesAbroad(network);
+  const offered = tradesRemotely(network);
   const { value, error } = useReach(offered);
   return offered ? (value?.[kind] ?? (error === undefined ? undefined : [])) : [];
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, HexBinary, Response, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused, tokens};
+use mars_access::{assert_nonzero, assert_not_paused, tokens};
 use mars_merkle::{proof_length, root_of, Hash, Leaf};
 use mars_types::airdrop::ClaimReceipt;
 use mars_types::vesting::{self, Grant};

@@ -1,6 +1,6 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_token, nonpayable, parse_hook, Received};
+use mars_access::{assert_token, nonpayable, parse_hook, Received};
 use mars_types::airdrop::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use mars_types::checked_address;
 use mars_types::circulating::Held;
@@ -20,7 +20,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         xms: checked_address(deps.api, "xms", &msg.xms)?,
         vesting: checked_address(deps.api, "vesting", &msg.vesting)?,
@@ -48,10 +48,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Pause { label } => pause::pause(deps, env, &sender, &label),
         ExecuteMsg::ConfirmPause { label } => pause::confirm(deps, env, &sender, &label),
         ExecuteMsg::Unpause { label } => pause::unpause(deps, env, &sender, &label),
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -89,5 +87,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

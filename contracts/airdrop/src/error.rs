@@ -1,5 +1,5 @@
 use cosmwasm_std::{HexBinary, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -32,7 +32,7 @@ pub enum ContractError {
         amount: Uint128,
         left: Uint128,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -55,7 +55,7 @@ impl ContractError {
             Self::BudgetShort { amount, left } => {
                 Refusal::new(Code::BudgetShort, "the claim (uxms) exceeds the campaign balance", amount, left)
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
@@ -68,9 +68,9 @@ impl From<ContractError> for Refusal {
 
 impl<E> From<E> for ContractError
 where
-    ControlError: From<E>,
+    AccessError: From<E>,
 {
     fn from(error: E) -> Self {
-        Self::Control(error.into())
+        Self::Access(error.into())
     }
 }

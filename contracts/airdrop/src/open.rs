@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, HexBinary, Response, Uint128};
-use mars_control::{assert_nonzero, assert_owner, tokens};
+use mars_access::{assert_nonzero, assert_owner, tokens};
 use mars_types::airdrop::{window, AFTER_PAUSE, MAX_LABEL, MAX_LEAVES};
 use mars_types::vesting::{Cw20HookMsg, Schedule};
 use mars_types::{events, InvalidInput, ListError};

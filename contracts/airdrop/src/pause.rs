@@ -9,18 +9,18 @@ use crate::open::announced;
 use crate::state::{self, CAMPAIGNS};
 
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
-    let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
+    let role = mars_access::acting_role(deps.as_ref(), env, sender)?;
     update_pause(deps, env, label, |storage| {
-        mars_control::pause_with_role(storage, env, sender, role, label, GUARDIAN_PAUSE)
+        mars_access::pause_with_role(storage, env, sender, role, label, GUARDIAN_PAUSE)
     })
 }
 
 pub fn confirm(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
-    update_pause(deps, env, label, |storage| mars_control::confirm_pause(storage, env, sender, label))
+    update_pause(deps, env, label, |storage| mars_access::confirm_pause(storage, env, sender, label))
 }
 
 pub fn unpause(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
-    update_pause(deps, env, label, |storage| mars_control::unpause(storage, env, sender, label))
+    update_pause(deps, env, label, |storage| mars_access::unpause(storage, env, sender, label))
 }
 
 /// Updates the pause state and extends the claim window to at least a week after the pause ends. A campaign
@@ -29,7 +29,7 @@ fn update_pause(
     deps: DepsMut,
     env: &Env,
     label: &str,
-    update: impl FnOnce(&mut dyn Storage) -> Result<Response, mars_control::ControlError>,
+    update: impl FnOnce(&mut dyn Storage) -> Result<Response, mars_access::AccessError>,
 ) -> Result<Response, ContractError> {
     let mut campaign = state::campaign(deps.storage, label)?;
     let now = env.block.time.seconds();
@@ -38,7 +38,7 @@ fn update_pause(
     if is_over {
         return Ok(response);
     }
-    let after = mars_control::load_switch(deps.storage, label)?;
+    let after = mars_access::load_switch(deps.storage, label)?;
     let until = after.pause.and_then(|pause| pause.until).unwrap_or(now);
     let end = until.saturating_add(AFTER_PAUSE);
     if end <= campaign.end {

@@ -1,6 +1,6 @@
 use cosmwasm_std::{Deps, Env, Order, StdResult, Uint128};
 use cw_storage_plus::Bound;
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::airdrop::{
     CampaignResponse, CampaignsResponse, ClaimedResponse, ConfigResponse, DEFAULT_LIMIT, MAX_INDICES,
     MAX_LIMIT,
@@ -14,7 +14,7 @@ use crate::state::{self, is_claimed, Campaign, CAMPAIGNS, CONFIG, HELD};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
-    let guardian = mars_control::guardian(deps.storage)?;
+    let guardian = mars_access::guardian(deps.storage)?;
     Ok(ConfigResponse { xms: config.xms, vesting: config.vesting, guardian })
 }
 
@@ -47,7 +47,7 @@ pub fn pauses(
     let labels = paginate_campaigns(deps, start_after, limit)
         .map(|entry| Ok(entry?.0))
         .collect::<StdResult<Vec<_>>>()?;
-    Ok(mars_control::query_pauses(deps.storage, env, labels)?)
+    Ok(mars_access::query_pauses(deps.storage, env, labels)?)
 }
 
 fn paginate_campaigns<'a>(

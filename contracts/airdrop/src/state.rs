@@ -32,7 +32,7 @@ impl Campaign {
     /// Whether the campaign has permanently ended. A pause that began before the deadline keeps it from
     /// expiring.
     pub fn is_over(&self, storage: &dyn Storage, label: &str, now: u64) -> Result<bool, ContractError> {
-        let switch = mars_control::load_switch(storage, label)?;
+        let switch = mars_access::load_switch(storage, label)?;
         let paused_before_end =
             switch.paused(now) && switch.pause.is_some_and(|pause| pause.since < self.end);
         Ok(now >= self.end && !paused_before_end)

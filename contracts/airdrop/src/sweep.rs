@@ -1,7 +1,7 @@
 //! Returns unclaimed XMS to the owner.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response};
-use mars_control::{assert_nonzero, assert_not_paused, assert_owner, tokens};
+use mars_access::{assert_nonzero, assert_not_paused, assert_owner, tokens};
 use mars_types::{events, vesting, ListError};
 
 use crate::error::ContractError;
@@ -29,7 +29,7 @@ pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result<
     assert_owner(deps.storage, sender)?;
     let mut campaign = state::campaign(deps.storage, &label)?;
     let now = env.block.time.seconds();
-    let switch = mars_control::load_switch(deps.storage, &label)?;
+    let switch = mars_access::load_switch(deps.storage, &label)?;
     let stopped = switch.pause.filter(|_| switch.paused(now)).map_or(now, |pause| pause.since);
     campaign.end = campaign.end.min(stopped);
     campaign.start = campaign.start.min(campaign.end);

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Response, Uint128};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_types::{checked_address, events};
 
 use crate::error::ContractError;

@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response,
 };
 use cw20::Cw20ReceiveMsg;
-use mars_control::{nonpayable, parse_hook, Received};
+use mars_access::{nonpayable, parse_hook, Received};
 use mars_types::bridge::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use mars_types::checked_address;
 
@@ -19,7 +19,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         usdm: checked_address(deps.api, "usdm", &msg.usdm)?,
         xms: checked_address(deps.api, "xms", &msg.xms)?,
@@ -40,15 +40,13 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         }
         ExecuteMsg::Pause { switch } => settings::pause(deps, env, &sender, &switch),
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
-            Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -90,5 +88,5 @@ pub fn reply(deps: DepsMut, _env: Env, reply: Reply) -> Result {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

@@ -1,7 +1,7 @@
 //! Inbound transfers.
 
 use cosmwasm_std::{DepsMut, Env, IbcPacket, IbcReceiveResponse};
-use mars_control::{assert_not_paused, tokens};
+use mars_access::{assert_not_paused, tokens};
 use mars_types::bridge::Switch;
 use mars_types::{checked_address, events, InvalidInput};
 

@@ -6,7 +6,7 @@
 //! over time.
 
 use cosmwasm_std::Uint128;
-use mars_control::{subtract, ControlError};
+use mars_access::{subtract, AccessError};
 use mars_math::MathError;
 use mars_types::bridge::WINDOW;
 use mars_types::TokenBucket;
@@ -88,7 +88,7 @@ impl Lane {
 
     /// Releases `amount` from escrow and credits it to the outbound limit, unless that limit is
     /// zero.
-    pub fn refund(self, amount: Uint128) -> Result<Self, ControlError> {
+    pub fn refund(self, amount: Uint128) -> Result<Self, AccessError> {
         let left = subtract(self.outstanding.u128(), amount, "the lane's escrow")?;
         let out = if self.out.capacity.is_zero() { self.out } else { credit_bucket(self.out, amount) };
         Ok(Self { outstanding: left.into(), out, ..self })

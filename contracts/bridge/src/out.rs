@@ -1,7 +1,7 @@
 //! Outbound transfers.
 
 use cosmwasm_std::{to_json_binary, Addr, Deps, DepsMut, Env, IbcMsg, Response, Uint128};
-use mars_control::assert_not_paused;
+use mars_access::assert_not_paused;
 use mars_types::bridge::{Switch, TransferMsg, TransferReceipt, MAX_AMOUNT};
 use mars_types::{checked_address, events, InvalidInput, Simulation};
 

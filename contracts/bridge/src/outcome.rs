@@ -4,7 +4,7 @@ use cosmwasm_std::{
     from_json, to_json_binary, Addr, Binary, Deps, DepsMut, Env, IbcBasicResponse, IbcPacket, Response,
     SubMsg, Uint128,
 };
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::bridge::WINDOW;
 use mars_types::{events, InvalidInput};
 

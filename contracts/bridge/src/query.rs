@@ -1,6 +1,6 @@
 use cosmwasm_std::{Addr, Deps, Env, IbcQuery, Order, PortIdResponse, StdResult, Uint128};
 use cw_storage_plus::Bound;
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::bridge::{
     ChannelResponse, ChannelsResponse, ConfigResponse, LaneResponse, LanesResponse, OwedEntry, OwedResponse,
     PortResponse, Switch, DEFAULT_LIMIT, MAX_LIMIT,
@@ -14,7 +14,7 @@ use crate::state::{self, lane_keys, total_owed, Channel, Config, CHANNELS, CONFI
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let Config { usdm, xms } = CONFIG.load(deps.storage)?;
-    Ok(ConfigResponse { usdm, xms, guardian: mars_control::guardian(deps.storage)? })
+    Ok(ConfigResponse { usdm, xms, guardian: mars_access::guardian(deps.storage)? })
 }
 
 pub fn port(deps: Deps) -> Result<PortResponse, ContractError> {
@@ -73,7 +73,7 @@ pub fn pauses(deps: Deps, env: &Env) -> Result<PausesResponse<Switch>, ContractE
     channels.dedup();
     let switches =
         channels.into_iter().flat_map(|channel| [Switch::Out(channel.clone()), Switch::Home(channel)]);
-    Ok(mars_control::query_pauses(deps.storage, env, switches)?.without_cooldowns())
+    Ok(mars_access::query_pauses(deps.storage, env, switches)?.without_cooldowns())
 }
 
 /// Checks that each token's balance covers its escrow and unpaid refunds.

@@ -1,7 +1,7 @@
 //! Owner and guardian operations.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{acting_role, assert_owner, assert_token};
+use mars_access::{acting_role, assert_owner, assert_token};
 use mars_types::bridge::{Switch, MAX_LANES, MAX_LANE_LIMIT, MIN_HOME_LIMIT};
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::{checked_address, events, InvalidInput, ListError};
@@ -69,5 +69,5 @@ fn load_open_channel(storage: &dyn Storage, id: &str) -> Result<Channel, Contrac
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: &Switch) -> Result<Response, ContractError> {
     let role = acting_role(deps.as_ref(), env, sender)?;
     load_open_channel(deps.storage, switch.channel())?;
-    Ok(mars_control::pause_with_role(deps.storage, env, sender, role, &switch.to_string(), GUARDIAN_PAUSE)?)
+    Ok(mars_access::pause_with_role(deps.storage, env, sender, role, &switch.to_string(), GUARDIAN_PAUSE)?)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Response, Uint128};
-use mars_control::nonpayable;
+use mars_access::nonpayable;
 use mars_types::checked_address;
 use mars_types::collector::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Switch};
 use mars_types::pause::GUARDIAN_PAUSE;
@@ -15,7 +15,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         xms: checked_address(deps.api, "xms", &msg.xms)?,
         swap: checked_address(deps.api, "swap", &msg.swap)?,
@@ -42,19 +42,19 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         }
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            Ok(mars_control::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_PAUSE)?)
+            Ok(mars_access::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, &env, &info.sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, &env, &info.sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
-            Ok(mars_control::unpause(deps.storage, &env, &info.sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, &env, &info.sender, &switch.to_string())?)
         }
         ExecuteMsg::SetGuardian { guardian } => {
-            Ok(mars_control::set_guardian(deps, &env, &info.sender, guardian)?)
+            Ok(mars_access::set_guardian(deps, &env, &info.sender, guardian)?)
         }
         ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, &env, &info.sender, action)?)
+            Ok(mars_access::update_ownership(deps, &env, &info.sender, action)?)
         }
     }
 }
@@ -68,7 +68,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::SimulateConvert { asset } => to_json_binary(&convert::simulate(deps, &env, asset)),
         QueryMsg::SimulateDistribute {} => to_json_binary(&distribute::simulate(deps, &env)),
         QueryMsg::NonCirculating {} => to_json_binary(&query::non_circulating(deps)?),
-        QueryMsg::Pauses {} => to_json_binary(&mars_control::query_pauses(
+        QueryMsg::Pauses {} => to_json_binary(&mars_access::query_pauses(
             deps.storage,
             &env,
             [Switch::Convert, Switch::Distribute],
@@ -79,5 +79,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

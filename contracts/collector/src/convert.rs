@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Env, Response, StdResult, Uint128};
-use mars_control::{assert_not_paused, tokens, ControlError};
+use mars_access::{assert_not_paused, tokens, AccessError};
 use mars_types::collector::{ConvertReceipt, Switch};
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg, Hop, QueryMsg, SwapReceipt};
 use mars_types::{events, Asset, AssetUnchecked, Bps, Simulation};
@@ -55,7 +55,7 @@ fn quote_conversion(
     let Config { xms, swap, .. } = CONFIG.load(deps.storage)?;
     let slice = PricedRoute::observe(deps, &swap, &xms, asset, &route)?.slice(&params, balance)?;
     if slice.fair.is_zero() {
-        return Err(ControlError::TooSmall { amount: slice.amount }.into());
+        return Err(AccessError::TooSmall { amount: slice.amount }.into());
     }
     let min_out_bps = Bps::ONE.u128().saturating_sub(params.slippage.u128());
     let min_out = Uint128::new(mars_math::bps_of_ceil(slice.fair.u128(), min_out_bps)?);
@@ -66,7 +66,7 @@ fn quote_conversion(
         min_out: None,
         deadline: None,
     };
-    let simulated: Simulation<SwapReceipt> = mars_control::query(deps.querier, &swap, &query)?;
+    let simulated: Simulation<SwapReceipt> = mars_access::query(deps.querier, &swap, &query)?;
     let xms = simulated.result()?.ask.amount;
     if xms < min_out {
         return Err(ContractError::MinOut { out: xms, min: min_out });

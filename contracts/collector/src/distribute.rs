@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused, tokens, ControlError};
+use mars_access::{assert_nonzero, assert_not_paused, tokens, AccessError};
 use mars_types::collector::{DistributeReceipt, Switch};
 use mars_types::{events, staking, Asset, Simulation};
 
@@ -57,10 +57,10 @@ fn compute_distribution(deps: Deps, env: &Env) -> Result<DistributeReceipt, Cont
 fn assert_is_collector(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let staking = CONFIG.load(deps.storage)?.staking;
     let config: staking::ConfigResponse =
-        mars_control::query(deps.querier, &staking, &staking::QueryMsg::Config {})?;
+        mars_access::query(deps.querier, &staking, &staking::QueryMsg::Config {})?;
     if config.collector.as_ref() == Some(&env.contract.address) {
         return Ok(());
     }
     let sender = env.contract.address.to_string();
-    Err(ControlError::Unauthorized { sender, role: "fee collector" }.into())
+    Err(AccessError::Unauthorized { sender, role: "fee collector" }.into())
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Asset, Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -38,7 +38,7 @@ pub enum ContractError {
     HasRoute {
         asset: String,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -80,9 +80,9 @@ impl ContractError {
                 asset,
                 "an asset with no swap route",
             ),
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Deps, Env, Order, StdError, StdResult};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::circulating::NonCirculatingResponse;
 use mars_types::collector::{ConfigResponse, RouteEntry, RoutesResponse};
 use mars_types::{Asset, InvariantsResponse};
@@ -12,7 +12,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let Config { xms, swap, staking } = CONFIG.load(deps.storage)?;
     let params = PARAMS.load(deps.storage)?;
     Ok(ConfigResponse {
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         retained: RETAINED.load(deps.storage)?,
         next_distribution: next_run(deps, &Asset::Cw20(xms.clone()), params.interval)?,
         params,

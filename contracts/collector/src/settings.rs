@@ -1,7 +1,7 @@
 //! Owner operations: settings and withdrawals.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Order, Response, Uint128};
-use mars_control::{assert_nonzero, assert_owner, tokens};
+use mars_access::{assert_nonzero, assert_owner, tokens};
 use mars_types::collector::{Params, MAX_ROUTES};
 use mars_types::swap::{Hop, MAX_HOPS};
 use mars_types::{checked_address, events, Asset, AssetUnchecked, InvalidInput, ListError};

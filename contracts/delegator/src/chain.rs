@@ -127,5 +127,5 @@ fn query<T: DeserializeOwned>(querier: QuerierWrapper, staking: StakingQuery) ->
     struct Request<'a> {
         staking: StakingQuery<'a>,
     }
-    mars_control::query_chain(querier, &Request { staking })
+    mars_access::query_chain(querier, &Request { staking })
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
-use mars_control::nonpayable;
+use mars_access::nonpayable;
 use mars_types::circulating::NonCirculatingResponse;
 use mars_types::delegator::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Venue, VenueUnchecked};
 use mars_types::{checked_address, treasury, Asset, InvalidInput};
@@ -21,9 +21,9 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
         usdm: Addr,
         xms: Addr,
     }
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, None)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, None)?;
     let treasury = checked_address(deps.api, "treasury", &msg.treasury)?;
-    let Tokens { usdm, xms } = mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Config {})?;
+    let Tokens { usdm, xms } = mars_access::query(deps.querier, &treasury, &treasury::QueryMsg::Config {})?;
     let venue = match msg.venue {
         VenueUnchecked::Chain {} => Venue::Chain {},
         VenueUnchecked::Contract { staking, proposals } => Venue::Contract {
@@ -68,7 +68,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::GiveBack { asset } => home::give_back(deps, &env, asset),
         ExecuteMsg::Release { amount } => home::release(deps.as_ref(), &env, &info.sender, amount),
         ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, &env, &info.sender, action)?)
+            Ok(mars_access::update_ownership(deps, &env, &info.sender, action)?)
         }
     }
 }
@@ -92,5 +92,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

@@ -3,7 +3,7 @@
 
 use cosmwasm_std::{coins, Addr, CosmosMsg, Env, QuerierWrapper, StdResult, Uint128};
 use cw20::Expiration;
-use mars_control::{query, tokens, ControlError};
+use mars_access::{query, tokens, AccessError};
 use mars_types::delegator::ChainVote;
 use mars_types::Asset;
 use serde::{Deserialize, Serialize};
@@ -58,7 +58,7 @@ pub fn propose(
     querier: QuerierWrapper,
     proposals: &Addr,
     proposal: Proposal,
-) -> Result<CosmosMsg, ControlError> {
+) -> Result<CosmosMsg, AccessError> {
     #[derive(Deserialize)]
     #[serde(rename_all = "snake_case")]
     enum Policy {
@@ -84,7 +84,7 @@ pub fn staked(
     env: &Env,
     staking: &Addr,
     asset: &Asset,
-) -> Result<Uint128, ControlError> {
+) -> Result<Uint128, AccessError> {
     #[derive(Deserialize)]
     struct Stake {
         #[serde(alias = "power")]
@@ -100,7 +100,7 @@ pub fn staked(
 }
 
 /// The amount that has finished unbonding.
-pub fn claimable(querier: QuerierWrapper, env: &Env, staking: &Addr) -> Result<Uint128, ControlError> {
+pub fn claimable(querier: QuerierWrapper, env: &Env, staking: &Addr) -> Result<Uint128, AccessError> {
     #[derive(Deserialize)]
     struct Claims {
         claims: Vec<Claim>,

@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Bps, Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -26,7 +26,7 @@ pub enum ContractError {
         amount: Uint128,
         staked: Uint128,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -57,9 +57,9 @@ impl ContractError {
             Self::PartialUnstake { amount, staked } => {
                 Refusal::new(Code::WrongAmount, "only the owner can unstake partially", amount, staked)
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Empty, Env, Response, StdResult, Uint128};
 use cw_ownable::Ownership;
-use mars_control::{assert_nonzero, assert_owner, query, subtract, tokens};
+use mars_access::{assert_nonzero, assert_owner, query, subtract, tokens};
 use mars_types::treasury::{AssetsResponse, Level, QueryMsg, Recovery};
 use mars_types::{events, token, Asset, AssetUnchecked, Bps, InvalidInput, Invariant};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Staking, unstaking and claiming, with validators or in another DAO.
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_owner, subtract, tokens};
+use mars_access::{assert_nonzero, assert_owner, subtract, tokens};
 use mars_types::delegator::{Venue, MAX_VALIDATORS};
 use mars_types::treasury::query_recovery;
 use mars_types::{events, token, Asset, InvalidInput, ListError};

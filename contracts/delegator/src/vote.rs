@@ -1,7 +1,7 @@
 //! Voting and submitting proposals in chain governance or an external DAO.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::delegator::{ChainVote, DecisionResponse, Venue};
 use mars_types::events;
 

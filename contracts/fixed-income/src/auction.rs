@@ -6,7 +6,7 @@
 //! force a sale.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
-use mars_control::assert_nonzero;
+use mars_access::assert_nonzero;
 use mars_math::AuctionPrice;
 use mars_types::events;
 use mars_types::fixed_income::{AuctionReceipt, AUCTION_END, AUCTION_STEP, DAY, SALE_TIME};

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Deps, DepsMut, Env, Response, Uint128};
-use mars_control::assert_min_out;
+use mars_access::assert_min_out;
 use mars_math::{minus, yearly_bps_floor};
 use mars_types::events;
 use mars_types::fixed_income::{BorrowReceipt, Size, Switch};
@@ -9,7 +9,7 @@ use crate::error::ContractError;
 use crate::market::{Market, Trade};
 use crate::pause_checks::assert_calm;
 use crate::pay::{self, Payout};
-use crate::state::Books;
+use crate::state::Totals;
 use crate::{prices, search};
 
 /// State after borrowing.
@@ -78,11 +78,11 @@ fn compute_borrow(
     let mut borrower = Borrower::load(deps, env, key)?;
     borrower.lock(&mut ledger, collateral)?;
     if notes == 0 {
-        mars_control::assert_nonzero(collateral.into())?;
+        mars_access::assert_nonzero(collateral.into())?;
         return Ok(BorrowResult { ledger, borrower, trade: Trade::default() });
     }
     let trade = make_notes(deps, env, &mut ledger, &mut borrower, notes)?;
-    ledger.books.held = minus(ledger.books.held, trade.usdm)?;
+    ledger.totals.held = minus(ledger.totals.held, trade.usdm)?;
     Ok(BorrowResult { ledger, borrower, trade })
 }
 
@@ -111,7 +111,7 @@ pub fn make_notes(
     }
     borrower.assert_sound(deps, env, ledger)?;
     prices::assert_collateral_reliable(deps, env, borrower.market.date)?;
-    borrower.market.sell(&mut ledger.books, notes)
+    borrower.market.sell(&mut ledger.totals, notes)
 }
 
 /// The minimum number of notes to sell for proceeds of at least `usdm`.
@@ -120,7 +120,7 @@ pub fn fewest_notes(market: &Market, usdm: u128) -> Result<u128, ContractError> 
     let max_notes = market.room()?.saturating_add(1);
     search::fewest(max_notes, |notes| {
         let mut market = *market;
-        let sold = market.sell(&mut Books::default(), notes);
+        let sold = market.sell(&mut Totals::default(), notes);
         Ok(sold.is_ok_and(|trade| trade.usdm >= usdm))
     })
 }

@@ -1,14 +1,14 @@
 //! Loan state and the related debt and collateral totals. Handlers update them in memory and save them once.
 
 use cosmwasm_std::{Addr, Deps, Env, Storage};
-use mars_control::subtract;
+use mars_access::subtract;
 use mars_math::{minus, plus, within_share};
 use mars_types::fixed_income::{self, CollateralTerms};
 use mars_types::{Asset, InvalidInput, ListError};
 
 use crate::error::ContractError;
 use crate::market::Market;
-use crate::state::{Books, Collateral, Loan, AUCTIONS, BOOKS, COLLATERAL, LOANS, PARAMS, SECURED_DEBT};
+use crate::state::{Collateral, Loan, Totals, AUCTIONS, COLLATERAL, LOANS, PARAMS, SECURED_DEBT, TOTALS};
 use crate::{overdue, prices};
 
 /// Identifies a loan by maturity, collateral asset and borrower.
@@ -22,7 +22,7 @@ pub struct LoanKey {
 /// Contract-wide totals, together with the totals for one collateral asset.
 #[derive(Clone, Debug)]
 pub struct Ledger {
-    pub books: Books,
+    pub totals: Totals,
     pub asset: Asset,
     pub collateral: Collateral,
 }
@@ -32,11 +32,11 @@ impl Ledger {
     pub fn load(storage: &dyn Storage, asset: &Asset) -> Result<Self, ContractError> {
         let collateral = COLLATERAL.may_load(storage, &asset.key())?;
         let collateral = collateral.ok_or_else(|| ContractError::NotListed { asset: asset.clone() })?;
-        Ok(Self { books: BOOKS.load(storage)?, asset: asset.clone(), collateral })
+        Ok(Self { totals: TOTALS.load(storage)?, asset: asset.clone(), collateral })
     }
 
     pub fn save(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
-        BOOKS.save(storage, &self.books)?;
+        TOTALS.save(storage, &self.totals)?;
         Ok(COLLATERAL.save(storage, &self.asset.key(), &self.collateral)?)
     }
 }
@@ -117,8 +117,8 @@ impl Borrower {
     }
 
     fn debt_balances_mut<'a>(&'a mut self, ledger: &'a mut Ledger) -> [&'a mut u128; 4] {
-        let Ledger { books, collateral, .. } = ledger;
-        [&mut self.loan.debt, &mut self.market.term.debt, &mut collateral.debt, &mut books.debt]
+        let Ledger { totals, collateral, .. } = ledger;
+        [&mut self.loan.debt, &mut self.market.term.debt, &mut collateral.debt, &mut totals.debt]
     }
 
     /// Adds collateral to the loan.

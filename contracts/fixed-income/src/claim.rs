@@ -6,7 +6,7 @@ use mars_types::fixed_income::{ClaimReceipt, WithdrawReceipt};
 use crate::error::ContractError;
 use crate::market::Market;
 use crate::pay;
-use crate::state::{Holder, BOOKS};
+use crate::state::{Holder, TOTALS};
 use crate::withdraw::withdrawn;
 
 /// State after a claim.
@@ -33,9 +33,9 @@ pub fn execute(
     market.save(deps.storage)?;
     holder.save(deps.storage, maturity, &sender)?;
     let out = plus(share.usdm.u128(), paid)?;
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     totals.held = minus(totals.held, out)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let mut response = Response::new().add_attribute("action", "claim");
     if units > 0 {
         response =

@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Api, Binary, Coin, Deps, DepsMut, Env, MessageInfo, Response,
 };
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_deadline, assert_token, nonpayable, parse_hook, ControlError, Received};
+use mars_access::{assert_deadline, assert_token, nonpayable, parse_hook, AccessError, Received};
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Switch};
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::{checked_address, Asset, AssetUnchecked, Simulation};
@@ -10,7 +10,7 @@ use mars_types::{checked_address, Asset, AssetUnchecked, Simulation};
 use crate::borrower::LoanKey;
 use crate::error::ContractError;
 use crate::pay::{Payment, Payout};
-use crate::state::{Books, Config, ReserveMinimums, BOOKS, CONFIG, PARAMS, RESERVE_MINIMUMS};
+use crate::state::{Config, ReserveMinimums, Totals, CONFIG, PARAMS, RESERVE_MINIMUMS, TOTALS};
 use crate::{
     auction, borrow, claim, foreclose, invariants, lend, liquidate, overdue, provide, query, repay, reserve,
     roll, sell, settings, take, transfer, withdraw,
@@ -25,7 +25,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         usdm: checked_address(deps.api, "usdm", &msg.usdm)?,
         treasury: checked_address(deps.api, "treasury", &msg.treasury)?,
@@ -36,7 +36,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     let params = msg.params.unwrap_or_default();
     params.check()?;
     PARAMS.save(deps.storage, &params)?;
-    BOOKS.save(deps.storage, &Books::default())?;
+    TOTALS.save(deps.storage, &Totals::default())?;
     RESERVE_MINIMUMS.save(deps.storage, &ReserveMinimums::default())?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
@@ -112,21 +112,19 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         }
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            Ok(mars_control::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
+            Ok(mars_access::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
             if switch == Switch::Trade {
                 overdue::record_unpause(deps.storage, env.block.time.seconds())?;
             }
-            Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -167,12 +165,12 @@ fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) ->
         }
         Cw20HookMsg::Fund { date } => reserve::fund(deps, env, payment, date),
         // Unreachable: `Borrow` is handled above.
-        Cw20HookMsg::Borrow { .. } => Err(ControlError::UnknownHook { bytes: 0, known: HOOKS }.into()),
+        Cw20HookMsg::Borrow { .. } => Err(AccessError::UnknownHook { bytes: 0, known: HOOKS }.into()),
     }
 }
 
 fn resolve_recipient(api: &dyn Api, env: &Env, sender: &Addr, requested: Option<String>) -> Result<Addr> {
-    Ok(mars_control::recipient(api, env, sender, requested, "fixed income")?)
+    Ok(mars_access::recipient(api, env, sender, requested, "fixed income")?)
 }
 
 /// Resolves the recipient and checks the deadline.
@@ -201,7 +199,7 @@ fn attached_collateral(funds: &[Coin], asset: &Asset) -> Result<u128> {
     match (funds, asset) {
         ([], _) => Ok(0),
         ([coin], Asset::Native(denom)) if coin.denom == *denom => Ok(coin.amount.u128()),
-        _ => Err(ControlError::wrong_funds(funds, "only the collateral coin, or none").into()),
+        _ => Err(AccessError::wrong_funds(funds, "only the collateral coin, or none").into()),
     }
 }
 
@@ -274,7 +272,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         }
         QueryMsg::Reserve {} => to_json_binary(&reserve::query(deps.storage)?),
         QueryMsg::Pauses {} => {
-            to_json_binary(&mars_control::query_pauses(deps.storage, env, [Switch::Trade, Switch::Borrow])?)
+            to_json_binary(&mars_access::query_pauses(deps.storage, env, [Switch::Trade, Switch::Borrow])?)
         }
         QueryMsg::Invariants {} => to_json_binary(&invariants::check(deps, env)?),
     }?)
@@ -282,7 +280,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     crate::migrate::migrate_state(deps.storage)?;
     Ok(response)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Asset, Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -115,7 +115,7 @@ pub enum ContractError {
         cap: Uint128,
         current: Uint128,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -230,9 +230,9 @@ impl ContractError {
             Self::CapRaise { cap, current } => {
                 Refusal::new(Code::LimitRaise, "this message can only lower the cap", cap, current)
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

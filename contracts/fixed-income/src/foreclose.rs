@@ -4,7 +4,7 @@
 //! liquidation bonus. This requires no USDM and prevents lenders from cherry-picking the best loans.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
-use mars_control::assert_nonzero;
+use mars_access::assert_nonzero;
 use mars_math::{minus, mul_div_floor, plus, units_of_value_floor, value_ceil};
 use mars_types::fixed_income::{ForecloseReceipt, ForeclosedEntry, ForeclosedResponse, AUCTION_END};
 use mars_types::{events, Asset};
@@ -60,7 +60,7 @@ fn compute_foreclosure(deps: Deps, env: &Env, key: &LoanKey) -> Result<Foreclosu
     };
     // Lenders would get a failed coin, and no loss would be booked for the reserve to cover.
     prices::assert_unpaused_in_treasury(deps, env, &CONFIG.load(deps.storage)?.treasury, &key.asset)?;
-    let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
+    let loss = borrower.market.write_off(&mut ledger.totals, outcome.written_off)?;
     borrower.clear(&mut ledger, debt)?;
     borrower.unlock(&mut ledger, outcome.taken)?;
     Ok(ForeclosureResult { ledger, borrower, outcome, loss })

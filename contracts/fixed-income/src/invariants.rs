@@ -1,17 +1,17 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Deps, Env};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::{minus, plus};
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
 use crate::error::ContractError;
-use crate::state::{Books, Term, BOOKS, COLLATERAL, CONFIG, FORECLOSED, SECURED_DEBT, TERMS};
+use crate::state::{Term, Totals, COLLATERAL, CONFIG, FORECLOSED, SECURED_DEBT, TERMS, TOTALS};
 
 /// Recomputes the totals over all maturities and assets, and compares them with the contract's balances.
 pub fn check(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let holder = &env.contract.address;
-    let Books { reserve, debt: total_debt, held } = BOOKS.load(deps.storage)?;
+    let Totals { reserve, debt: total_debt, held } = TOTALS.load(deps.storage)?;
     let (mut invariants, mut usdm, mut debts) = (vec![], reserve, 0);
     // Unclaimed foreclosed collateral, by asset key.
     let mut unclaimed = BTreeMap::<String, u128>::new();

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::assert_nonzero;
+use mars_access::assert_nonzero;
 use mars_math::{minus, plus, yearly_bps_floor};
 use mars_types::events;
 use mars_types::fixed_income::{LendReceipt, Size, Switch};
@@ -8,7 +8,7 @@ use crate::error::ContractError;
 use crate::market::{Market, Trade};
 use crate::pause_checks::assert_calm;
 use crate::pay::{self, Payment};
-use crate::state::{Books, Holder, BOOKS};
+use crate::state::{Holder, Totals, TOTALS};
 use crate::{prices, search};
 
 /// Buys the requested amount of notes from the pool and refunds any excess payment.
@@ -25,7 +25,7 @@ pub fn execute(
     let mut holder = Holder::load(deps.storage, maturity, &recipient)?;
     holder.notes = plus(holder.notes, trade.notes)?;
     totals.held = plus(totals.held, trade.usdm)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
     holder.save(deps.storage, maturity, &recipient)?;
     let event = bought(maturity, recipient, &trade, &holder);
@@ -45,7 +45,7 @@ pub fn simulate(deps: Deps, env: &Env, maturity: u64, size: Size) -> Result<Lend
             }
             search::most(market.term.notes, |notes| {
                 let mut market = market;
-                Ok(market.buy(&mut Books::default(), notes)?.usdm <= usdm.u128())
+                Ok(market.buy(&mut Totals::default(), notes)?.usdm <= usdm.u128())
             })?
         }
     };
@@ -64,10 +64,10 @@ fn compute_note_purchase(
     env: &Env,
     maturity: u64,
     notes: u128,
-) -> Result<(Books, Market, Trade), ContractError> {
+) -> Result<(Totals, Market, Trade), ContractError> {
     assert_nonzero(notes.into())?;
     assert_calm(deps, env, &[Switch::Trade])?;
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let mut market = Market::load(deps.storage, env, maturity)?;
     market.assert_open()?;
     prices::assert_collateral_reliable(deps, env, maturity)?;

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::assert_min_out;
+use mars_access::assert_min_out;
 use mars_math::{minus, plus};
 use mars_types::events;
 use mars_types::fixed_income::LiquidateReceipt;
@@ -112,9 +112,9 @@ fn compute_liquidation(
     };
     let outcome = offer.settle(&ledger, &borrower, sent)?;
     borrower.market.pay_in(outcome.paid, outcome.cleared)?;
-    let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
+    let loss = borrower.market.write_off(&mut ledger.totals, outcome.written_off)?;
     borrower.clear(&mut ledger, plus(outcome.cleared, outcome.written_off)?)?;
     borrower.unlock(&mut ledger, outcome.taken)?;
-    ledger.books.held = plus(ledger.books.held, outcome.paid)?;
+    ledger.totals.held = plus(ledger.totals.held, outcome.paid)?;
     Ok(LiquidationResult { ledger, borrower, offer, outcome, loss, auction })
 }

@@ -1,7 +1,7 @@
 //! The market for one maturity. Handlers update it in memory and save it once.
 
 use cosmwasm_std::{Env, Storage};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_math::{
     bps_of_ceil, bps_of_floor, minus, mul_div_ceil, mul_div_floor, plus, within_share, NotePool,
 };
@@ -9,7 +9,7 @@ use mars_types::fixed_income::{CLOSING_TIME, MAX_LENT, MAX_LOST};
 use mars_types::ListError;
 
 use crate::error::ContractError;
-use crate::state::{Books, Holder, Term, TERMS};
+use crate::state::{Holder, Term, Totals, TERMS};
 
 /// A maturity and its note pool, as of the current block.
 #[derive(Clone, Copy, Debug)]
@@ -90,7 +90,7 @@ impl Market {
     }
 
     /// Sells notes to the pool.
-    pub fn sell(&mut self, totals: &mut Books, notes: u128) -> Result<Trade, ContractError> {
+    pub fn sell(&mut self, totals: &mut Totals, notes: u128) -> Result<Trade, ContractError> {
         let capacity = self.room()?;
         if notes > capacity {
             let what = "the trade exceeds the pool's capacity";
@@ -104,7 +104,7 @@ impl Market {
         let (fee, to_reserve) = self.trading_fee(discount)?;
         let usdm = notes.saturating_sub(discount).saturating_sub(fee);
         if usdm == 0 {
-            return Err(ControlError::TooSmall { amount: notes.into() }.into());
+            return Err(AccessError::TooSmall { amount: notes.into() }.into());
         }
         let term = &mut self.term;
         term.cash = minus(term.cash, plus(usdm, to_reserve)?)?;
@@ -114,7 +114,7 @@ impl Market {
     }
 
     /// Buys notes from the pool.
-    pub fn buy(&mut self, totals: &mut Books, notes: u128) -> Result<Trade, ContractError> {
+    pub fn buy(&mut self, totals: &mut Totals, notes: u128) -> Result<Trade, ContractError> {
         let available = self.term.notes;
         if notes > available {
             let what = "the pool has too few notes";
@@ -153,7 +153,7 @@ impl Market {
     /// [`crate::borrower::Borrower::clear`].
     pub fn retire(
         &mut self,
-        totals: &mut Books,
+        totals: &mut Totals,
         debt: u128,
         trading_open: bool,
         seconds_late: u64,
@@ -176,7 +176,7 @@ impl Market {
 
     /// Writes off bad debt. The reserve absorbs the loss first, and the maturity's noteholders share the
     /// remainder pro rata.
-    pub fn write_off(&mut self, totals: &mut Books, notes: u128) -> Result<Loss, ContractError> {
+    pub fn write_off(&mut self, totals: &mut Totals, notes: u128) -> Result<Loss, ContractError> {
         let covered = notes.min(totals.reserve);
         totals.reserve = minus(totals.reserve, covered)?;
         self.term.paid = plus(self.term.paid, covered)?;

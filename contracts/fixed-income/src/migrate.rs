@@ -4,7 +4,7 @@ use cosmwasm_std::Storage;
 use mars_math::plus;
 
 use crate::error::ContractError;
-use crate::state::{ReserveMinimums, BOOKS, COLLATERAL, LOANS, RESERVE_MINIMUMS, SECURED_DEBT, TERMS};
+use crate::state::{ReserveMinimums, COLLATERAL, LOANS, RESERVE_MINIMUMS, SECURED_DEBT, TERMS, TOTALS};
 
 /// Backfills the records added in 0.16.0. Iterates over every loan in each maturity with outstanding debt.
 pub fn migrate_state(storage: &mut dyn Storage) -> Result<(), ContractError> {
@@ -12,7 +12,7 @@ pub fn migrate_state(storage: &mut dyn Storage) -> Result<(), ContractError> {
         return Ok(());
     }
     // Earlier versions did not track donations, so treat the whole reserve as donated.
-    let funded = BOOKS.load(storage)?.reserve;
+    let funded = TOTALS.load(storage)?.reserve;
     RESERVE_MINIMUMS.save(storage, &ReserveMinimums { funded, floor: 0 })?;
     let assets = COLLATERAL.keys_after(storage, None, usize::MAX)?;
     for maturity in TERMS.keys_after(storage, None, usize::MAX)? {

@@ -4,7 +4,7 @@
 //! cannot be rolled over. The grace period restarts when either ends.
 
 use cosmwasm_std::{Deps, Storage};
-use mars_control::load_switch;
+use mars_access::load_switch;
 use mars_types::fixed_income::{Switch, FORECLOSE_AFTER, SALE_AFTER};
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::treasury::{query_recovery, query_recovery_ended};

@@ -1,7 +1,7 @@
 //! Pause and recovery checks for trading.
 
 use cosmwasm_std::{Deps, Env};
-use mars_control::assert_not_paused;
+use mars_access::assert_not_paused;
 use mars_types::fixed_income::Switch;
 use mars_types::treasury::query_recovery;
 

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Response, Storage, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::Asset;
 
 use crate::error::ContractError;

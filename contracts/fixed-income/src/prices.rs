@@ -40,7 +40,7 @@ pub fn assert_unpaused_in_treasury(
     asset: &Asset,
 ) -> Result<(), ContractError> {
     let name = treasury::Switch::Asset(asset.clone()).to_string();
-    let switch = mars_control::query_switch(&deps.querier, treasury, &name)?;
+    let switch = mars_access::query_switch(&deps.querier, treasury, &name)?;
     if switch.paused(env.block.time.seconds()) {
         let until = switch.pause.and_then(|pause| pause.until);
         return Err(ContractError::PausedInTreasury { asset: asset.clone(), until });
@@ -85,7 +85,7 @@ pub fn assert_collateral_reliable(deps: Deps, env: &Env, maturity: u64) -> Resul
     }
     let Config { oracle, treasury, .. } = CONFIG.load(deps.storage)?;
     let response: PricesResponse =
-        mars_control::query(deps.querier, &oracle, &QueryMsg::Prices { assets, market: None })?;
+        mars_access::query(deps.querier, &oracle, &QueryMsg::Prices { assets, market: None })?;
     for PriceResponse { asset, price, held, .. } in response.prices {
         if price.is_none() {
             return Err(ContractError::Unpriced { asset });
@@ -112,11 +112,11 @@ pub fn of_usdm(deps: Deps, needed: u128) -> Result<u128, ContractError> {
 fn can_mint(deps: Deps, usdm: u128) -> Result<bool, ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
     let registry: AssetsResponse =
-        mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Assets {})?;
+        mars_access::query(deps.querier, &treasury, &treasury::QueryMsg::Assets {})?;
     let stablecoins = registry.assets.into_iter().filter(|entry| entry.level == Level::Stable);
     Ok(stablecoins.filter(|entry| entry.listed).any(|entry| {
         let query = treasury::QueryMsg::RequiredForMint { asset: entry.asset.into(), usdm: usdm.into() };
-        let required = mars_control::query::<MintRequirement>(deps.querier, &treasury, &query);
+        let required = mars_access::query::<MintRequirement>(deps.querier, &treasury, &query);
         required.is_ok_and(|required| required.simulation.receipt.is_some())
     }))
 }
@@ -124,14 +124,14 @@ fn can_mint(deps: Deps, usdm: u128) -> Result<bool, ContractError> {
 fn query_price(deps: Deps, asset: &Asset) -> Result<Option<Price>, ContractError> {
     let oracle = CONFIG.load(deps.storage)?.oracle;
     let query = QueryMsg::Price { asset: asset.clone().into() };
-    Ok(mars_control::query::<PriceResponse>(deps.querier, &oracle, &query)?.price)
+    Ok(mars_access::query::<PriceResponse>(deps.querier, &oracle, &query)?.price)
 }
 
 /// Queries the oracle for an asset's raw price, its sources and the actions it is valid for.
 pub fn inspect(deps: Deps, asset: &Asset) -> Result<InspectResponse, ContractError> {
     let oracle = CONFIG.load(deps.storage)?.oracle;
     let query = QueryMsg::Inspect { asset: asset.clone().into() };
-    Ok(mars_control::query(deps.querier, &oracle, &query)?)
+    Ok(mars_access::query(deps.querier, &oracle, &query)?)
 }
 
 /// Rejects a price that is derived from a swap pool.

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_min_out, assert_nonzero, subtract};
+use mars_access::{assert_min_out, assert_nonzero, subtract};
 use mars_math::{minus, mul_div_ceil, plus};
 use mars_types::events;
 use mars_types::fixed_income::{ProvideReceipt, Switch, LOCKED_UNITS, MIN_FIRST};
@@ -9,12 +9,12 @@ use crate::lend::{bought, change};
 use crate::market::{Market, Trade};
 use crate::pause_checks::assert_calm;
 use crate::pay::Payment;
-use crate::state::{Books, Holder, BOOKS};
+use crate::state::{Holder, Totals, TOTALS};
 use crate::{dates, prices, search};
 
 /// State after adding liquidity.
 struct DepositResult {
-    totals: Books,
+    totals: Totals,
     market: Market,
     holder: Holder,
     trade: Trade,
@@ -46,7 +46,7 @@ pub fn execute(
     }
     assert_min_out(receipt.units, min_units)?;
     let account = &payment.sender;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
     holder.save(deps.storage, maturity, account)?;
     let mut response = Response::new().add_attribute("action", "provide");
@@ -87,7 +87,7 @@ fn compute_deposit(
     buy: Option<Uint128>,
 ) -> Result<DepositResult, ContractError> {
     assert_calm(deps, env, &[Switch::Trade])?;
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let mut market = dates::load_or_new(deps.storage, env, maturity)?;
     prices::assert_collateral_reliable(deps, env, maturity)?;
     let mut holder = Holder::load(deps.storage, maturity, &payment.sender)?;
@@ -127,7 +127,7 @@ fn min_notes_to_buy(market: &Market, usdm: u128, owned: u128) -> Result<u128, Co
     }
     search::fewest(market.term.notes, |buy| {
         let mut market = *market;
-        let cost = market.buy(&mut Books::default(), buy)?.usdm;
+        let cost = market.buy(&mut Totals::default(), buy)?.usdm;
         let needed = mul_div_ceil(market.term.notes, usdm.saturating_sub(cost), market.term.cash)?;
         Ok(plus(owned, buy)? >= needed)
     })

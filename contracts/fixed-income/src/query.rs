@@ -11,17 +11,17 @@ use crate::error::ContractError;
 use crate::market::Market;
 use crate::overdue::Overdue;
 use crate::pause_checks::assert_traded;
-use crate::state::{Books, Holder, Term, BOOKS, COLLATERAL, CONFIG, LOANS, PARAMS, TERMS};
+use crate::state::{Holder, Term, Totals, COLLATERAL, CONFIG, LOANS, PARAMS, TERMS, TOTALS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
-    let Books { reserve, debt, .. } = BOOKS.load(deps.storage)?;
+    let Totals { reserve, debt, .. } = TOTALS.load(deps.storage)?;
     Ok(ConfigResponse {
         usdm: config.usdm,
         treasury: config.treasury,
         oracle: config.oracle,
         fee_collector: config.fee_collector,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         params: PARAMS.load(deps.storage)?,
         reserve: reserve.into(),
         debt: debt.into(),

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, subtract};
+use mars_access::{assert_nonzero, subtract};
 use mars_math::plus;
 use mars_types::events;
 use mars_types::fixed_income::{RepayReceipt, Size};
@@ -9,7 +9,7 @@ use crate::error::ContractError;
 use crate::pause_checks::assert_traded;
 use crate::pay::{self, Payment};
 use crate::search;
-use crate::state::Books;
+use crate::state::Totals;
 
 /// State after a repayment.
 struct RepaymentResult {
@@ -49,7 +49,7 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<Repa
             let trading_open = assert_traded(deps, env, &borrower.market).is_ok();
             search::most(borrower.loan.debt, |notes| {
                 let mut market = borrower.market;
-                Ok(market.retire(&mut Books::default(), notes, trading_open, borrower.seconds_late)?
+                Ok(market.retire(&mut Totals::default(), notes, trading_open, borrower.seconds_late)?
                     <= usdm.u128())
             })?
         }
@@ -76,7 +76,7 @@ fn compute_repayment(
         return Err(ContractError::BelowMinimum { what, amount: remaining_debt.into(), min });
     }
     let cost = retire(deps, env, &mut ledger, &mut borrower, notes)?;
-    ledger.books.held = plus(ledger.books.held, cost)?;
+    ledger.totals.held = plus(ledger.totals.held, cost)?;
     Ok(RepaymentResult { ledger, borrower, notes, cost })
 }
 
@@ -89,7 +89,7 @@ pub fn retire(
     notes: u128,
 ) -> Result<u128, ContractError> {
     let trading_open = assert_traded(deps, env, &borrower.market).is_ok();
-    let cost = borrower.market.retire(&mut ledger.books, notes, trading_open, borrower.seconds_late)?;
+    let cost = borrower.market.retire(&mut ledger.totals, notes, trading_open, borrower.seconds_late)?;
     borrower.clear(ledger, notes)?;
     Ok(cost)
 }

@@ -1,7 +1,7 @@
 //! The reserve, which absorbs bad debt before lenders take a loss.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_owner};
+use mars_access::{assert_nonzero, assert_owner};
 use mars_math::{bps_of_ceil, minus, plus};
 use mars_types::events;
 use mars_types::fixed_income::ReserveResponse;
@@ -9,7 +9,7 @@ use mars_types::fixed_income::ReserveResponse;
 use crate::error::ContractError;
 use crate::market::Market;
 use crate::pay::{self, Payment};
-use crate::state::{ReserveMinimums, BOOKS, CONFIG, PARAMS, RESERVE_MINIMUMS, TERMS};
+use crate::state::{ReserveMinimums, CONFIG, PARAMS, RESERVE_MINIMUMS, TERMS, TOTALS};
 
 /// Adds the payment to the loss reserve. If `maturity` is set, covers that maturity's bad debt instead and
 /// refunds any excess.
@@ -19,7 +19,7 @@ pub fn fund(
     payment: &Payment,
     maturity: Option<u64>,
 ) -> Result<Response, ContractError> {
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let (what, amount) = match maturity {
         Some(maturity) => ("make_good", cover_bad_debt(deps.storage, env, maturity, payment.usdm)?),
         None => {
@@ -34,7 +34,7 @@ pub fn fund(
     };
     assert_nonzero(amount.into())?;
     totals.held = plus(totals.held, amount)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let (sender, reserve) = (payment.sender.clone(), totals.reserve.into());
     let event = events::TermReserve { sender, what: what.into(), amount: amount.into(), reserve };
     let response = Response::new().add_attribute("action", "fund").add_event(event);
@@ -43,11 +43,11 @@ pub fn fund(
 
 /// Covers a maturity's bad debt from the reserve, which may have grown since the write-off.
 pub fn cover(deps: DepsMut, env: &Env, sender: Addr, maturity: u64) -> Result<Response, ContractError> {
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let amount = cover_bad_debt(deps.storage, env, maturity, totals.reserve)?;
     assert_nonzero(amount.into())?;
     totals.reserve = minus(totals.reserve, amount)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let reserve = totals.reserve.into();
     let event = events::TermReserve { sender, what: "make_good".into(), amount: amount.into(), reserve };
     Ok(Response::new().add_attribute("action", "cover").add_event(event))
@@ -80,7 +80,8 @@ pub fn set_floor(deps: DepsMut, sender: Addr, floor: Uint128) -> Result<Response
 
 /// Computes the reserve target and surplus. Iterates over all maturities, of which at most 13 open per year.
 pub fn query(storage: &dyn Storage) -> Result<ReserveResponse, ContractError> {
-    let (totals, ReserveMinimums { funded, floor }) = (BOOKS.load(storage)?, RESERVE_MINIMUMS.load(storage)?);
+    let (totals, ReserveMinimums { funded, floor }) =
+        (TOTALS.load(storage)?, RESERVE_MINIMUMS.load(storage)?);
     let target = bps_of_ceil(totals.debt, PARAMS.load(storage)?.goal.u128())?.max(funded).max(floor);
     let mut lost = 0;
     for maturity in TERMS.keys_after(storage, None, usize::MAX)? {
@@ -99,7 +100,7 @@ pub fn query(storage: &dyn Storage) -> Result<ReserveResponse, ContractError> {
 
 /// Sends the loss reserve's surplus to the fee collector.
 pub fn collect(deps: DepsMut, sender: Addr) -> Result<Response, ContractError> {
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let amount = query(deps.storage)?.surplus.u128();
     let response =
         Response::new().add_attribute("action", "collect").add_attribute("amount", amount.to_string());
@@ -108,7 +109,7 @@ pub fn collect(deps: DepsMut, sender: Addr) -> Result<Response, ContractError> {
     }
     totals.reserve = minus(totals.reserve, amount)?;
     totals.held = minus(totals.held, amount)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let reserve = totals.reserve.into();
     let event = events::TermReserve { sender, what: "collect".into(), amount: amount.into(), reserve };
     pay::usdm(response.add_event(event), deps.storage, &CONFIG.load(deps.storage)?.fee_collector, amount)

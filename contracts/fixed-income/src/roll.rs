@@ -2,7 +2,7 @@
 //! loan.
 
 use cosmwasm_std::{Deps, DepsMut, Env, Response, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_math::{minus, plus};
 use mars_types::fixed_income::{RollReceipt, Size};
 use mars_types::InvalidInput;
@@ -93,7 +93,7 @@ fn compute_rollover(
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut old = Borrower::existing(deps, env, key)?;
     let debt = old.loan.debt;
-    mars_control::assert_nonzero(debt.into())?;
+    mars_access::assert_nonzero(debt.into())?;
     let mut new = Borrower::load(deps, env, &LoanKey { date: to, ..key.clone() })?;
     // Repay first, so that the old debt does not count toward the asset's debt ceiling.
     let cost = retire(deps, env, &mut ledger, &mut old, debt)?;
@@ -103,9 +103,9 @@ fn compute_rollover(
     let trade = make_notes(deps, env, &mut ledger, &mut new, notes)?;
     let min = plus(cost, min_out)?;
     if trade.usdm < min {
-        return Err(ControlError::MinOut { out: trade.usdm.into(), min: min.into() }.into());
+        return Err(AccessError::MinOut { out: trade.usdm.into(), min: min.into() }.into());
     }
     let remainder = minus(trade.usdm, cost)?;
-    ledger.books.held = minus(ledger.books.held, remainder)?;
+    ledger.totals.held = minus(ledger.totals.held, remainder)?;
     Ok(RolloverResult { ledger, old, new, repayment: [debt, cost], trade, collateral, remainder })
 }

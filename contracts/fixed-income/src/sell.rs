@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_min_out, assert_nonzero, subtract};
+use mars_access::{assert_min_out, assert_nonzero, subtract};
 use mars_math::minus;
 use mars_types::events;
 use mars_types::fixed_income::{SellReceipt, Size, Switch};
@@ -10,11 +10,11 @@ use crate::market::{Market, Trade};
 use crate::pause_checks::assert_calm;
 use crate::pay::{self, Payout};
 use crate::prices;
-use crate::state::{Books, Holder, BOOKS};
+use crate::state::{Holder, Totals, TOTALS};
 
 /// State after a sale.
 struct SaleResult {
-    totals: Books,
+    totals: Totals,
     market: Market,
     holder: Holder,
     trade: Trade,
@@ -32,7 +32,7 @@ pub fn execute(
     let SaleResult { totals, market, holder, trade } =
         compute_note_sale(deps.as_ref(), env, &sender, maturity, notes)?;
     assert_min_out(trade.usdm.into(), payout.min_out)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
     holder.save(deps.storage, maturity, &sender)?;
     let response = Response::new().add_attribute("action", "sell").add_event(events::NotesSold {
@@ -76,7 +76,7 @@ fn compute_note_sale(
 ) -> Result<SaleResult, ContractError> {
     assert_nonzero(notes)?;
     assert_calm(deps, env, &[Switch::Trade])?;
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let mut market = Market::load(deps.storage, env, maturity)?;
     market.assert_open()?;
     prices::assert_collateral_reliable(deps, env, maturity)?;

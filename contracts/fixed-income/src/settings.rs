@@ -1,7 +1,7 @@
 //! Collateral listings and parameter updates.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_owner, pause_role};
+use mars_access::{assert_owner, pause_role};
 use mars_types::fixed_income::{Params, MAX_COLLATERAL};
 use mars_types::treasury::{AssetsResponse, QueryMsg};
 use mars_types::{events, Asset, InvalidInput, ListError};
@@ -23,7 +23,7 @@ pub fn list_collateral(
     }
     assert_below_asset_limit(deps.storage)?;
     let treasury = CONFIG.load(deps.storage)?.treasury;
-    let registry: AssetsResponse = mars_control::query(deps.querier, &treasury, &QueryMsg::Assets {})?;
+    let registry: AssetsResponse = mars_access::query(deps.querier, &treasury, &QueryMsg::Assets {})?;
     let entry = registry.assets.into_iter().find(|entry| entry.asset == asset);
     let entry = entry.ok_or_else(|| ListError::not_found("treasury asset", &asset))?;
     if PARAMS.load(deps.storage)?.of_level(entry.level).is_none() {

@@ -17,7 +17,7 @@ pub struct Config {
 
 /// Accounting totals across all maturities.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Books {
+pub struct Totals {
     /// Reserve available to cover bad debt, in uusdm.
     pub reserve: u128,
     /// Total debt, in micro-notes.
@@ -124,7 +124,7 @@ pub const CONFIG: Item<Config> = Item::new("config");
 /// Parameters for new maturities.
 pub const PARAMS: Item<Params> = Item::new("params");
 /// Contract-wide accounting totals.
-pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
+pub const TOTALS: PackedItem<Totals> = PackedItem::new("books");
 pub const RESERVE_MINIMUMS: PackedItem<ReserveMinimums> = PackedItem::new("kept");
 /// Time at which the owner last unpaused trading, in Unix seconds.
 pub const TRADE_RESUMED: Item<u64> = Item::new("trade_resumed");

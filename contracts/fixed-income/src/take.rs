@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::assert_nonzero;
+use mars_access::assert_nonzero;
 use mars_types::fixed_income::Loan;
 
 use crate::borrow::moved;

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, subtract, ControlError};
+use mars_access::{assert_nonzero, subtract, AccessError};
 use mars_math::{minus, plus};
 use mars_types::events;
 use mars_types::fixed_income::WithdrawReceipt;
@@ -7,7 +7,7 @@ use mars_types::fixed_income::WithdrawReceipt;
 use crate::error::ContractError;
 use crate::market::Market;
 use crate::pay;
-use crate::state::{Holder, BOOKS};
+use crate::state::{Holder, TOTALS};
 
 /// Burns the sender's pool shares and sends the underlying USDM and notes to the recipient.
 pub fn execute(
@@ -24,9 +24,9 @@ pub fn execute(
     let mut receiver = Holder::load(deps.storage, maturity, recipient)?;
     receiver.notes = plus(receiver.notes, receipt.notes.u128())?;
     receiver.save(deps.storage, maturity, recipient)?;
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     totals.held = minus(totals.held, receipt.usdm.u128())?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let event = withdrawn(maturity, sender, units, &receipt, holder.units);
     let response = Response::new().add_attribute("action", "withdraw").add_event(event);
     pay::usdm(response, deps.storage, recipient, receipt.usdm.u128())
@@ -56,7 +56,7 @@ fn compute_withdrawal(
     holder.units = subtract(holder.units, units, "the account's pool shares")?;
     let (usdm, notes) = market.withdraw(units.u128())?;
     if usdm == 0 && notes == 0 {
-        return Err(ControlError::TooSmall { amount: units }.into());
+        return Err(AccessError::TooSmall { amount: units }.into());
     }
     Ok((market, holder, WithdrawReceipt { usdm: usdm.into(), notes: notes.into() }))
 }

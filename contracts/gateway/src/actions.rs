@@ -1,7 +1,7 @@
 //! Turns an order's action into calls to the treasury, the pools and the payments contract.
 
 use cosmwasm_std::{to_json_binary, Addr, Coin, CosmosMsg, Deps, HexBinary, Uint128};
-use mars_control::{assert_min_out, tokens, ControlError};
+use mars_access::{assert_min_out, tokens, AccessError};
 use mars_types::gateway::{Action, ConfigResponse};
 use mars_types::payments::Invoice;
 use mars_types::swap::Hop;
@@ -43,14 +43,12 @@ impl Protocol {
             self.send_usdm(&payments_contract(deps)?, due, &hook, coins)
         };
         match action {
-            Action::Mint { .. } if is_usdm => {
-                Err(ControlError::wrong_funds(&[paid], "a listed asset").into())
-            }
+            Action::Mint { .. } if is_usdm => Err(AccessError::wrong_funds(&[paid], "a listed asset").into()),
             Action::Buy { .. } | Action::BuyAndPay { .. } if is_usdm => {
-                Err(ControlError::wrong_funds(&[paid], "a coin other than USDM").into())
+                Err(AccessError::wrong_funds(&[paid], "a coin other than USDM").into())
             }
             Action::Sell { .. } | Action::Exit { .. } if !is_usdm => {
-                Err(ControlError::wrong_funds(&[paid], "USDM").into())
+                Err(AccessError::wrong_funds(&[paid], "USDM").into())
             }
             Action::Mint { min_out } => Ok(self.yielding_usdm(vec![self.mint(paid, min_out, deadline)?])),
             Action::Buy { route, min_out } => {
@@ -155,7 +153,7 @@ impl Protocol {
             asset: Asset,
         }
         let Registry { assets } =
-            mars_control::query(deps.querier, &self.config.treasury, &treasury::QueryMsg::Assets {})?;
+            mars_access::query(deps.querier, &self.config.treasury, &treasury::QueryMsg::Assets {})?;
         Ok(assets.into_iter().map(|entry| entry.asset).chain([Asset::Cw20(self.xms(deps)?)]).collect())
     }
 
@@ -165,7 +163,7 @@ impl Protocol {
             xms: Addr,
         }
         let Config { xms } =
-            mars_control::query(deps.querier, &self.config.treasury, &treasury::QueryMsg::Config {})?;
+            mars_access::query(deps.querier, &self.config.treasury, &treasury::QueryMsg::Config {})?;
         Ok(xms)
     }
 }

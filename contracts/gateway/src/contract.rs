@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, IbcBasicResponse,
     IbcDestinationCallbackMsg, MessageInfo, Response,
 };
-use mars_control::{assert_owner, nonpayable};
+use mars_access::{assert_owner, nonpayable};
 use mars_types::gateway::{
     ConfigResponse, ExecuteMsg, InstantiateMsg, MigrateMsg, PaymentsResponse, QueryMsg,
 };
@@ -19,7 +19,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, None)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, None)?;
     if deps.querier.query_wasm_code_info(msg.outbox_code).is_err() {
         return Err(ListError::not_found("code", msg.outbox_code).into());
     }
@@ -53,7 +53,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Sweep { denom, recipient } => deliver::sweep(deps, &env, &info.sender, denom, recipient),
         ExecuteMsg::SetPayments { contract } => set_payments(deps, info.sender, &contract),
         ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, &env, &info.sender, action)?)
+            Ok(mars_access::update_ownership(deps, &env, &info.sender, action)?)
         }
     }
 }
@@ -90,5 +90,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

@@ -1,7 +1,7 @@
 //! Payouts: order delivery and sweeps.
 
 use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response};
-use mars_control::{assert_nonzero, assert_owner, tokens, ControlError};
+use mars_access::{assert_nonzero, assert_owner, tokens, AccessError};
 use mars_types::gateway::{Forward, DEFAULT_TIMEOUT};
 use mars_types::{events, outbox, Asset, AssetUnchecked};
 
@@ -12,7 +12,7 @@ use crate::state::{Delivery, DELIVERY};
 /// Pays out the current order's output, measured as the increase in the gateway's balance.
 pub fn deliver(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     if sender != env.contract.address {
-        return Err(ControlError::Unauthorized { sender: sender.into(), role: "gateway" }.into());
+        return Err(AccessError::Unauthorized { sender: sender.into(), role: "gateway" }.into());
     }
     let Delivery { asset, denom, before, is_change, owner, channel, sequence, forward } =
         DELIVERY.load(deps.storage)?;
@@ -56,7 +56,7 @@ pub fn sweep(
     recipient: String,
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
-    let recipient = mars_control::recipient(deps.api, env, sender, Some(recipient), "the gateway")?;
+    let recipient = mars_access::recipient(deps.api, env, sender, Some(recipient), "the gateway")?;
     let asset = AssetUnchecked::native(&denom).check(deps.api)?;
     let amount = tokens::balance(deps.querier, &env.contract.address, &asset)?;
     assert_nonzero(amount)?;

@@ -1,4 +1,4 @@
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -16,7 +16,7 @@ pub enum ContractError {
         field: &'static str,
         expected: &'static str,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -32,9 +32,9 @@ impl ContractError {
             Self::InvalidPacket { field, expected } => {
                 Refusal::new(Code::BadOrder, "the gateway does not accept this transfer", field, expected)
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

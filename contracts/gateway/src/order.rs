@@ -1,7 +1,7 @@
 //! Accepts an order, from a packet or from a caller on this chain.
 
 use cosmwasm_std::{Coin, CosmosMsg, DepsMut, Env, IbcBasicResponse, IbcDestinationCallbackMsg, Response};
-use mars_control::{tokens, ControlError};
+use mars_access::{tokens, AccessError};
 use mars_types::gateway::{Action, ExecuteMsg, Order};
 use mars_types::{InvalidInput, ListError};
 
@@ -31,7 +31,7 @@ pub fn from_caller(
     order: Order,
 ) -> Result<Response, ContractError> {
     let [paid] = funds else {
-        return Err(ControlError::wrong_funds(funds, "one coin").into());
+        return Err(AccessError::wrong_funds(funds, "one coin").into());
     };
     if order.forward.as_ref().is_some_and(|forward| forward.channel.is_none()) {
         return Err(InvalidInput::new("forward.channel", "none", "a channel of this chain").into());
@@ -56,7 +56,7 @@ fn execute(
     }
     let Order { action, deadline, owner, forward } = order;
     let gateway = &env.contract.address;
-    let owner = mars_control::recipient(deps.api, env, gateway, Some(owner), "the gateway")?;
+    let owner = mars_access::recipient(deps.api, env, gateway, Some(owner), "the gateway")?;
     let is_change = matches!(action, Action::Pay { .. } | Action::BuyAndPay { .. });
     if let Some(forward) = &forward {
         if is_change {

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, CosmosMsg, Deps, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::bps_of_floor;
 use mars_raise::{due, settle, ContractError, Deposit, Due, Portion, DEPOSITS, WINDOW};
 use mars_types::genesis::{ClaimReceipt, Launched, Part, BONUS_PLAN};
@@ -11,7 +11,12 @@ use mars_types::{checked_address, Simulation};
 use crate::launch::VESTING;
 use crate::state::{raise, BONUS_VESTS, CONFIG, LAUNCHED};
 
-/// Names of the claimable payouts, in the order of their bits in a deposit's `paid` bitmask.
+// The stored bits of a deposit's `paid`.
+pub(crate) const USDM_PAID: u8 = 1 << 0;
+pub(crate) const REFUND_PAID: u8 = 1 << 1;
+pub(crate) const BONUS_PAID: u8 = 1 << 2;
+
+/// Names of the claimable payouts, in the order of their bits.
 pub const PARTS: [&str; 3] = ["usdm", "refund", "bonus"];
 
 pub fn execute(
@@ -100,7 +105,11 @@ fn claimable_payouts(
     let usdm = Portion::share(&deposit, &raise, usdm)?;
     let bonus = Portion::share_by_weight(&deposit, &raise, bonus)?;
     let refund = Portion::of(&deposit, &raise, accepted)?.refund;
-    let parts = [(Part::Usdm, usdm, 1), (Part::Refund, refund, 2), (Part::Bonus, bonus, 4)];
+    let parts = [
+        (Part::Usdm, usdm, USDM_PAID),
+        (Part::Refund, refund, REFUND_PAID),
+        (Part::Bonus, bonus, BONUS_PAID),
+    ];
     let parts = parts.map(|(part, amount, bit)| Due { part, amount: amount.into(), bit });
     let due = due(&deposit, parts.into(), requested)?;
     Ok((deposit, due))

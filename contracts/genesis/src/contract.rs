@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response,
 };
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_token, nonpayable, parse_hook, Received};
+use mars_access::{assert_token, nonpayable, parse_hook, Received};
 use mars_raise::{deposit, ContractError, Payment, Rules, Window};
 use mars_types::genesis::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, FULL_WEIGHT};
 use mars_types::pause::PausesResponse;
@@ -20,7 +20,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let terms = msg.terms;
     terms.check()?;
     let config = Config {
@@ -61,10 +61,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Recover {} => recover::execute(deps, env),
         ExecuteMsg::Cancel {} => mars_raise::cancel(deps, env, &sender),
         ExecuteMsg::Reschedule { start } => mars_raise::reschedule(deps, env, &sender, start),
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -123,7 +121,7 @@ pub fn reply(deps: DepsMut, _env: Env, _reply: Reply) -> Result {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     if !WINDOW_EXTENDED.exists(deps.storage) {
         WINDOW_EXTENDED.save(deps.storage, &env.block.time.seconds())?;
     }

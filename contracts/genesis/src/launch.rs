@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Coin, Deps, DepsMut, Env, Response, SubMsg, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::mul_div_floor;
 use mars_raise::{release, ContractError, Raise, RAISE, WINDOW};
 use mars_types::genesis::{Launched, BEST_CREDIT, BEST_TERMS, BONUS_PLAN, BONUS_VESTING, LAUNCH_WINDOW};
@@ -55,7 +55,7 @@ pub fn simulate(deps: Deps, env: &Env) -> Simulation<LaunchReceipt> {
 fn assert_registered_with_treasury(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
     let config: treasury::ConfigResponse =
-        mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Config {})?;
+        mars_access::query(deps.querier, &treasury, &treasury::QueryMsg::Config {})?;
     let this = &env.contract.address;
     if config.genesis.as_ref() == Some(this) {
         Ok(())
@@ -81,7 +81,7 @@ pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
         response = response.add_message(tokens::send(&config.xms, &config.vesting, bonus, &plan)?);
     }
     let vesting_config: vesting::ConfigResponse =
-        mars_control::query(deps.querier, &config.vesting, &vesting::QueryMsg::Config {})?;
+        mars_access::query(deps.querier, &config.vesting, &vesting::QueryMsg::Config {})?;
     if vesting_config.launched_at.is_none() {
         let begin = tokens::execute(&config.vesting, &vesting::ExecuteMsg::Begin {}, vec![])?;
         response = response.add_message(begin);
@@ -109,7 +109,7 @@ fn quote_launch(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), Contrac
         terms: launch_terms(&config, &raise),
     };
     let simulation: Simulation<LaunchReceipt> =
-        mars_control::query(deps.querier, &config.treasury, &query_msg)?;
+        mars_access::query(deps.querier, &config.treasury, &query_msg)?;
     let receipt = simulation.result()?;
     if now < window.end.saturating_add(BEST_TERMS) {
         let LaunchReceipt { credited, accepted, wanted, .. } = receipt;

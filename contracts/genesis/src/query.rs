@@ -1,5 +1,5 @@
 use cosmwasm_std::{Deps, Env, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_raise::{held, ContractError, Portion, RAISE, WINDOW};
 use mars_types::genesis::{ConfigResponse, EventResponse, Launched, Terms};
 use mars_types::raise::Status;
@@ -17,7 +17,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         usdm,
         treasury,
         vesting,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         terms: Terms { asset: window.asset, start: window.start, duration, cap, minimum, bonus, mode },
     })
 }
@@ -55,12 +55,13 @@ pub fn invariants(
     for deposit in page {
         deposits = deposits.checked_add(deposit.amount.into())?;
         weights = weights.checked_add(deposit.weight.into())?;
-        let due = |bit: u8, amount: u128| Uint128::new(if deposit.paid & bit == 0 { amount } else { 0 });
-        refunds = refunds.checked_add(due(2, Portion::of(&deposit, &raise, accepted)?.refund))?;
-        usdm_owed = usdm_owed.checked_add(due(1, Portion::share(&deposit, &raise, usdm)?))?;
+        let due = |bit: u8, amount: u128| Uint128::new(if deposit.is_paid(bit) { 0 } else { amount });
+        refunds =
+            refunds.checked_add(due(claim::REFUND_PAID, Portion::of(&deposit, &raise, accepted)?.refund))?;
+        usdm_owed = usdm_owed.checked_add(due(claim::USDM_PAID, Portion::share(&deposit, &raise, usdm)?))?;
         let bonus_share = Portion::share_by_weight(&deposit, &raise, bonus)?;
         let (upfront, _) = claim::split_bonus(deps.storage, bonus_share.into())?;
-        xms = xms.checked_add(due(4, upfront.u128()))?;
+        xms = xms.checked_add(due(claim::BONUS_PAID, upfront.u128()))?;
     }
     if self::raise(deps.storage, env)?.status == Status::Open {
         // Nothing has been paid out yet, so the contract must hold all deposits, not just this page's.

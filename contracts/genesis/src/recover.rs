@@ -1,5 +1,5 @@
 use cosmwasm_std::{DepsMut, Env, Response};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_raise::{held, release, ContractError, Raise, RAISE};
 use mars_types::raise::Status;
 use mars_types::ListError;

@@ -1,5 +1,5 @@
 use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response};
-use mars_control::nonpayable;
+use mars_access::nonpayable;
 use mars_types::checked_address;
 use mars_types::governance::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 
@@ -16,7 +16,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
     let dao = env.contract.address.to_string();
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &dao, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &dao, msg.guardian)?;
     let params = msg.params.unwrap_or_default();
     params.check(msg.pace)?;
     XMS.save(deps.storage, &checked_address(deps.api, "xms", &msg.xms)?)?;
@@ -64,7 +64,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             settings::update_contracts(deps, &info.sender, add, remove)
         }
         ExecuteMsg::SetGuardian { guardian } => {
-            Ok(mars_control::set_guardian(deps, &env, &info.sender, guardian)?)
+            Ok(mars_access::set_guardian(deps, &env, &info.sender, guardian)?)
         }
     }
 }
@@ -103,7 +103,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     state::index_titles(deps.storage)?;
     Ok(response)
 }

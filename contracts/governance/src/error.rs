@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::governance::Status;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
@@ -55,7 +55,7 @@ pub enum ContractError {
     UnknownReply {
         id: u64,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -108,7 +108,7 @@ impl ContractError {
                 "every message must succeed",
             ),
             Self::UnknownReply { id } => Refusal::new(Code::Chain, format!("unknown reply {id}"), "", ""),
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
@@ -118,4 +118,4 @@ fn escape_error(error: &str) -> String {
     error.replace(": ", " / ").replace('(', "[").replace(')', "]")
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

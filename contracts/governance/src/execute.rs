@@ -2,7 +2,7 @@ use cosmwasm_std::{Addr, DepsMut, Env, Reply, Response, SubMsg, SubMsgResult};
 use mars_types::events;
 use mars_types::governance::Status;
 
-use crate::control;
+use crate::control_ratio;
 use crate::error::ContractError;
 use crate::propose::count;
 use crate::state::{self, Proposal, Stage, CONTENTS, LIGHT_EXECUTION, PROPOSALS, RECEIPTS};
@@ -20,7 +20,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, id: u64) -> Result<Respon
         return Err(ContractError::WrongStatus { status, allowed: "ready" });
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
-    control::assert_assets_movable(deps.as_ref(), &Registry::load(deps.storage, env)?, &messages)?;
+    control_ratio::assert_assets_movable(deps.as_ref(), &Registry::load(deps.storage, env)?, &messages)?;
     // Reentrancy guard. A light proposal can call untrusted code, such as a token that swap fees
     // are paid in. A nested execution would clear the flag and make the outer proposal's remaining
     // pauses indefinite.

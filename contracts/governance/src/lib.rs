@@ -9,7 +9,7 @@
 #![deny(clippy::arithmetic_side_effects)]
 
 pub mod contract;
-pub mod control;
+pub mod control_ratio;
 pub mod error;
 pub mod execute;
 pub mod patch;

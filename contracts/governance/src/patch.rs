@@ -18,10 +18,10 @@ pub fn execute(
     struct Config {
         params: ParamValue,
     }
-    mars_control::assert_owner(deps.storage, sender)?;
+    mars_access::assert_owner(deps.storage, sender)?;
     let address = checked_address(deps.api, "contract", &contract)?;
     // The `config` query has the same format in every protocol contract.
-    let config: Config = mars_control::query(deps.querier, &address, &QueryMsg::Config {})?;
+    let config: Config = mars_access::query(deps.querier, &address, &QueryMsg::Config {})?;
     let update = update_params(contract, config.params.patched(patch)?)?;
     Ok(Response::new().add_attribute("action", "patch_params").add_message(update))
 }

@@ -17,7 +17,7 @@ use crate::weight::Registry;
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     Ok(ConfigResponse {
         xms: XMS.load(deps.storage)?,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         pace: PACE.load(deps.storage)?,
         params: PARAMS.load(deps.storage)?,
         sources: SOURCES.load(deps.storage)?,

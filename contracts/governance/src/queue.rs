@@ -5,7 +5,7 @@ use mars_types::governance::{Pace, Status, TimelockReason, TimelockResponse, TIM
 use crate::error::ContractError;
 use crate::state::{self, Proposal, Stage, Timelock, CONTENTS, PACE, PARAMS, PROPOSALS};
 use crate::weight::Registry;
-use crate::{control, timelock};
+use crate::{control_ratio, timelock};
 
 /// Starts the timelock of a passed proposal.
 pub fn execute(deps: DepsMut, env: &Env, id: u64) -> Result<Response, ContractError> {
@@ -16,7 +16,7 @@ pub fn execute(deps: DepsMut, env: &Env, id: u64) -> Result<Response, ContractEr
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
     let registry = &Registry::load(deps.storage, env)?;
-    control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
+    control_ratio::assert_assets_movable(deps.as_ref(), registry, &messages)?;
     let TimelockResponse { seconds: timelock, reason } =
         timelock::for_messages(deps.as_ref(), registry, &messages)?;
     let eta = env.block.time.seconds().saturating_add(timelock);

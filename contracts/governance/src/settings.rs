@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{to_json_binary, Addr, Api, DepsMut, Env, QuerierWrapper, Response, WasmMsg};
 use cw_ownable::Action;
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::governance::{Member, MemberUnchecked, Params, Role, MAX_CONTRACTS, MAX_SOURCES};
 use mars_types::staking::ExecuteMsg;
 use mars_types::{checked_address, events, token, Contract, InvalidInput, ListError};

@@ -19,7 +19,7 @@ pub fn veto(
     reason: String,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    if !mars_control::guardian(deps.storage)?.is_some_and(|guardian| guardian.may_act(&sender, now)) {
+    if !mars_access::guardian(deps.storage)?.is_some_and(|guardian| guardian.may_act(&sender, now)) {
         return Err(ContractError::NotGuardian { sender: sender.into_string() });
     }
     if reason.len() > MAX_REASON {

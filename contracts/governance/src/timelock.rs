@@ -5,7 +5,7 @@ use mars_types::governance::{
     TimelockReason, TimelockResponse, BEYOND_VETO_DAYS, HANDOVER_DAYS, MAX_TIMELOCK, PROMPT_MESSAGES,
 };
 
-use crate::control;
+use crate::control_ratio;
 use crate::error::ContractError;
 use crate::state::{PACE, PARAMS};
 use crate::weight::{parse_call, Registry};
@@ -17,7 +17,7 @@ pub fn for_messages(
     messages: &[CosmosMsg],
 ) -> Result<TimelockResponse, ContractError> {
     let (standard, pace) = (PARAMS.load(deps.storage)?.timelock, PACE.load(deps.storage)?);
-    let doubled = control::doubles_timelock(deps, registry, messages);
+    let doubled = control_ratio::doubles_timelock(deps, registry, messages);
     let heavy =
         messages.iter().any(|message| registry.is_heavy(message) && !is_named(message, PROMPT_MESSAGES));
     // The target is ignored, because it could be registered during the timelock.

@@ -1,5 +1,5 @@
 use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Response};
-use mars_control::nonpayable;
+use mars_access::nonpayable;
 use mars_types::hyperlane::{sized, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, UnpaidResponse};
 use mars_types::{AssetUnchecked, InvalidInput, Simulation};
 
@@ -13,7 +13,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result<Response> {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     InvalidInput::unless_within("domain", msg.domain, 1, u32::MAX)?;
     AssetUnchecked::Native(msg.denom.clone()).check(deps.api)?;
     let address = sized("contract address", &deps.api.addr_canonicalize(env.contract.address.as_str())?)?;
@@ -40,11 +40,11 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::SetRoute(terms) => routes::set_route(deps, env, info.sender, &terms),
         ExecuteMsg::Pause { switch } => routes::pause(deps, env, sender, switch),
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, env, sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, env, sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => routes::unpause(deps.storage, env, sender, switch),
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => Ok(mars_control::update_ownership(deps, env, sender, action)?),
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, sender, action)?),
     }
 }
 
@@ -74,5 +74,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result<Response> {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

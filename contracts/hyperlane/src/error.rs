@@ -1,5 +1,5 @@
 use cosmwasm_std::{HexBinary, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -43,7 +43,7 @@ pub enum ContractError {
     Delivered {
         id: HexBinary,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -77,7 +77,7 @@ impl ContractError {
             Self::Delivered { id } => {
                 Refusal::new(Code::Delivered, "the message has already been delivered", id, "once")
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 
@@ -86,4 +86,4 @@ impl ContractError {
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

@@ -1,7 +1,7 @@
 //! Returns from other chains. Their tokens are already burned, so a large return is paid in installments.
 
 use cosmwasm_std::{to_hex, DepsMut, Env, Response};
-use mars_control::assert_not_paused;
+use mars_access::assert_not_paused;
 use mars_types::events;
 use mars_types::hyperlane::{unpadded, RouteTerms, Switch};
 

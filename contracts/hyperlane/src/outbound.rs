@@ -1,7 +1,7 @@
 //! Transfers to other chains. Nothing is ever refunded, so this rejects what the other chain could not pay.
 
 use cosmwasm_std::{to_hex, Coin, Env, HexBinary, MessageInfo, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused, ControlError};
+use mars_access::{assert_nonzero, assert_not_paused, AccessError};
 use mars_types::events;
 use mars_types::hyperlane::{sized, unpadded, RouteTerms, Switch, TransferReceipt, Word};
 
@@ -82,6 +82,6 @@ impl Transfer {
 pub fn attached(funds: &[Coin], denom: &str) -> Result<Uint128> {
     match funds {
         [coin] if coin.denom == denom => Ok(coin.amount),
-        _ => Err(ControlError::wrong_funds(funds, "USDM coins only").into()),
+        _ => Err(AccessError::wrong_funds(funds, "USDM coins only").into()),
     }
 }

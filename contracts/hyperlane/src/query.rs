@@ -1,5 +1,5 @@
 use cosmwasm_std::{Deps, Env, Storage, Uint128};
-use mars_control::load_switch;
+use mars_access::load_switch;
 use mars_types::hyperlane::{ConfigResponse, RouteResponse, RoutesResponse, Switch};
 use mars_types::pause::PausesResponse;
 use mars_types::{Invariant, InvariantsResponse};
@@ -9,7 +9,7 @@ use crate::state::{self, Config, CONFIG};
 
 pub fn config(storage: &dyn Storage) -> Result<ConfigResponse> {
     let Config { domain, denom, .. } = CONFIG.load(storage)?;
-    Ok(ConfigResponse { domain, denom, guardian: mars_control::guardian(storage)? })
+    Ok(ConfigResponse { domain, denom, guardian: mars_access::guardian(storage)? })
 }
 
 pub fn routes(storage: &dyn Storage, env: &Env) -> Result<RoutesResponse> {
@@ -37,7 +37,7 @@ pub fn routes(storage: &dyn Storage, env: &Env) -> Result<RoutesResponse> {
 pub fn pauses(storage: &dyn Storage, env: &Env) -> Result<PausesResponse<Switch>> {
     let switches =
         state::domains(storage)?.into_iter().flat_map(|domain| [Switch::Out(domain), Switch::Home(domain)]);
-    Ok(mars_control::query_pauses(storage, env, switches)?)
+    Ok(mars_access::query_pauses(storage, env, switches)?)
 }
 
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse> {

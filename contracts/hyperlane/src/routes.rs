@@ -1,7 +1,7 @@
 //! Opening, changing, pausing and refilling routes.
 
 use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
-use mars_control::{assert_owner, ControlError};
+use mars_access::{assert_owner, AccessError};
 use mars_types::hyperlane::{RouteTerms, Switch, MAX_ROUTES};
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::{checked_address, events, InvalidInput, ListError, TokenBucket};
@@ -69,14 +69,14 @@ fn assert_replaces(new: &RouteTerms, old: &RouteTerms, ledger: &Ledger) -> Resul
 
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: Switch) -> Result<Response> {
     state::terms(deps.storage, switch.domain())?;
-    Ok(mars_control::pause_switch(deps, env, sender, &switch.to_string(), GUARDIAN_PAUSE)?)
+    Ok(mars_access::pause_switch(deps, env, sender, &switch.to_string(), GUARDIAN_PAUSE)?)
 }
 
 pub fn unpause(storage: &mut dyn Storage, env: &Env, sender: &Addr, switch: Switch) -> Result<Response> {
     state::terms(storage, switch.domain())?;
-    match mars_control::unpause(storage, env, sender, &switch.to_string()) {
+    match mars_access::unpause(storage, env, sender, &switch.to_string()) {
         // A proposal that replaces the validators and unpauses must not fail because the pause has lapsed.
-        Err(ControlError::NotPaused { .. }) if assert_owner(storage, sender).is_ok() => {
+        Err(AccessError::NotPaused { .. }) if assert_owner(storage, sender).is_ok() => {
             let event = events::Unpaused { sender: sender.clone(), switch: switch.to_string() };
             Ok(Response::new().add_attribute("action", "unpause").add_event(event))
         }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response};
-use mars_control::boosted_account;
+use mars_access::boosted_account;
 use mars_types::events;
 
 use crate::error::ContractError;

@@ -1,7 +1,7 @@
 //! Allocates the reward budget across pools. Reallocation never changes accrued rewards.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Event, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_owner, assert_token, tokens, ControlError};
+use mars_access::{assert_nonzero, assert_owner, assert_token, tokens, AccessError};
 use mars_math::{minus, plus};
 use mars_types::circulating::Held;
 use mars_types::incentives::{Params, Purpose, MAX_DURATION};
@@ -30,7 +30,7 @@ pub fn fund(
         Purpose::Trades => params.pot,
     };
     if amount < minimum {
-        return Err(ControlError::TooSmall { amount }.into());
+        return Err(AccessError::TooSmall { amount }.into());
     }
     let response = Response::new().add_attribute("action", "fund").add_attribute("amount", amount);
     let mut budgets = BUDGETS.load(deps.storage)?;

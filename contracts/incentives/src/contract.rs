@@ -1,6 +1,6 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::Cw20ReceiveMsg;
-use mars_control::{nonpayable, parse_hook, Received};
+use mars_access::{nonpayable, parse_hook, Received};
 use mars_types::checked_address;
 use mars_types::circulating::Held;
 use mars_types::incentives::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Switch};
@@ -19,7 +19,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         xms: checked_address(deps.api, "xms", &msg.xms)?,
         swap: checked_address(deps.api, "swap", &msg.swap)?,
@@ -47,24 +47,22 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Harvest { pools } => harvest::execute(deps, env, sender, &pools),
         ExecuteMsg::ClaimTrades { days } => trades::execute(deps, env, sender, &days),
         ExecuteMsg::Boost { account, bps } => boost::execute(deps, env, &sender, &account, bps),
-        ExecuteMsg::SetMembership { contract } => Ok(mars_control::set_membership(deps, &sender, contract)?),
+        ExecuteMsg::SetMembership { contract } => Ok(mars_access::set_membership(deps, &sender, contract)?),
         ExecuteMsg::SetPools { pools } => settings::set_pools(deps, env, &sender, pools),
         ExecuteMsg::Recover { purpose, amount } => budget::recover(deps, env, sender, purpose, amount),
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, env, &sender, params),
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            Ok(mars_control::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
+            Ok(mars_access::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
-            Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -98,7 +96,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         }
         QueryMsg::NonCirculating {} => to_json_binary(&query::non_circulating(deps, env)?),
         QueryMsg::Pauses {} => {
-            to_json_binary(&mars_control::query_pauses(deps.storage, env, [Switch::Deposit, Switch::Trades])?)
+            to_json_binary(&mars_access::query_pauses(deps.storage, env, [Switch::Deposit, Switch::Trades])?)
         }
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps, env)?),
     }?)
@@ -106,5 +104,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused};
+use mars_access::{assert_nonzero, assert_not_paused};
 use mars_math::plus;
 use mars_types::incentives::Switch;
 use mars_types::{checked_address, events};

@@ -1,4 +1,4 @@
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -33,7 +33,7 @@ pub enum ContractError {
     NoPrice {
         reason: String,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -61,7 +61,7 @@ impl ContractError {
             Self::NoPrice { reason } => {
                 Refusal::new(Code::NoPrice, "XMS has no usable price", reason, "a fresh price")
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
@@ -74,9 +74,9 @@ impl From<ContractError> for Refusal {
 
 impl<E> From<E> for ContractError
 where
-    ControlError: From<E>,
+    AccessError: From<E>,
 {
     fn from(error: E) -> Self {
-        Self::Control(error.into())
+        Self::Access(error.into())
     }
 }

@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_math::{minus, plus};
 use mars_types::incentives::{HarvestReceipt, MAX_POOLS};
 use mars_types::vesting::Cw20HookMsg;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::incentives::{Farm, Params, MAX_POOLS};
 use mars_types::swap::{PoolResponse, QueryMsg};
 use mars_types::{events, ListError};
@@ -70,7 +70,7 @@ pub fn set_pools(
 /// Builds the entry for a pool that is being listed or relisted.
 fn new_entry(deps: Deps, env: &Env, id: u32) -> Result<Entry, ContractError> {
     let swap = CONFIG.load(deps.storage)?.swap;
-    let swap_pool: PoolResponse = mars_control::query(deps.querier, &swap, &QueryMsg::Pool { pool: id })?;
+    let swap_pool: PoolResponse = mars_access::query(deps.querier, &swap, &QueryMsg::Pool { pool: id })?;
     let stored = Pool::stored(deps.storage, id)?.unwrap_or_default();
     let pool = Pool { updated: env.block.time.seconds(), ..stored };
     Ok(Entry { id, terms: Terms { lp_token: swap_pool.lp_token, weight: 0 }, pool })

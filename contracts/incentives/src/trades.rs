@@ -1,7 +1,7 @@
 //! Trading rewards. The first claim for a past day finalizes that day's total.
 
 use cosmwasm_std::{Addr, Decimal, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused};
+use mars_access::{assert_nonzero, assert_not_paused};
 use mars_math::{minus, plus, PRICE_ONE};
 use mars_types::incentives::{HarvestReceipt, Params, Switch, MAX_DAYS};
 use mars_types::oracle::{self, MarketResponse};
@@ -112,7 +112,7 @@ fn daily_rewards(params: &Params, fees: Uint128, price: Decimal) -> Result<u128,
 pub fn mined(deps: Deps, account: Option<&Addr>, days: &[u32]) -> Result<Vec<MinedDay>, ContractError> {
     let request = swap::QueryMsg::Mined { days: days.to_vec(), account: account.map(Addr::to_string) };
     let swap = CONFIG.load(deps.storage)?.swap;
-    Ok(mars_control::query::<MinedResponse>(deps.querier, &swap, &request)?.days)
+    Ok(mars_access::query::<MinedResponse>(deps.querier, &swap, &request)?.days)
 }
 
 /// Returns the high price of XMS, so that claiming during a price dip does not increase the reward.

@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response, Uint128,
 };
 use cw20::Cw20ReceiveMsg;
-use mars_control::{nonpayable, parse_hook, Received};
+use mars_access::{nonpayable, parse_hook, Received};
 use mars_types::checked_address;
 use mars_types::circulating::Held;
 use mars_types::membership::{
@@ -31,7 +31,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         usdm: checked_address(deps.api, "usdm", &msg.usdm)?,
         xms: checked_address(deps.api, "xms", &msg.xms)?,
@@ -91,20 +91,18 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Pause { switch } => {
             paused_time::save_extensions(deps.storage, env)?;
             let name = switch.to_string();
-            Ok(mars_control::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
+            Ok(mars_access::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
             paused_time::save_extensions(deps.storage, env)?;
-            Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
             paused_time::save_extensions(deps.storage, env)?;
-            Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -150,9 +148,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             to_json_binary(&Simulation::of(mint::simulate(deps, env, &account, drop, proof.as_ref())))
         }
         QueryMsg::NonCirculating {} => to_json_binary(&query::non_circulating(deps)?),
-        QueryMsg::Pauses {} => {
-            to_json_binary(&mars_control::query_pauses(deps.storage, env, [Switch::Mint])?)
-        }
+        QueryMsg::Pauses {} => to_json_binary(&mars_access::query_pauses(deps.storage, env, [Switch::Mint])?),
         QueryMsg::Invariants { start_after, limit } => {
             to_json_binary(&query::invariants(deps, env, start_after, limit)?)
         }
@@ -202,7 +198,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     if !PAUSES_APPLIED_UNTIL.exists(deps.storage) {
         // Ignore pauses from before 0.16.0, so that ended drops do not reopen.
         PAUSES_APPLIED_UNTIL.save(deps.storage, &env.block.time.seconds())?;

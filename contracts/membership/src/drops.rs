@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::membership::{Drop, List, OpenSale, MAX_DROPS};
 use mars_types::{events, InvalidInput, ListError};
 

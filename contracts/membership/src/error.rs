@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -56,7 +56,7 @@ pub enum ContractError {
     NoReward {
         drop: u32,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -104,9 +104,9 @@ impl ContractError {
                 drop,
                 "an active reward",
             ),
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, HexBinary, Response, Uint128};
-use mars_control::{assert_not_paused, assert_token, tokens, ControlError};
+use mars_access::{assert_not_paused, assert_token, tokens, AccessError};
 use mars_merkle::list::{root_of, Entry, MAX_PROOF};
 use mars_merkle::Hash;
 use mars_types::membership::{Drop, MintReceipt, Price, Switch, MAX_LIMIT_PER_ACCOUNT};
@@ -179,7 +179,7 @@ fn assert_price(deps: Deps, price: Option<Price>, paid: &Paid) -> Result<(), Con
         // others.
         (None, Some(token)) => {
             let expected = "no token, because the drop is free".into();
-            return Err(ControlError::WrongToken { got: token.to_string(), expected }.into());
+            return Err(AccessError::WrongToken { got: token.to_string(), expected }.into());
         }
         (_, None) => {}
     }

@@ -20,7 +20,7 @@ pub struct PausedTime {
 
 impl PausedTime {
     pub fn load(storage: &dyn Storage, env: &Env) -> Result<Self, ContractError> {
-        let Some(pause) = mars_control::load_switch(storage, &Switch::Mint.to_string())?.pause else {
+        let Some(pause) = mars_access::load_switch(storage, &Switch::Mint.to_string())?.pause else {
             return Ok(Self::default());
         };
         let now = env.block.time.seconds();

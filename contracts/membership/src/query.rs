@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{from_json, Addr, Deps, Env, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::circulating::NonCirculatingResponse;
 use mars_types::membership::{
     Class, ConfigResponse, DropResponse, DropsResponse, RewardResponse, RewardRound, WornResponse, WornToken,
@@ -25,7 +25,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         usdm: config.usdm,
         xms: config.xms,
         fee_collector: config.fee_collector,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         boosts: BOOSTS.load(deps.storage)?,
         listeners: LISTENERS.load(deps.storage)?,
     })

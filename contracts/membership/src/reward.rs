@@ -1,7 +1,7 @@
 //! XMS rewards for a drop. A token's current owner can claim once per round.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_owner, assert_token, tokens};
+use mars_access::{assert_nonzero, assert_owner, assert_token, tokens};
 use mars_math::{minus, plus, times};
 use mars_types::circulating::Held;
 use mars_types::membership::{MAX_CLAIMS, REWARD_TIME};

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Response};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::membership::{Boosts, MAX_LISTENERS};
 use mars_types::{checked_address, events, ListError};
 

@@ -1,7 +1,7 @@
 //! cw721 transfers and burns.
 
 use cosmwasm_std::{attr, Addr, Attribute, Binary, DepsMut, Env, Response};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::checked_address;
 use mars_types::membership::{Cw721ReceiveMsg, ReceiverMsg};
 

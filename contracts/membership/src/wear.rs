@@ -1,7 +1,7 @@
 //! Equips and unequips tokens, and notifies listeners of boost changes.
 
 use cosmwasm_std::{Addr, Binary, CosmosMsg, DepsMut, Reply, Response, StdResult, Storage, SubMsg};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::membership::{Class, ListenerMsg, MAX_BOOST};
 use mars_types::{checked_address, events, ListError};
 

@@ -1,7 +1,7 @@
 //! The result of evaluating a price source.
 
 use cosmwasm_std::Decimal;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::oracle::{ActionKind, Held, Leg, Market};
 use mars_types::{Asset, Price};
 
@@ -36,7 +36,7 @@ impl Assessment {
 
     /// Callers see only the first failure, and a pause must reset the treasury's recovery timers.
     pub fn with_pause_first(mut self) -> Self {
-        let is_pause = |failure: &_| matches!(failure, ContractError::Control(ControlError::Paused { .. }));
+        let is_pause = |failure: &_| matches!(failure, ContractError::Access(AccessError::Paused { .. }));
         if let Some(at) = self.failures.iter().position(is_pause) {
             let pause = self.failures.remove(at);
             self.failures.insert(0, pause);

@@ -1,5 +1,5 @@
 use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Order, Response};
-use mars_control::nonpayable;
+use mars_access::nonpayable;
 use mars_types::checked_address;
 use mars_types::oracle::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use mars_types::pause::GUARDIAN_PAUSE;
@@ -18,7 +18,7 @@ pub fn instantiate(
     info: MessageInfo,
     msg: InstantiateMsg,
 ) -> Result<Response, ContractError> {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     USDM.save(deps.storage, &checked_address(deps.api, "usdm", &msg.usdm)?)?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
@@ -37,18 +37,16 @@ pub fn execute(
         ExecuteMsg::SetSource { asset, source } => source::set(deps, &env, sender, asset, source),
         ExecuteMsg::RemoveSource { asset } => source::remove(deps, sender, asset),
         ExecuteMsg::Pause { asset } => pause::update(deps, &env, asset, |deps, name| {
-            mars_control::pause_switch(deps, &env, sender, name, GUARDIAN_PAUSE)
+            mars_access::pause_switch(deps, &env, sender, name, GUARDIAN_PAUSE)
         }),
         ExecuteMsg::ConfirmPause { asset } => pause::update(deps, &env, asset, |deps, name| {
-            mars_control::confirm_pause(deps.storage, &env, sender, name)
+            mars_access::confirm_pause(deps.storage, &env, sender, name)
         }),
         ExecuteMsg::Unpause { asset } => pause::update(deps, &env, asset, |deps, name| {
-            mars_control::unpause(deps.storage, &env, sender, name)
+            mars_access::unpause(deps.storage, &env, sender, name)
         }),
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, &env, sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, &env, sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, &env, sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, &env, sender, action)?),
     }
 }
 
@@ -73,7 +71,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary, ContractErro
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result<Response, ContractError> {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     // Pauses from before 0.16.0 did not freeze the anchor.
     let sources: Result<Vec<_>, _> = SOURCES.range(deps.storage, None, None, Order::Ascending).collect();
     for (key, source) in sources? {

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Decimal, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::oracle::{ActionKind, MAX_CHAIN};
 use mars_types::{Asset, Bps, Refusal, RefusalCode};
 use thiserror::Error;
@@ -9,7 +9,7 @@ use thiserror::Error;
 #[error("{}", self.refusal())]
 pub enum ContractError {
     /// Errors common to all contracts.
-    Control(ControlError),
+    Access(AccessError),
     NotFeeder {
         sender: Addr,
         asset: Asset,
@@ -90,7 +90,7 @@ impl ContractError {
     pub fn refusal(&self) -> Refusal {
         use RefusalCode as Code;
         match self {
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
             Self::NotFeeder { sender, asset } => {
                 let role = format!("feeder of {asset}");
                 Refusal::new(Code::Unauthorized, format!("only a {role} can do this"), sender, role)
@@ -174,7 +174,7 @@ impl ContractError {
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);
 
 #[cfg(test)]
 mod tests {
@@ -184,7 +184,7 @@ mod tests {
     fn errors_display_as_refusals_that_can_be_extracted_from_chain_errors() {
         let asset = || Asset::Native("ibc/channel:7".into());
         let errors = [
-            ContractError::Control(ControlError::wrong_funds(&[], "no coins")),
+            ContractError::Access(AccessError::wrong_funds(&[], "no coins")),
             ContractError::NotFeeder { sender: Addr::unchecked("mars1feeder"), asset: asset() },
             ContractError::NotListed { asset: asset() },
             ContractError::NoPrice { asset: asset(), fresh: 2, min_fresh: 3 },

@@ -1,7 +1,7 @@
 //! Per-asset pause switches. A paused asset has no usable price.
 
 use cosmwasm_std::{DepsMut, Env, Response};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::AssetUnchecked;
 
 use crate::error::ContractError;
@@ -13,7 +13,7 @@ pub fn update(
     mut deps: DepsMut,
     env: &Env,
     asset: AssetUnchecked,
-    change: impl FnOnce(DepsMut, &str) -> Result<Response, ControlError>,
+    change: impl FnOnce(DepsMut, &str) -> Result<Response, AccessError>,
 ) -> Result<Response, ContractError> {
     let asset = asset.check(deps.api)?;
     let key = asset.key();

@@ -2,7 +2,7 @@
 //! this block can change them (R53).
 
 use cosmwasm_std::{Addr, Decimal, Deps, Env, StdError, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::oracle::{ActionKind, Leg, Market, Peg, PoolRules, Source};
 use mars_types::price::is_price;
 use mars_types::swap::{BasePrice, ObserveResponse, PoolAsset, PoolObservation, QueryMsg, Switch};
@@ -211,7 +211,7 @@ fn pool_price(
 /// The failure that reports a paused pool.
 fn pause_of(deps: Deps, swap: &Addr, pool: u32) -> Result<ContractError, ContractError> {
     let switch = Switch::Swap(pool).to_string();
-    Ok(ControlError::paused(&switch, &mars_control::query_switch(&deps.querier, swap, &switch)?).into())
+    Ok(AccessError::paused(&switch, &mars_access::query_switch(&deps.querier, swap, &switch)?).into())
 }
 
 impl PoolPrice {

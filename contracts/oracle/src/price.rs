@@ -50,7 +50,7 @@ pub fn assess_listing(
         return Ok(Assessment::failed(ContractError::NotListed { asset: asset.clone() }));
     };
     let mut assessment = assess_source(deps, env, asset, source, chain)?.with_pause_first();
-    if let Err(paused) = mars_control::assert_not_paused(deps.storage, env, &key) {
+    if let Err(paused) = mars_access::assert_not_paused(deps.storage, env, &key) {
         assessment.failures.insert(0, paused.into());
         // Exits keep using this price, so reports must not move it.
         if let (Some(price), Some(anchor)) = (&mut assessment.price, assessment.anchor) {

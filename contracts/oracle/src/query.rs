@@ -16,7 +16,7 @@ const DEFAULT_LIMIT: u32 = 10;
 const MAX_LIMIT: u32 = 40;
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
-    Ok(ConfigResponse { usdm: USDM.load(deps.storage)?, guardian: mars_control::guardian(deps.storage)? })
+    Ok(ConfigResponse { usdm: USDM.load(deps.storage)?, guardian: mars_access::guardian(deps.storage)? })
 }
 
 pub fn price(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<PriceResponse, ContractError> {
@@ -82,7 +82,7 @@ pub fn sources(
             Ok(SourceEntry {
                 asset: Asset::from_key(&key)?,
                 source,
-                switch: mars_control::load_switch(deps.storage, &key)?.without_cooldown(),
+                switch: mars_access::load_switch(deps.storage, &key)?.without_cooldown(),
             })
         })
         .collect::<Result<_, ContractError>>()?;

@@ -1,7 +1,7 @@
 //! Setting and removing price sources.
 
 use cosmwasm_std::{to_json_string, Addr, Deps, DepsMut, Env, Order, Response};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::oracle::{AcceptedMedian, Source, SourceUnchecked, MAX_ASSETS, MAX_CHAIN};
 use mars_types::{events, Asset, AssetUnchecked, ListError};
 

@@ -54,7 +54,7 @@ pub fn sync_pause(
         return Ok(());
     };
     let mut feed = FEEDS.may_load(storage, key)?.unwrap_or_default();
-    let pause = mars_control::load_switch(storage, key)?.pause;
+    let pause = mars_access::load_switch(storage, key)?.pause;
     let until = pause.map_or(now, |pause| pause.until.unwrap_or(u64::MAX)).max(now);
     if until != feed.held_until.unwrap_or(now).max(now) {
         feed.quotes.resize(feeders.len(), None);

@@ -1,6 +1,6 @@
 use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, IbcMsg, MessageInfo, Response};
 use cw_storage_plus::Item;
-use mars_control::{assert_nonzero, nonpayable, tokens, ControlError};
+use mars_access::{assert_nonzero, nonpayable, tokens, AccessError};
 use mars_types::gateway::{MAX_TIMEOUT, MIN_TIMEOUT};
 use mars_types::outbox::{ConfigResponse, ExecuteMsg, InstantiateMsg, QueryMsg};
 use mars_types::{checked_address, events, AssetUnchecked, InvalidInput};
@@ -10,7 +10,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 const CONFIG: Item<ConfigResponse> = Item::new("config");
 
-type Result<T = Response> = std::result::Result<T, ControlError>;
+type Result<T = Response> = std::result::Result<T, AccessError>;
 
 #[entry_point]
 pub fn instantiate(deps: DepsMut, _env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
@@ -28,7 +28,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     match msg {
         ExecuteMsg::Send { coin, channel, receiver, timeout, memo } => {
             if info.sender != gateway {
-                return Err(ControlError::Unauthorized { sender: info.sender.into(), role: "gateway" });
+                return Err(AccessError::Unauthorized { sender: info.sender.into(), role: "gateway" });
             }
             InvalidInput::unless_within("timeout", timeout, MIN_TIMEOUT, MAX_TIMEOUT)?;
             let transfer = IbcMsg::Transfer {

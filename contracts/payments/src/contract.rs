@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Binary, Coin, Deps, DepsMut, Env, MessageInfo, Response,
 };
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_deadline, assert_token, nonpayable, parse_hook, ControlError, Received};
+use mars_access::{assert_deadline, assert_token, nonpayable, parse_hook, AccessError, Received};
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::payments::{
     Cw20HookMsg, ExecuteMsg, InstantiateMsg, MerchantUnchecked, MigrateMsg, QueryMsg, Switch, MAX_LIMIT,
@@ -24,7 +24,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let config = Config {
         usdm: checked_address(deps.api, "usdm", &msg.usdm)?,
         swap: checked_address(deps.api, "swap", &msg.swap)?,
@@ -64,18 +64,16 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::SetFee { fee } => settings::set_fee(deps, &sender, fee),
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            Ok(mars_control::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
+            Ok(mars_access::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
-            Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -103,13 +101,13 @@ fn resolve_refund_address(
     sender: &Addr,
     requested: Option<String>,
 ) -> Result<Addr> {
-    Ok(mars_control::recipient(deps.api, env, sender, requested, "payments")?)
+    Ok(mars_access::recipient(deps.api, env, sender, requested, "payments")?)
 }
 
 fn attached_coin(funds: &[Coin]) -> Result<AssetAmount> {
     match funds {
         [coin] => Ok(AssetAmount { asset: Asset::Native(coin.denom.clone()), amount: coin.amount }),
-        _ => Err(ControlError::wrong_funds(funds, "one coin").into()),
+        _ => Err(AccessError::wrong_funds(funds, "one coin").into()),
     }
 }
 
@@ -137,9 +135,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             let sender = checked_address(deps.api, "sender", &sender)?;
             to_json_binary(&Simulation::of(refund::simulate(deps, &sender, usdm, merchant, &invoice)))
         }
-        QueryMsg::Pauses {} => {
-            to_json_binary(&mars_control::query_pauses(deps.storage, &env, [Switch::Pay])?)
-        }
+        QueryMsg::Pauses {} => to_json_binary(&mars_access::query_pauses(deps.storage, &env, [Switch::Pay])?),
         QueryMsg::Invariants { start_after, limit } => {
             to_json_binary(&query::invariants(deps, start_after, limit.unwrap_or(MAX_LIMIT))?)
         }
@@ -148,5 +144,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -37,7 +37,7 @@ pub enum ContractError {
         refunded: Uint128,
         paid: Uint128,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -68,9 +68,9 @@ impl ContractError {
             Self::RefundLimit { refunded, paid } => {
                 Refusal::new(Code::RefundLimit, "refunds would exceed the payment (uusdm)", refunded, paid)
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

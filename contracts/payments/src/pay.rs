@@ -1,7 +1,7 @@
 //! Pays an invoice: swaps the payment for the exact USDM amount, pays the merchant and refunds any excess.
 
 use cosmwasm_std::{coins, Addr, CosmosMsg, Deps, DepsMut, Env, HexBinary, Response, Uint128};
-use mars_control::{assert_not_paused, tokens};
+use mars_access::{assert_not_paused, tokens};
 use mars_math::{bps_of_ceil, minus, plus};
 use mars_types::payments::{Invoice, PayReceipt, Switch};
 use mars_types::swap::{self, Hop, SwapReceipt};
@@ -119,7 +119,7 @@ fn quote_cost(deps: Deps, usdm: Uint128, paid: &AssetAmount, route: &[Hop]) -> R
         max_in: Some(*amount),
         deadline: None,
     };
-    let quote: Simulation<SwapReceipt> = mars_control::query(deps.querier, &swap, &query)?;
+    let quote: Simulation<SwapReceipt> = mars_access::query(deps.querier, &swap, &query)?;
     Ok(quote.result()?.offer.amount.u128())
 }
 

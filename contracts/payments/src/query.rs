@@ -18,7 +18,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         usdm: config.usdm,
         swap: config.swap,
         fee_collector: config.fee_collector,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         fee: FEE.load(deps.storage)?,
     })
 }

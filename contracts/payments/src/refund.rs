@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_math::{minus, plus};
 use mars_types::payments::RefundReceipt;
 use mars_types::{events, ListError};

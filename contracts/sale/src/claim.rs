@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, CosmosMsg, Deps, DepsMut, Response, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_raise::{due, settle, ContractError, Deposit, Due, Portion, DEPOSITS, RAISE, WINDOW};
 use mars_types::raise::Status;
 use mars_types::sale::{ClaimReceipt, Outcome, Part, SALE_PLAN};
@@ -8,7 +8,11 @@ use mars_types::{checked_address, Simulation};
 
 use crate::state::{CONFIG, OUTCOME};
 
-/// Names of the claimable payouts, in the order of their bits in a deposit's `paid` bitmask.
+// The stored bits of a deposit's `paid`.
+pub(crate) const REFUND_PAID: u8 = 1 << 0;
+pub(crate) const XMS_PAID: u8 = 1 << 1;
+
+/// Names of the claimable payouts, in the order of their bits.
 pub const PARTS: [&str; 2] = ["refund", "xms"];
 
 pub fn execute(deps: DepsMut, sender: Addr, part: Option<Part>) -> Result<Response, ContractError> {
@@ -64,7 +68,7 @@ fn claimable_payouts(
     let deposit = deposit.ok_or_else(|| ContractError::NoDeposit { account: account.clone() })?;
     let refund = Portion::of(&deposit, &raise, accepted)?.refund;
     let xms = Portion::share(&deposit, &raise, bought)?;
-    let parts = [(Part::Refund, refund, 1), (Part::Xms, xms, 2)];
+    let parts = [(Part::Refund, refund, REFUND_PAID), (Part::Xms, xms, XMS_PAID)];
     let parts = parts.map(|(part, amount, bit)| Due { part, amount: amount.into(), bit });
     let due = due(&deposit, parts.into(), requested)?;
     Ok((deposit, due))

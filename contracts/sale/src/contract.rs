@@ -1,6 +1,6 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::{Cw20QueryMsg, Cw20ReceiveMsg, TokenInfoResponse};
-use mars_control::{assert_token, nonpayable, parse_hook, Received};
+use mars_access::{assert_token, nonpayable, parse_hook, Received};
 use mars_raise::{deposit, ContractError, Payment, Rules, Window};
 use mars_types::pause::PausesResponse;
 use mars_types::sale::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
@@ -18,7 +18,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let terms = msg.terms;
     terms.check()?;
     let config = Config {
@@ -37,7 +37,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
         if *token == config.xms {
             return Err(InvalidInput::new("terms.asset", asset, "any asset except XMS").into());
         }
-        let info: TokenInfoResponse = mars_control::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
+        let info: TokenInfoResponse = mars_access::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
         if info.decimals != terms.decimals {
             let limit = format!("{} as reported by the token", info.decimals);
             return Err(InvalidInput::new("terms.decimals", terms.decimals, limit).into());
@@ -68,10 +68,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Recover {} => payout::recover(deps),
         ExecuteMsg::Cancel {} => pause::cancel(deps, env, &sender),
         ExecuteMsg::Reschedule { start } => mars_raise::reschedule(deps, env, &sender, start),
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, &sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -120,5 +118,5 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

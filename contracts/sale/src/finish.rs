@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::{base_of_quote_floor, bps_of_floor, quote_of_base_ceil};
 use mars_raise::{held, release, ContractError, Raise, RAISE, WINDOW};
 use mars_types::raise::Status;

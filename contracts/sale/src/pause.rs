@@ -1,7 +1,7 @@
 //! The sale follows the treasury's pause of its payment asset, so that a failed coin buys no XMS.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_raise::{ContractError, WINDOW};
 use mars_types::sale::CANCEL_AFTER;
 use mars_types::treasury::Switch;
@@ -11,9 +11,9 @@ use crate::state::CONFIG;
 pub fn assert_asset_unpaused(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let Some(treasury) = CONFIG.load(deps.storage)?.treasury else { return Ok(()) };
     let name = Switch::Asset(WINDOW.load(deps.storage)?.asset).to_string();
-    let switch = mars_control::query_switch(&deps.querier, &treasury, &name)?;
+    let switch = mars_access::query_switch(&deps.querier, &treasury, &name)?;
     if switch.paused(env.block.time.seconds()) {
-        return Err(ControlError::paused(&name, &switch).into());
+        return Err(AccessError::paused(&name, &switch).into());
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! Payouts to stakers and the owner after the sale. Anyone can trigger them; the recipients are fixed.
 
 use cosmwasm_std::{Addr, DepsMut, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_raise::{held, release, ContractError, RAISE, WINDOW};
 use mars_types::raise::Status;
 use mars_types::staking::{ConfigResponse, Cw20HookMsg, QueryMsg};
@@ -16,7 +16,7 @@ pub fn fund_stakers(deps: DepsMut) -> Result<Response, ContractError> {
     let total = payouts.stakers;
     assert_nonzero(total)?;
     let config = CONFIG.load(deps.storage)?;
-    let staking: ConfigResponse = mars_control::query(deps.querier, &config.staking, &QueryMsg::Config {})?;
+    let staking: ConfigResponse = mars_access::query(deps.querier, &config.staking, &QueryMsg::Config {})?;
     if staking.planned.is_none_or(|planned| planned.total != total) {
         let planned = staking.planned.map_or_else(|| "none".into(), |planned| planned.total.to_string());
         return Err(ContractError::Emission { planned, total });

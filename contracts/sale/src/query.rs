@@ -1,10 +1,11 @@
 use cosmwasm_std::{Deps, Env, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_raise::{held, ContractError, Portion, RAISE, WINDOW};
 use mars_types::raise::Status;
 use mars_types::sale::{ConfigResponse, EventResponse, Terms};
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
+use crate::claim::REFUND_PAID;
 use crate::state::{Config, CONFIG, OUTCOME, PAYOUTS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
@@ -18,7 +19,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         vesting,
         staking,
         treasury,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         terms: Terms { asset, decimals, start, duration, supply, price, account_cap, release },
     })
 }
@@ -48,7 +49,7 @@ pub fn invariants(
     let (page, is_complete) = mars_raise::deposits(deps, start_after, limit)?;
     for deposit in page {
         deposits = deposits.checked_add(deposit.amount.into())?;
-        if deposit.paid & 1 == 0 {
+        if !deposit.is_paid(REFUND_PAID) {
             asset = asset.checked_add(Portion::of(&deposit, &raise, accepted)?.refund.into())?;
         }
     }

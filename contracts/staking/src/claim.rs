@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, CosmosMsg, DepsMut, Env, Response, StdResult, Storage, Uint128};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_math::minus;
 use mars_types::events;
 

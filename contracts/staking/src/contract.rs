@@ -1,6 +1,6 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_token, nonpayable, parse_hook, Received};
+use mars_access::{assert_token, nonpayable, parse_hook, Received};
 use mars_types::checked_address;
 use mars_types::pause::GUARDIAN_EXIT_PAUSE;
 use mars_types::staking::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Switch};
@@ -18,7 +18,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     XMS.save(deps.storage, &checked_address(deps.api, "xms", &msg.xms)?)?;
     let collector = msg.collector.map(|address| checked_address(deps.api, "collector", &address));
     COLLECTOR.save(deps.storage, &collector.transpose()?)?;
@@ -45,7 +45,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Delegate { to } => Ok(STAKERS.delegate(deps, &env, info.sender, to)?),
         ExecuteMsg::Boost { account, bps } => boost::execute(deps, &env, &info.sender, &account, bps),
         ExecuteMsg::SetMembership { contract } => {
-            Ok(mars_control::set_membership(deps, &info.sender, contract)?)
+            Ok(mars_access::set_membership(deps, &info.sender, contract)?)
         }
         ExecuteMsg::PlanEmission { emission } => settings::plan_emission(deps, &info.sender, emission),
         ExecuteMsg::SetCollector { collector } => settings::set_collector(deps, &info.sender, collector),
@@ -54,19 +54,19 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             let name = switch.to_string();
             // Apply a cooldown: heavy proposals need staked votes, so new stakers must not be
             // locked out indefinitely.
-            Ok(mars_control::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_EXIT_PAUSE)?)
+            Ok(mars_access::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_EXIT_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
-            Ok(mars_control::confirm_pause(deps.storage, &env, &info.sender, &switch.to_string())?)
+            Ok(mars_access::confirm_pause(deps.storage, &env, &info.sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
-            Ok(mars_control::unpause(deps.storage, &env, &info.sender, &switch.to_string())?)
+            Ok(mars_access::unpause(deps.storage, &env, &info.sender, &switch.to_string())?)
         }
         ExecuteMsg::SetGuardian { guardian } => {
-            Ok(mars_control::set_guardian(deps, &env, &info.sender, guardian)?)
+            Ok(mars_access::set_guardian(deps, &env, &info.sender, guardian)?)
         }
         ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, &env, &info.sender, action)?)
+            Ok(mars_access::update_ownership(deps, &env, &info.sender, action)?)
         }
     }
 }
@@ -99,7 +99,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::TotalPower { height } => to_json_binary(&query::total_power(deps, height)?),
         QueryMsg::NonCirculating {} => to_json_binary(&query::non_circulating(deps, &env)?),
         QueryMsg::Pauses {} => {
-            to_json_binary(&mars_control::query_pauses(deps.storage, &env, [Switch::Stake])?)
+            to_json_binary(&mars_access::query_pauses(deps.storage, &env, [Switch::Stake])?)
         }
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps, &env)?),
     }?)
@@ -107,7 +107,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     let pool = POOL.load_since::<FormerPool>(deps.storage)?;
     POOL.save(deps.storage, &pool)?;
     Ok(response)

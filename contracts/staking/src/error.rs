@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -26,7 +26,7 @@ pub enum ContractError {
         amount: Uint128,
         total: Uint128,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -54,7 +54,7 @@ impl ContractError {
                 amount,
                 total,
             ),
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
@@ -67,9 +67,9 @@ impl From<ContractError> for Refusal {
 
 impl<E> From<E> for ContractError
 where
-    ControlError: From<E>,
+    AccessError: From<E>,
 {
     fn from(error: E) -> Self {
-        Self::Control(error.into())
+        Self::Access(error.into())
     }
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, Env, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::plus;
 use mars_types::circulating::NonCirculatingResponse;
 use mars_types::staking::{
@@ -19,10 +19,10 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     Ok(ConfigResponse {
         xms: XMS.load(deps.storage)?,
         collector: COLLECTOR.load(deps.storage)?,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         params: PARAMS.load(deps.storage)?,
         planned: PLANNED.load(deps.storage)?,
-        membership: mars_control::membership(deps.storage)?,
+        membership: mars_access::membership(deps.storage)?,
     })
 }
 

@@ -1,7 +1,7 @@
 //! Owner operations.
 
 use cosmwasm_std::{Addr, DepsMut, Response};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::staking::{Emission, Params};
 use mars_types::{checked_address, events};
 

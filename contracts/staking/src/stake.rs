@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Event, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused};
+use mars_access::{assert_nonzero, assert_not_paused};
 use mars_types::events;
 use mars_types::staking::Switch;
 

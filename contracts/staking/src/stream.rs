@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_owner};
+use mars_access::{assert_nonzero, assert_owner};
 use mars_math::plus;
 use mars_types::events;
 use mars_types::stream::Stream;

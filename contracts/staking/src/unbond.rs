@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, subtract};
+use mars_access::{assert_nonzero, subtract};
 use mars_math::{minus, plus};
 use mars_types::events;
 use mars_types::staking::MAX_UNBONDINGS;

@@ -2,7 +2,7 @@ use cosmwasm_std::{
     entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response, Uint128,
 };
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_deadline, nonpayable, parse_hook, Received};
+use mars_access::{assert_deadline, nonpayable, parse_hook, Received};
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use mars_types::{checked_address, Asset, AssetAmount, Simulation};
 
@@ -22,7 +22,7 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, msg.guardian)?;
     let params = msg.params.unwrap_or_default();
     params.check()?;
     let config = Config {
@@ -94,14 +94,14 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Pause { switch } => pause::pause(deps, env, sender, switch),
         ExecuteMsg::ConfirmPause { switch } => {
             let name = pause::name(deps.as_ref(), switch)?;
-            Ok(mars_control::confirm_pause(deps.storage, env, sender, &name)?)
+            Ok(mars_access::confirm_pause(deps.storage, env, sender, &name)?)
         }
         ExecuteMsg::Unpause { switch } => {
             let name = pause::name(deps.as_ref(), switch)?;
-            Ok(mars_control::unpause(deps.storage, env, sender, &name)?)
+            Ok(mars_access::unpause(deps.storage, env, sender, &name)?)
         }
-        ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, sender, guardian)?),
-        ExecuteMsg::UpdateOwnership(action) => Ok(mars_control::update_ownership(deps, env, sender, action)?),
+        ExecuteMsg::SetGuardian { guardian } => Ok(mars_access::set_guardian(deps, env, sender, guardian)?),
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, sender, action)?),
     }
 }
 
@@ -205,5 +205,5 @@ fn run_simulation<T>(env: &Env, deadline: Option<u64>, call: impl FnOnce() -> Re
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    Ok(mars_access::upgrade(deps.storage, NAME, VERSION)?)
 }

@@ -3,7 +3,7 @@ use cosmwasm_std::{
     StdError, WasmMsg,
 };
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_control::{assert_owner, nonpayable};
+use mars_access::{assert_owner, nonpayable};
 use mars_types::swap::{NewPool, Ramp, MAX_AMPLIFICATION, MAX_DECIMALS, MAX_POOL_ASSETS};
 use mars_types::token::LpInstantiateMsg;
 use mars_types::{events, Asset, AssetAmount, AssetUnchecked, InvalidInput, ListError};

@@ -1,5 +1,5 @@
 use cosmwasm_std::Uint128;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Asset, Bps, Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -9,7 +9,7 @@ use thiserror::Error;
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    Control(ControlError),
+    Access(AccessError),
     MaxIn {
         needed: Uint128,
         max: Uint128,
@@ -59,7 +59,7 @@ impl ContractError {
     pub fn refusal(&self) -> Refusal {
         use RefusalCode as Code;
         match self {
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
             Self::MaxIn { needed, max } => {
                 Refusal::new(Code::MaxIn, "the cost exceeds the maximum", needed, max)
             }
@@ -106,4 +106,4 @@ impl ContractError {
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

@@ -46,7 +46,7 @@ fn observe_pool(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<Pool
         age: 0,
         changed: None,
         prices: vec![],
-        paused: mars_control::load_switch(deps.storage, &Switch::Swap(pool).to_string())?.paused(now),
+        paused: mars_access::load_switch(deps.storage, &Switch::Swap(pool).to_string())?.paused(now),
     };
     let Some(stored) = state::load_pool_state(deps.storage, pool)? else {
         return Ok(observation);

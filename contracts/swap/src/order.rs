@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, CanonicalAddr, Deps, Env};
-use mars_control::{assert_deadline, recipient};
+use mars_access::{assert_deadline, recipient};
 use mars_types::checked_address;
 
 use crate::error::ContractError;

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response};
-use mars_control::PauseRole;
+use mars_access::PauseRole;
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::swap::Switch;
 
@@ -12,8 +12,8 @@ pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: Switch) -> Result<
     let name = name(deps.as_ref(), switch)?;
     let is_pauser = CONFIG.load(deps.storage)?.pauser.is_some_and(|pauser| pauser == sender);
     let role =
-        if is_pauser { PauseRole::Guardian } else { mars_control::acting_role(deps.as_ref(), env, sender)? };
-    Ok(mars_control::pause_with_role(deps.storage, env, sender, role, &name, GUARDIAN_PAUSE)?)
+        if is_pauser { PauseRole::Guardian } else { mars_access::acting_role(deps.as_ref(), env, sender)? };
+    Ok(mars_access::pause_with_role(deps.storage, env, sender, role, &name, GUARDIAN_PAUSE)?)
 }
 
 /// Returns the name of a pool's pause switch. Fails if the pool does not exist.

@@ -1,7 +1,7 @@
 //! Receiving and sending assets.
 
 use cosmwasm_std::{Addr, BankMsg, Coin, CosmosMsg};
-use mars_control::{tokens, ControlError};
+use mars_access::{tokens, AccessError};
 use mars_types::{Asset, AssetAmount};
 
 use crate::error::ContractError;
@@ -10,7 +10,7 @@ use crate::error::ContractError;
 pub fn one_coin(funds: &[Coin]) -> Result<AssetAmount, ContractError> {
     match funds {
         [coin] => Ok(AssetAmount { asset: Asset::Native(coin.denom.clone()), amount: coin.amount }),
-        _ => Err(ControlError::wrong_funds(funds, "one coin").into()),
+        _ => Err(AccessError::wrong_funds(funds, "one coin").into()),
     }
 }
 
@@ -33,7 +33,7 @@ pub fn take(
     // Compare the attached coins regardless of order, because the chain sorts them by denom.
     let attached = funds.len() == expected.len() && expected.iter().all(|coin| funds.contains(coin));
     if !attached {
-        return Err(ControlError::wrong_funds(funds, "funds matching the declared amounts").into());
+        return Err(AccessError::wrong_funds(funds, "funds matching the declared amounts").into());
     }
     Ok(messages)
 }

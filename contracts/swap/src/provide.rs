@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Coin, Deps, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_min_out, assert_not_paused, tokens, ControlError};
+use mars_access::{assert_min_out, assert_not_paused, tokens, AccessError};
 use mars_types::swap::{ProvideReceipt, Switch, LOCKED_LP};
 use mars_types::{events, incentives, Asset, AssetAmount, InvalidInput};
 
@@ -139,7 +139,7 @@ fn quote_deposit(
     };
     if lp == 0 {
         let max = amounts.iter().max().copied().unwrap_or_default();
-        return Err(ControlError::TooSmall { amount: max }.into());
+        return Err(AccessError::TooSmall { amount: max }.into());
     }
     let (lp, before) = (Uint128::new(lp), Uint128::new(shares.supply));
     assert_min_out(lp, min_lp)?;

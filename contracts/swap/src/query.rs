@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::{Decimal, Deps, Env, Order, StdResult, Uint128};
 use cw_storage_plus::Bound;
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::pause::PausesResponse;
 use mars_types::swap::{
     ConfigResponse, Native, NativesResponse, PoolKind, PoolResponse, PoolSettingsResponse, PoolsResponse,
@@ -25,7 +25,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         fee_collector: config.fee_collector,
         lp_code_id: config.lp_code_id,
         creation_fee: config.creation_fee,
-        guardian: mars_control::guardian(deps.storage)?,
+        guardian: mars_access::guardian(deps.storage)?,
         pauser: config.pauser,
         farm: FARM.may_load(deps.storage)?,
         params: PARAMS.load(deps.storage)?,
@@ -123,7 +123,7 @@ pub fn pauses(
 ) -> Result<PausesResponse<Switch>, ContractError> {
     let switches =
         paginate_pool_ids(deps, start_after, limit)?.flat_map(|id| [Switch::Swap(id), Switch::Provide(id)]);
-    Ok(mars_control::query_pauses(deps.storage, env, switches)?.without_cooldowns())
+    Ok(mars_access::query_pauses(deps.storage, env, switches)?.without_cooldowns())
 }
 
 /// Returns the range of pool ids for one page of results.

@@ -1,7 +1,7 @@
 //! Owner-only configuration messages.
 
 use cosmwasm_std::{Addr, DepsMut, Env, HexBinary, QuerierWrapper, Response, Uint128};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::swap::{CreationFee, Fee, Params, Ramp, MAX_AMPLIFICATION, MAX_DECIMALS, MIN_RAMP};
 use mars_types::{checked_address, events, AssetAmount, AssetUnchecked, Bps, InvalidInput};
 

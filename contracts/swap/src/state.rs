@@ -174,7 +174,7 @@ pub const NATIVES: Map<&str, u8> = Map::new("natives");
 
 // Per-pool storage. Namespaces are a single letter to save gas, since they prefix every key.
 const TERMS: PackedMap<u32, Terms> = PackedMap::new("t");
-const BOOKS: PackedMap<u32, StoredPoolState> = PackedMap::new("b");
+const POOL_STATES: PackedMap<u32, StoredPoolState> = PackedMap::new("b");
 const SHARES: PackedMap<u32, Shares> = PackedMap::new("s");
 /// The account allowed to make the first deposit into each reserved pool.
 pub const OPENERS: PackedMap<u32, Addr> = PackedMap::new("o");
@@ -217,9 +217,9 @@ pub fn save_book(storage: &mut dyn Storage, pool: u32, book: &Book) -> StdResult
 }
 
 pub(crate) fn load_pool_state(storage: &dyn Storage, pool: u32) -> StdResult<Option<StoredPoolState>> {
-    BOOKS
+    POOL_STATES
         .may_load_since::<(Book, u64)>(storage, pool)
-        .or_else(|_| BOOKS.may_load_since::<Book>(storage, pool))
+        .or_else(|_| POOL_STATES.may_load_since::<Book>(storage, pool))
 }
 
 pub(crate) fn save_pool_state(
@@ -227,7 +227,7 @@ pub(crate) fn save_pool_state(
     pool: u32,
     stored: &StoredPoolState,
 ) -> StdResult<()> {
-    BOOKS.save(storage, pool, stored)
+    POOL_STATES.save(storage, pool, stored)
 }
 
 /// Converts raw amounts to `Uint128`.

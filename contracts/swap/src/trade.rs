@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::{Api, CosmosMsg, Deps, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_min_out, assert_not_paused, ControlError};
+use mars_access::{assert_min_out, assert_not_paused, AccessError};
 use mars_math::{Charged, MathError};
 use mars_types::swap::{Hop, HopReceipt, SwapReceipt, Switch, MAX_HOPS};
 use mars_types::{events, Asset, AssetAmount, InvalidInput, ListError};
@@ -179,7 +179,7 @@ impl Leg {
         self.offered = offered;
         self.charged = self.market.fee().charge(gross)?;
         if self.charged.out == 0 {
-            return Err(ControlError::TooSmall { amount: Uint128::new(offered) }.into());
+            return Err(AccessError::TooSmall { amount: Uint128::new(offered) }.into());
         }
         Ok(self.charged.out)
     }
@@ -197,7 +197,7 @@ impl Leg {
             self.market.curve().in_ceil(&self.market.book.reserves, self.offer, self.ask, gross)?;
         self.charged = charged;
         if out == 0 || self.offered == 0 {
-            return Err(ControlError::TooSmall { amount: Uint128::new(out) }.into());
+            return Err(AccessError::TooSmall { amount: Uint128::new(out) }.into());
         }
         Ok(self.offered)
     }

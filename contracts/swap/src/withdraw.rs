@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_min_out, assert_not_paused, assert_token, ControlError};
+use mars_access::{assert_min_out, assert_not_paused, assert_token, AccessError};
 use mars_math::Liquidity;
 use mars_types::swap::{Switch, WithdrawReceipt};
 use mars_types::{events, Asset, AssetAmount, AssetUnchecked, InvalidInput};
@@ -127,7 +127,7 @@ fn quote_withdrawal(
 
 fn assert_nonzero_output(withdrawn: &Liquidity, lp: Uint128) -> Result<(), ContractError> {
     if withdrawn.out.iter().all(|out| *out == 0) {
-        return Err(ControlError::TooSmall { amount: lp }.into());
+        return Err(AccessError::TooSmall { amount: lp }.into());
     }
     Ok(())
 }

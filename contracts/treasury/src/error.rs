@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Decimal, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::launch::not_genesis;
 use mars_types::treasury::MIN_CLAIM;
 use mars_types::{Asset, Refusal, RefusalCode};
@@ -17,7 +17,7 @@ pub enum ContractError {
     AlreadyListed {
         asset: String,
     },
-    Control(ControlError),
+    Access(AccessError),
     NoPrice {
         asset: String,
         reason: String,
@@ -181,7 +181,7 @@ impl ContractError {
             Self::AlreadyListed { asset } => {
                 Refusal::new(Code::AlreadyListed, "the asset is already registered", asset, "once")
             }
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
             Self::NoPrice { asset, reason } => {
                 Refusal::new(Code::NoPrice, format!("{asset} has no usable price"), reason, "a fresh price")
             }
@@ -345,4 +345,4 @@ impl ContractError {
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);

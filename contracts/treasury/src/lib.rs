@@ -12,15 +12,15 @@
 //! USDM, allocations to pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit`, `Spend`
 //! and `PayFees`, each within its limits.
 //!
-//! Each folder imports only those before it: [`valuation`], [`control`], [`exits`], [`liquidity`], [`issuance`].
+//! Each folder imports only those before it: [`valuation`], [`limits`], [`exits`], [`liquidity`], [`issuance`].
 
 #![deny(clippy::arithmetic_side_effects)]
 
 pub mod contract;
-pub mod control;
 pub mod error;
 pub mod exits;
 pub mod issuance;
+pub mod limits;
 pub mod liquidity;
 mod migrate;
 pub mod query;

@@ -5,8 +5,8 @@ use mars_types::treasury::{Position, PositionKind};
 use mars_types::Bps;
 use semver::Version;
 
-use crate::control::limits;
 use crate::error::ContractError;
+use crate::limits::params;
 use crate::state::PARAMS;
 use crate::valuation::positions;
 
@@ -16,7 +16,7 @@ const LEGACY_EXIT_FEE: Bps = Bps(50);
 /// Migrates state written by version `from`.
 pub fn migrate_state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError> {
     if from == "0.1.0" {
-        limits::raise_mint_fees(storage)?;
+        params::raise_mint_fees(storage)?;
     }
     if Version::parse(from).is_ok_and(|from| from < Version::new(0, 16, 0)) {
         lower_exit_fee(storage)?;

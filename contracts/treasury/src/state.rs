@@ -2,7 +2,7 @@ use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Decimal, StdResult, Storage, Uint128};
 use cw_storage_plus::{Item, Map};
 use mars_types::treasury::{
-    CapTerm, Clocks, ControlRatio, Level, Params, CLOSING_KEY, PARAMS_KEY, REGISTRY_KEY,
+    CapTerm, Clocks, ControlRatio, Level, Params, EPOCH_STATE_KEY, PARAMS_KEY, REGISTRY_KEY,
 };
 use mars_types::{Asset, Epoch, TokenBucket};
 use serde::Serialize;
@@ -41,7 +41,7 @@ pub struct Listing {
 
 /// Result of closing an epoch, written once per epoch.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Closing {
+pub struct EpochState {
     /// The epoch in which this record was written. Its limits apply until the next epoch close.
     pub epoch: Epoch,
     /// Block time of the epoch close.
@@ -79,7 +79,7 @@ pub struct Closing {
     pub control: Option<ControlRatio>,
 }
 
-impl_compact_deserialize!(Closing {
+impl_compact_deserialize!(EpochState {
     epoch,
     closed_at,
     xms_price,
@@ -99,7 +99,7 @@ impl_compact_deserialize!(Closing {
     control,
 });
 
-impl Closing {
+impl EpochState {
     /// Headroom under the supply cap given `user_owned`, in uusdm.
     pub fn room(&self, user_owned: Uint128) -> Uint128 {
         Uint128::new(mars_math::room(self.cap_user.u128(), user_owned.u128()))
@@ -109,7 +109,7 @@ impl Closing {
 /// Running totals of the treasury.
 #[cw_serde]
 #[derive(Copy, Default)]
-pub struct Books {
+pub struct Totals {
     /// XMS in the redemption reserve, in uxms.
     pub reserve: Uint128,
     /// Cumulative USDM minted, in uusdm.
@@ -124,7 +124,7 @@ pub struct Books {
     pub returned: Uint128,
 }
 
-/// Cumulative exit fees, and fees of any kind paid out, in µUSD. Mint fees are in [`Books`].
+/// Cumulative exit fees, and fees of any kind paid out, in µUSD. Mint fees are in [`Totals`].
 #[cw_serde]
 #[derive(Default)]
 pub struct Fees {
@@ -136,12 +136,16 @@ pub struct Fees {
 pub struct State {
     pub config: Config,
     pub params: Params,
-    pub books: Books,
+    pub totals: Totals,
 }
 
 impl State {
     pub fn load(storage: &dyn Storage) -> StdResult<Self> {
-        Ok(Self { config: CONFIG.load(storage)?, params: PARAMS.load(storage)?, books: BOOKS.load(storage)? })
+        Ok(Self {
+            config: CONFIG.load(storage)?,
+            params: PARAMS.load(storage)?,
+            totals: TOTALS.load(storage)?,
+        })
     }
 }
 
@@ -157,11 +161,11 @@ pub const REGISTRY: Item<Vec<Listing>> = Item::new(REGISTRY_KEY);
 pub const HELD: Map<&str, Uint128> = Map::new("held");
 /// Contracts that hold non-circulating XMS; at most `MAX_NON_CIRCULATING`.
 pub const NON_CIRCULATING: Item<Vec<Addr>> = Item::new("non_circulating");
-pub const BOOKS: Item<Books> = Item::new("books");
+pub const TOTALS: Item<Totals> = Item::new("books");
 pub const FEES: Item<Fees> = Item::new("fees");
 /// The last epoch in which a keeper reward was paid for an allocation.
 pub const REWARDED: Item<Epoch> = Item::new("rewarded");
-pub const CLOSING: Item<Closing> = Item::new(CLOSING_KEY);
+pub const EPOCH_STATE: Item<EpochState> = Item::new(EPOCH_STATE_KEY);
 /// The genesis contract, which is authorized to perform the launch.
 pub const GENESIS: Item<Addr> = Item::new("genesis");
 /// Block time of the launch.

@@ -20,11 +20,11 @@ impl Terms {
     }
 
     pub fn assert_deadline(&self, env: &Env) -> Result<(), ContractError> {
-        Ok(mars_control::assert_deadline(env, self.deadline)?)
+        Ok(mars_access::assert_deadline(env, self.deadline)?)
     }
 
     pub fn assert_min_out(&self, out: Uint128) -> Result<(), ContractError> {
-        Ok(mars_control::assert_min_out(out, self.min_out)?)
+        Ok(mars_access::assert_min_out(out, self.min_out)?)
     }
 }
 
@@ -58,7 +58,7 @@ pub fn recipient(
     if requested.is_none() {
         return Ok(sender.clone());
     }
-    let recipient = mars_control::recipient(deps.api, env, sender, requested, "the treasury")?;
+    let recipient = mars_access::recipient(deps.api, env, sender, requested, "the treasury")?;
     let Config { usdm, xms, .. } = CONFIG.load(deps.storage)?;
     if [usdm, xms].contains(&recipient) {
         return Err(InvalidInput::new("recipient", recipient, "not the USDM or XMS token contract").into());

@@ -1,12 +1,12 @@
 //! An account's vesting balance, settled up to the current block before every change.
 
 use cosmwasm_std::{Addr, Env, StdResult, Storage};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_math::{minus, plus, MathError};
 use mars_types::circulating::{Line, Run};
 use serde::{Deserialize, Serialize};
 
-use crate::state::{Books, ACCOUNTS, VOTERS};
+use crate::state::{Totals, ACCOUNTS, VOTERS};
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Account {
@@ -25,9 +25,9 @@ impl Account {
     pub fn now(
         storage: &dyn Storage,
         env: &Env,
-        totals: &Books,
+        totals: &Totals,
         account: &Addr,
-    ) -> Result<Self, ControlError> {
+    ) -> Result<Self, AccessError> {
         let mut account = ACCOUNTS.may_load(storage, account)?.unwrap_or_default();
         account.settle(env.block.time.seconds(), totals.launched)?;
         Ok(account)
@@ -108,7 +108,7 @@ pub fn add_run(runs: &mut Vec<Run>, run: Run) -> Result<(), MathError> {
     Ok(())
 }
 
-impl Books {
+impl Totals {
     /// Increases the total owed and the account's voting power.
     pub fn credit(
         &mut self,
@@ -116,7 +116,7 @@ impl Books {
         env: &Env,
         account: &Addr,
         amount: u128,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), AccessError> {
         self.checkpoint(storage, env)?;
         self.owed = plus(self.owed, amount)?;
         let mut votes = VOTERS.load(storage, account)?;
@@ -131,7 +131,7 @@ impl Books {
         env: &Env,
         account: &Addr,
         amount: u128,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), AccessError> {
         self.checkpoint(storage, env)?;
         self.owed = minus(self.owed, amount)?;
         let mut votes = VOTERS.load(storage, account)?;

@@ -3,20 +3,20 @@ use mars_types::vesting::GrantorRole;
 
 use crate::error::ContractError;
 use crate::settings::assert_grantor;
-use crate::state::{BOOKS, HELD};
+use crate::state::{HELD, TOTALS};
 
 /// Records the launch time, which starts all `AtLaunch` schedules.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     if !cw_ownable::is_owner(deps.storage, sender)? {
         assert_grantor(deps.storage, sender, &[GrantorRole::Genesis])?;
     }
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     if let Some(at) = totals.launched {
         return Err(ContractError::Launched { at });
     }
     let now = env.block.time.seconds();
     totals.launched = Some(now);
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let mut held = HELD.load(deps.storage)?;
     for line in held.lines.iter_mut().filter(|line| line.start == u64::MAX) {
         line.start = now;

@@ -1,7 +1,7 @@
 //! Two-step transfer of a vesting balance and its voting power to a new beneficiary.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage, Uint128};
-use mars_control::assert_nonzero;
+use mars_access::assert_nonzero;
 use mars_math::plus;
 use mars_types::vesting::OFFER_LIFETIME;
 use mars_types::{checked_address, events, ListError};
@@ -9,7 +9,7 @@ use mars_types::{checked_address, events, ListError};
 use crate::account::Account;
 use crate::error::ContractError;
 use crate::plan::refuse_owner;
-use crate::state::{OfferLimits, BOOKS, LEGACY_OFFER_LIMITS, OFFERS, OFFER_LIMITS};
+use crate::state::{OfferLimits, LEGACY_OFFER_LIMITS, OFFERS, OFFER_LIMITS, TOTALS};
 
 /// Offers the sender's vesting balance to a new beneficiary, or cancels the offer if `to` is
 /// `None`.
@@ -24,7 +24,7 @@ pub fn offer(deps: DepsMut, env: &Env, sender: Addr, to: Option<String>) -> Resu
     if to == sender {
         return Err(ListError::duplicate("this beneficiary", to).into());
     }
-    let max = Account::now(deps.storage, env, &BOOKS.load(deps.storage)?, &sender)?.total()?.into();
+    let max = Account::now(deps.storage, env, &TOTALS.load(deps.storage)?, &sender)?.total()?.into();
     OFFERS.save(deps.storage, &sender, &to)?;
     OFFER_LIMITS.save(deps.storage, &sender, &OfferLimits { expires: offer_expiry(env), max })?;
     Ok(response.add_attribute("to", to))
@@ -34,7 +34,7 @@ pub fn offer(deps: DepsMut, env: &Env, sender: Addr, to: Option<String>) -> Resu
 /// beneficiary do not move.
 pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Response, ContractError> {
     let from = checked_address(deps.api, "from", from)?;
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let offered = Account::now(deps.storage, env, &totals, &from)?;
     if offered_to(deps.storage, &from, &offered)?.is_none_or(|to| to != sender) {
         return Err(ListError::not_found("pending transfer offer to the sender", from).into());
@@ -47,7 +47,7 @@ pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Resp
     // Finish the debit before the credit, because either account may be the other's delegate.
     totals.debit(deps.storage, env, &from, amount)?;
     totals.credit(deps.storage, env, &sender, amount)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
 
     let mut account = Account::now(deps.storage, env, &totals, &sender)?;
     account.released = plus(account.released, offered.released)?;

@@ -1,18 +1,18 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, tokens};
+use mars_access::{assert_nonzero, tokens};
 use mars_types::vesting::ClaimReceipt;
 use mars_types::{checked_address, events, Simulation};
 
 use crate::account::Account;
 use crate::error::ContractError;
-use crate::state::{Books, BOOKS, XMS};
+use crate::state::{Totals, TOTALS, XMS};
 
 /// Pays out the sender's vested XMS.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let account = load_claimable_account(deps.as_ref(), env, &totals, sender)?;
     totals.debit(deps.storage, env, sender, account.released)?;
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     pay(deps, Response::new().add_attribute("action", "claim"), sender, account)
 }
 
@@ -20,7 +20,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, Cont
 pub fn simulate(deps: Deps, env: &Env, address: &str) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let address = checked_address(deps.api, "address", address)?;
-        let account = load_claimable_account(deps, env, &BOOKS.load(deps.storage)?, &address)?;
+        let account = load_claimable_account(deps, env, &TOTALS.load(deps.storage)?, &address)?;
         Ok::<_, ContractError>(ClaimReceipt {
             paid: account.released.into(),
             locked: account.locked()?.into(),
@@ -32,7 +32,7 @@ pub fn simulate(deps: Deps, env: &Env, address: &str) -> Simulation<ClaimReceipt
 fn load_claimable_account(
     deps: Deps,
     env: &Env,
-    totals: &Books,
+    totals: &Totals,
     address: &Addr,
 ) -> Result<Account, ContractError> {
     let account = Account::now(deps.storage, env, totals, address)?;

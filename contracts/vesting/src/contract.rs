@@ -1,13 +1,13 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_token, nonpayable, parse_hook, Received};
+use mars_access::{assert_token, nonpayable, parse_hook, Received};
 use mars_types::checked_address;
 use mars_types::circulating::Held;
 use mars_types::pause::PausesResponse;
 use mars_types::vesting::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, PlanKey, QueryMsg};
 
 use crate::error::ContractError;
-use crate::state::{Books, BOOKS, GRANTORS, HELD, RUNNING, VOTERS, XMS};
+use crate::state::{Totals, GRANTORS, HELD, RUNNING, TOTALS, VOTERS, XMS};
 use crate::{begin, beneficiary, claim, harvest, plan, query, settings};
 
 const NAME: &str = "mars:vesting";
@@ -19,10 +19,10 @@ type Result<T = Response> = std::result::Result<T, ContractError>;
 
 #[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
-    mars_control::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, None)?;
+    mars_access::initialize(deps.branch(), &env, &info, (NAME, VERSION), &msg.owner, None)?;
     XMS.save(deps.storage, &checked_address(deps.api, "xms", &msg.xms)?)?;
     GRANTORS.save(deps.storage, &settings::with_grantors(deps.api, vec![], msg.grantors)?)?;
-    BOOKS.save(deps.storage, &Books::default())?;
+    TOTALS.save(deps.storage, &Totals::default())?;
     HELD.save(deps.storage, &Held::default())?;
     RUNNING.save(deps.storage, &vec![])?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
@@ -45,9 +45,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Offer { to } => beneficiary::offer(deps, env, sender, to),
         ExecuteMsg::Accept { from } => beneficiary::accept(deps, env, sender, &from),
         ExecuteMsg::SetGrantors { add, remove } => settings::set_grantors(deps, &sender, add, remove),
-        ExecuteMsg::UpdateOwnership(action) => {
-            Ok(mars_control::update_ownership(deps, env, &sender, action)?)
-        }
+        ExecuteMsg::UpdateOwnership(action) => Ok(mars_access::update_ownership(deps, env, &sender, action)?),
     }
 }
 
@@ -85,7 +83,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
-    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    let response = mars_access::upgrade(deps.storage, NAME, VERSION)?;
     beneficiary::migrate_legacy_offers(deps.storage, &env)?;
     Ok(response)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::Addr;
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -17,7 +17,7 @@ pub enum ContractError {
     Launched {
         at: u64,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -33,7 +33,7 @@ impl ContractError {
                 format!("launched at {at}"),
                 "before the launch",
             ),
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
@@ -46,9 +46,9 @@ impl From<ContractError> for Refusal {
 
 impl<E> From<E> for ContractError
 where
-    ControlError: From<E>,
+    AccessError: From<E>,
 {
     fn from(error: E) -> Self {
-        Self::Control(error.into())
+        Self::Access(error.into())
     }
 }

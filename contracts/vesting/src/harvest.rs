@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
-use mars_control::assert_nonzero;
+use mars_access::assert_nonzero;
 use mars_math::{minus, times};
 use mars_types::circulating::Run;
 use mars_types::vesting::GrantorRole;
@@ -9,7 +9,7 @@ use crate::account::{add_run, Account};
 use crate::claim;
 use crate::error::ContractError;
 use crate::settings::assert_grantor;
-use crate::state::{BOOKS, HELD};
+use crate::state::{HELD, TOTALS};
 
 /// Vests rewards for an account. Pays out 1/60 plus the rounding remainder immediately, along with
 /// any other vested XMS. The rest vests in equal installments (R71).
@@ -39,7 +39,7 @@ pub fn execute(
     add_run(&mut held.harvests, run)?;
     HELD.save(deps.storage, &held)?;
 
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let mut account = Account::now(deps.storage, env, &totals, &to)?;
     account.add_harvest(run)?;
     account.released = mars_math::plus(account.released, immediate)?;
@@ -49,7 +49,7 @@ pub fn execute(
         Some(net_increase) => totals.credit(deps.storage, env, &to, net_increase)?,
         None => totals.debit(deps.storage, env, &to, minus(paid, amount.u128())?)?,
     }
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     let granted = events::Granted { grantor: farm, plan: "harvest".into(), account: to.clone(), amount };
     let response = Response::new().add_attribute("action", "harvest").add_event(granted);
     claim::pay(deps, response, &to, account)

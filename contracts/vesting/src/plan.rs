@@ -1,7 +1,7 @@
 //! Opening and funding vesting plans, and assigning grants from them.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_owner, subtract, tokens};
+use mars_access::{assert_nonzero, assert_owner, subtract, tokens};
 use mars_math::{minus, plus};
 use mars_types::circulating::{Held, Line};
 use mars_types::vesting::{Grant, PlanKey, Schedule, MAX_GRANTS, MAX_NAME, MAX_PLANS};
@@ -10,7 +10,7 @@ use mars_types::{checked_address, events, InvalidInput, ListError};
 use crate::account::Account;
 use crate::error::ContractError;
 use crate::rights::{assert_can_assign, assert_plan_manager, assert_schedule_not_ended};
-use crate::state::{Books, Plan, BOOKS, HELD, PLANS, RUNNING, XMS};
+use crate::state::{Plan, Totals, HELD, PLANS, RUNNING, TOTALS, XMS};
 
 /// Opens a plan funded with the received XMS. The sender becomes its grantor.
 pub fn open(
@@ -30,7 +30,7 @@ pub fn open(
     schedule.check(now)?;
     assert_schedule_not_ended(deps.as_ref(), env, &sender, &schedule)?;
     assert_nonzero(amount)?;
-    let launched = BOOKS.load(deps.storage)?.launched;
+    let launched = TOTALS.load(deps.storage)?.launched;
     let ended = |schedule: &Schedule| schedule.line(0, launched).ended(now);
     let mut running = RUNNING.load(deps.storage)?;
     running.retain(|schedule| !ended(schedule));
@@ -84,7 +84,7 @@ pub fn assign(
     subtract(plan.funded.checked_sub(plan.assigned)?.u128(), sum, "the plan's unassigned balance (uxms)")?;
     plan.assigned = plan.assigned.checked_add(sum)?;
 
-    let mut totals = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let mut held = HELD.load(deps.storage)?;
     held.fixed = minus(held.fixed, sum.u128())?;
     add_vesting_curve(&mut held, plan.schedule.line(sum.u128(), totals.launched), env.block.time.seconds())?;
@@ -95,7 +95,7 @@ pub fn assign(
         credit_grant(deps.storage, env, &mut totals, &account, line)?;
         events.push(events::Granted { grantor: sender.clone(), plan: name.clone(), account, amount });
     }
-    BOOKS.save(deps.storage, &totals)?;
+    TOTALS.save(deps.storage, &totals)?;
     Ok(save_plan(deps.storage, "assign", &sender, name, &plan)?.add_events(events))
 }
 
@@ -143,7 +143,7 @@ fn withdraw_unassigned(
     amount: Uint128,
     to: String,
 ) -> Result<Response, ContractError> {
-    let to = mars_control::recipient(deps.api, env, grantor, Some(to), "vesting")?;
+    let to = mars_access::recipient(deps.api, env, grantor, Some(to), "vesting")?;
     assert_nonzero(amount)?;
     subtract(plan.funded.checked_sub(plan.assigned)?.u128(), amount, "the plan's unassigned balance (uxms)")?;
     plan.funded = plan.funded.checked_sub(amount)?;
@@ -167,7 +167,7 @@ pub fn refuse_owner(storage: &dyn Storage, env: &Env, account: &Addr) -> Result<
 fn credit_grant(
     storage: &mut dyn Storage,
     env: &Env,
-    totals: &mut Books,
+    totals: &mut Totals,
     address: &Addr,
     line: Line,
 ) -> Result<(), ContractError> {

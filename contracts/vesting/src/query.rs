@@ -1,6 +1,6 @@
 use cosmwasm_std::{Addr, Deps, Env, Order, StdResult, Uint128};
 use cw_storage_plus::Bound;
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::plus;
 use mars_types::circulating::{Line, NonCirculatingResponse, Run};
 use mars_types::vesting::{
@@ -13,13 +13,13 @@ use mars_types::{checked_address, Asset, InvariantsResponse};
 use crate::account::Account;
 use crate::beneficiary::offered_to;
 use crate::error::ContractError;
-use crate::state::{Books, BOOKS, GRANTORS, HELD, PLANS, VOTERS, XMS};
+use crate::state::{Totals, GRANTORS, HELD, PLANS, TOTALS, VOTERS, XMS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     Ok(ConfigResponse {
         xms: XMS.load(deps.storage)?,
         grantors: GRANTORS.load(deps.storage)?,
-        launched_at: BOOKS.load(deps.storage)?.launched,
+        launched_at: TOTALS.load(deps.storage)?.launched,
     })
 }
 
@@ -47,7 +47,7 @@ pub fn plans(
 
 pub fn account(deps: Deps, env: &Env, address: &str) -> Result<AccountResponse, ContractError> {
     let address = checked_address(deps.api, "address", address)?;
-    account_response(deps, env, &BOOKS.load(deps.storage)?, address)
+    account_response(deps, env, &TOTALS.load(deps.storage)?, address)
 }
 
 pub fn accounts(
@@ -57,7 +57,7 @@ pub fn accounts(
     limit: Option<u32>,
 ) -> Result<AccountsResponse, ContractError> {
     let after = start_after.map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
-    let totals = BOOKS.load(deps.storage)?;
+    let totals = TOTALS.load(deps.storage)?;
     // Every account with XMS has a voter record, which is never removed.
     let accounts = VOTERS.voters.keys_after(deps.storage, after.as_ref(), page_size(limit))?;
     let accounts: Result<_, _> =
@@ -68,7 +68,7 @@ pub fn accounts(
 fn account_response(
     deps: Deps,
     env: &Env,
-    totals: &Books,
+    totals: &Totals,
     address: Addr,
 ) -> Result<AccountResponse, ContractError> {
     let account = Account::now(deps.storage, env, totals, &address)?;
@@ -101,7 +101,7 @@ fn account_response(
 }
 
 pub fn total_power(deps: Deps, height: u64) -> Result<VotingPowerResponse, ContractError> {
-    let Books { owed, owed_since, .. } = BOOKS.load(deps.storage)?;
+    let Totals { owed, owed_since, .. } = TOTALS.load(deps.storage)?;
     Ok(VOTERS.total_at(deps.storage, height, owed_since, owed)?)
 }
 
@@ -113,7 +113,7 @@ pub fn non_circulating(deps: Deps, env: &Env) -> Result<NonCirculatingResponse, 
 /// Checks that the XMS balance covers all plans and accounts. See [`accounts`] for individual
 /// balances.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
-    let totals = plus(HELD.load(deps.storage)?.fixed, BOOKS.load(deps.storage)?.owed)?;
+    let totals = plus(HELD.load(deps.storage)?.fixed, TOTALS.load(deps.storage)?.owed)?;
     let xms = Asset::Cw20(XMS.load(deps.storage)?);
     let name = "plans_and_accounts_are_held";
     Ok(vec![tokens::held_invariant(deps.querier, &env.contract.address, &xms, name, Uint128::new(totals))]

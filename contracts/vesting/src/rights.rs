@@ -8,7 +8,7 @@ use mars_types::InvalidInput;
 
 use crate::error::ContractError;
 use crate::settings::assert_grantor;
-use crate::state::BOOKS;
+use crate::state::TOTALS;
 
 /// Fails unless the account is the owner or a grantor authorized to manage vesting plans.
 pub fn assert_plan_manager(storage: &dyn Storage, account: &Addr) -> Result<(), ContractError> {
@@ -37,7 +37,7 @@ pub fn assert_schedule_not_ended(
     grantor: &Addr,
     schedule: &Schedule,
 ) -> Result<(), ContractError> {
-    let line = schedule.line(0, BOOKS.load(deps.storage)?.launched);
+    let line = schedule.line(0, TOTALS.load(deps.storage)?.launched);
     let now = env.block.time.seconds();
     if !line.ended(now) || is_protocol_contract(deps, grantor, [Contract::Sale, Contract::Airdrop]) {
         return Ok(());

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Api, DepsMut, Response, Storage};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::vesting::{Grantor, GrantorRole, GrantorUnchecked, MAX_GRANTORS};
 use mars_types::{checked_address, events, ListError};
 

@@ -11,7 +11,7 @@ use crate::account::Account;
 
 /// Contract-wide totals.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
-pub struct Books {
+pub struct Totals {
     /// Total owed to beneficiaries, vested and unvested, in uxms. Equals the total voting power.
     pub owed: u128,
     /// Block height at which `owed` last changed. Earlier values are checkpointed.
@@ -42,7 +42,7 @@ pub struct OfferLimits {
 pub const XMS: Item<Addr> = Item::new("xms");
 /// Authorized grantors, at most `MAX_GRANTORS`.
 pub const GRANTORS: Item<Vec<Grantor>> = Item::new("grantors");
-pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
+pub const TOTALS: PackedItem<Totals> = PackedItem::new("books");
 /// Non-circulating XMS. `fixed` is the unassigned amount.
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
 /// Plans by grantor and name.

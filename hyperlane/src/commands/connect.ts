@@ -5,7 +5,7 @@ import { Failure } from "../errors.ts";
 import { connectEvm } from "../evm.ts";
 import { connectSolana, type SolanaRpc } from "../solana/rpc.ts";
 import { SolanaToken } from "../solana/token.ts";
-import { type Abroad, onEvm, onSolana } from "./abroad.ts";
+import { type RemoteChain, onEvm, onSolana } from "./remote.ts";
 
 export type ConnectOptions = { network: string; rpc: string };
 
@@ -13,10 +13,10 @@ export type ConnectOptions = { network: string; rpc: string };
 export async function connect(options: ConnectOptions) {
   const mars = await openMars(options.network);
   const usdm = (amount: bigint) => showAmount({ asset: mars.network.asset("USDM"), amount });
-  return { mars, abroad: await openAbroad(mars, options.rpc), usdm };
+  return { mars, remote: await openRemote(mars, options.rpc), usdm };
 }
 
-function openAbroad(mars: Mars, url: string): Promise<Abroad> {
+function openRemote(mars: Mars, url: string): Promise<RemoteChain> {
   const client = connectEvm(url);
   return client.getChainId().then(
     async (domain) => onEvm(client, mars, await remoteRoute(mars, mars.network, domain)),

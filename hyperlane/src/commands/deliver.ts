@@ -11,10 +11,10 @@ const PARTLY_PAID = 3;
 
 /** Delivers each transfer of a transaction, even if another one fails. */
 export async function deliverCommand(hash: string, options: Options): Promise<void> {
-  const { mars, abroad, usdm } = await connect(options);
+  const { mars, remote, usdm } = await connect(options);
   const keys = await readKeys(options.keyFile, mars.network.file.bech32_prefix);
-  const home = new MarsEnd(mars, abroad.route, () => Sender.of(mars, keys.mars()));
-  for (const transfer of await findTransfers(hash, abroad.end(keys, options.announce), home)) {
+  const home = new MarsEnd(mars, remote.route, () => Sender.of(mars, keys.mars()));
+  for (const transfer of await findTransfers(hash, remote.end(keys, options.announce), home)) {
     const subject = `${usdm(transfer.message.amount)} to ${transfer.to.name}`;
     try {
       const payment = await deliver(transfer, options);

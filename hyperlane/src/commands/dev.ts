@@ -80,8 +80,8 @@ function summaryOf(route: LocalRoute | SolanaRoute) {
       facts: `chain ID ${evm.domain}, USDM ${token}`,
     };
   }
-  const { solana, abroad, mint } = route;
-  const [token, holder] = [abroad.token.router, solana.roles.holder.address];
+  const { solana, remote, mint } = route;
+  const [token, holder] = [remote.token.router, solana.roles.holder.address];
   return {
     ...solana,
     kind: "SOLANA",

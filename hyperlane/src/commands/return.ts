@@ -9,19 +9,19 @@ type Options = ConnectOptions & { keyFile: string; yes?: boolean; acceptDelay?: 
 
 /** Burns USDM on the other chain, and prints the transaction's hash. */
 export async function returnCommand(typed: string, recipient: string, options: Options): Promise<void> {
-  const { mars, abroad, usdm } = await connect(options);
+  const { mars, remote, usdm } = await connect(options);
   const keys = await readKeys(options.keyFile, mars.network.file.bech32_prefix);
-  const [{ network }, { route }] = [mars, abroad];
+  const [{ network }, { route }] = [mars, remote];
   const { asset, amount } = network.amount(typed);
   if (asset !== network.asset("USDM"))
     throw new Failure("input", `Only USDM can return, not ${asset.symbol}.`);
-  const burn = await abroad.prepareReturn(keys, recipient, amount);
+  const burn = await remote.prepareReturn(keys, recipient, amount);
 
   const checkDelays = async (current: RemoteRoute) => {
     const { paused, uncovered, atOnce, wait, ahead, deficit } = returnOutlook(
       current,
       amount,
-      await abroad.supply(),
+      await remote.supply(),
     );
     const delays = [
       paused && "Returns are paused, so nothing is paid until the pause ends.",
@@ -45,12 +45,12 @@ export async function returnCommand(typed: string, recipient: string, options: O
     if (options.yes) return;
     await confirm();
     // The answer may have taken long.
-    await abroad.prepareReturn(keys, recipient, amount);
+    await remote.prepareReturn(keys, recipient, amount);
     await checkDelays(await remoteRoute(mars, network, route.domain));
   };
   const hash = await burn.send(approve, console.log);
   console.error("Burned. If no relayer delivers it, run `hyperlane/run deliver` with this hash.");
-  console.error(await howToFollow(abroad.end(keys), hash));
+  console.error(await howToFollow(remote.end(keys), hash));
 }
 
 /** Never fails, because an error after the burn would invite a second one. */

@@ -37,13 +37,13 @@ export class Agents {
   constructor(mars: LocalMars, routes: (LocalRoute | SolanaRoute)[]) {
     this.sources = routes.map((route) => ({
       ...treeOf(route),
-      ways: [{ from: route.abroad, to: route.home }],
+      ways: [{ from: route.remote, to: route.home }],
       signed: [],
     }));
     this.sources.push({
       chain: mars,
       tree: mars.contract,
-      ways: routes.map(({ home, abroad }) => ({ from: home, to: abroad })),
+      ways: routes.map(({ home, remote }) => ({ from: home, to: remote })),
       signed: [],
       after: (height) => insertionsOnMars(mars, height),
     });

@@ -22,9 +22,9 @@ import type { TestValidators } from "./validators.ts";
 /** In uusdm. */
 const LIMITS = { cap: "500000000000", home: "100000000000", out: "50000000000", fee: "500000" };
 
-export type LocalRoute = { evm: LocalEvm; token: Address; home: MarsEnd; abroad: EvmEnd };
+export type LocalRoute = { evm: LocalEvm; token: Address; home: MarsEnd; remote: EvmEnd };
 
-export type SolanaRoute = { solana: LocalSolana; mint: SolanaAddress; home: MarsEnd; abroad: SolanaEnd };
+export type SolanaRoute = { solana: LocalSolana; mint: SolanaAddress; home: MarsEnd; remote: SolanaEnd };
 
 type Place = Pick<RouteTerms, "domain" | "name" | "router" | "address_bytes" | "tree">;
 
@@ -63,7 +63,7 @@ export async function openRoutes(
         evm,
         token,
         home: new MarsEnd(mars.client, route, async () => mars.relayer),
-        abroad: new EvmEnd(network, route, access),
+        remote: new EvmEnd(network, route, access),
       };
     }),
   );
@@ -76,7 +76,7 @@ export async function solanaRoute(mars: LocalMars, solana: LocalSolana): Promise
     solana,
     mint: await ofRouter.mint(token.router),
     home: new MarsEnd(mars.client, route, async () => mars.relayer),
-    abroad: new SolanaEnd(token, {
+    remote: new SolanaEnd(token, {
       payer: () => solana.roles.relayer,
       announce: solana.core.validatorAnnounce,
     }),

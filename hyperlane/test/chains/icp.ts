@@ -9,7 +9,7 @@ import { USDM, type World } from "./world.ts";
 const WITHDRAWAL_GAS = 65_000n;
 
 export function icp(world: World): void {
-  const { evm, token, abroad } = world.route("ethereum");
+  const { evm, token, remote } = world.route("ethereum");
   const account = (role: string) => testSigner(`ckERC20 ${role}`).address;
   const [user, helper, minter] = [account("user"), account("helper"), account("minter")];
   const anvil = new Anvil(evm);
@@ -25,7 +25,7 @@ export function icp(world: World): void {
     };
     assert.equal(Number((await evm.client.call({ account: helper, ...deposit })).data), 1);
     await anvil.transact(helper, deposit);
-    assert.deepEqual([await abroad.token.balance(user), await abroad.token.balance(minter)], [0n, amount]);
+    assert.deepEqual([await remote.token.balance(user), await remote.token.balance(minter)], [0n, amount]);
   });
 
   it("a withdrawal to a new holder fits the fixed gas limit", async (test) => {
@@ -35,6 +35,6 @@ export function icp(world: World): void {
     const { gasUsed } = await anvil.transact(minter, { to: token, data, gas: WITHDRAWAL_GAS });
     test.diagnostic(`${gasUsed} of ${WITHDRAWAL_GAS} gas`);
     assert(gasUsed < WITHDRAWAL_GAS);
-    assert.equal(await abroad.token.balance(user), amount);
+    assert.equal(await remote.token.balance(user), amount);
   });
 }

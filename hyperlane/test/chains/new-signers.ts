@@ -17,11 +17,11 @@ const send = ({ client }: LocalEvm, key: LocalAccount, to: Address, signature: s
   transact(client, key, { to, data: encode(signature, ...args) });
 
 export async function setPaused(
-  { evm, abroad }: LocalRoute,
+  { evm, remote }: LocalRoute,
   sample: TransferMessage,
   paused: boolean,
 ): Promise<void> {
-  const { modules, multisig } = await abroad.securityFor(sample);
+  const { modules, multisig } = await remote.securityFor(sample);
   for (const module of modules.filter((each) => each !== multisig)) {
     if ((await read(evm, module).owner()) !== ROLES.guardian.address) continue;
     await send(evm, ROLES.guardian, module, paused ? "pause()" : "unpause()");
@@ -30,7 +30,7 @@ export async function setPaused(
 
 /** Schedules an aggregation of new signers with the existing limit and pause. Returns a function that executes it. */
 export async function scheduleSigners(
-  { evm, abroad, token }: LocalRoute,
+  { evm, remote, token }: LocalRoute,
   sample: TransferMessage,
   signers: Address[],
 ) {
@@ -38,7 +38,7 @@ export async function scheduleSigners(
     await send(evm, ROLES.relayer, factory, "deploy(address[],uint8)", members, 3);
     return read(evm, factory).getAddress([members, 3]);
   };
-  const { modules, multisig } = await abroad.securityFor(sample);
+  const { modules, multisig } = await remote.securityFor(sample);
   const successor = await deploy(evm.core.staticMessageIdMultisigIsmFactory, signers);
   const aggregation = await deploy(
     evm.core.staticAggregationIsmFactory,

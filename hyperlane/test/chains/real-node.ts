@@ -45,7 +45,7 @@ export function realNode(home: string, evm: LocalEvm): void {
       assertCheap("delivering", prefixed((await world.deliver(burned)).hash)),
     );
     assert.equal(await world.balance(), balance + 40n * USDM);
-    assert.equal(await route.abroad.token.balance(HOLDER.address), 60n * USDM);
+    assert.equal(await route.remote.token.balance(HOLDER.address), 60n * USDM);
     const report = await verify(mars.client, evm.client, { registry: evm.registry.folder });
     assert.equal(report.verdict, "ok", JSON.stringify(report.results));
     assert.doesNotMatch(report.questions.join(), /could hide/);

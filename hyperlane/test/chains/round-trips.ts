@@ -37,7 +37,7 @@ export function roundTrips(world: World): void {
     it(`USDM goes to ${route.evm.name} and returns, while forgeries and replays fail`, async () => {
       const sent = await world.send(route, 100n * USDM);
       await cheatAround(sent, mars.validators, ON_EVM, () => world.deliver(sent));
-      assert.equal(await route.abroad.token.balance(HOLDER.address), 100n * USDM);
+      assert.equal(await route.remote.token.balance(HOLDER.address), 100n * USDM);
 
       const [balance, burned] = [await world.balance(), await world.burn(route, 40n * USDM)];
       await cheatAround(burned, route.evm.validators, ON_MARS, () => world.deliver(burned));
@@ -60,7 +60,7 @@ export function roundTrips(world: World): void {
     const [ethereum, avalanche] = [world.route("ethereum"), world.route("avalanche")];
     const [sent, burned] = [await world.send(ethereum, USDM), await world.burn(ethereum, USDM)];
     const { keys } = ethereum.evm.validators;
-    await assert.rejects(submit({ ...sent, to: avalanche.abroad }, mars.validators.keys), ON_EVM.destination);
+    await assert.rejects(submit({ ...sent, to: avalanche.remote }, mars.validators.keys), ON_EVM.destination);
     await assert.rejects(submit(burned, avalanche.evm.validators.keys), ON_MARS.signers);
     await assert.rejects(submit(altered(burned, { origin: avalanche.evm.domain }), keys), ON_MARS.sender);
     await assert.rejects(submit(altered(burned, { router: STRANGER }), keys), /wrong router/);

@@ -60,7 +60,7 @@ after(cleanUp);
 
 const { mars, user } = world;
 const { client, core, roles, rpc, validators } = route.solana;
-const [{ token }, { holder, owner }] = [route.abroad, roles];
+const [{ token }, { holder, owner }] = [route.remote, roles];
 world.agents = new Agents(mars, [route]);
 await writeFile(join(home, "solana.key"), await solanaKeypairFile("holder"));
 await writeFile(join(home, "empty.key"), await solanaKeypairFile("penniless"));
@@ -166,7 +166,7 @@ it("neither the mint nor a token account passes for a wallet", async () => {
 });
 
 it("a delivery waits while the owner has paused the module", async () => {
-  const { module } = (await route.abroad.security()).programs;
+  const { module } = (await route.remote.security()).programs;
   const state = await ofModule.state(module);
   const call = (instruction: number, signer = owner) =>
     transact(client, signer, {

@@ -162,7 +162,7 @@ export function thefts(world: World): void {
     await setPaused(avalanche, honest.message, false);
     await assert.rejects(forge(100n), ON_EVM.signers);
     await world.deliver(honest);
-    assert.equal(await avalanche.abroad.token.balance(HOLDER.address), 70n * USDM);
+    assert.equal(await avalanche.remote.token.balance(HOLDER.address), 70n * USDM);
   });
 
   it("Hyperlane's CLI notices that the signers no longer match the file", async () => {

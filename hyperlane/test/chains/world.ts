@@ -75,7 +75,7 @@ export class World {
   async burn(route: LocalRoute, amount: bigint) {
     const request = { from: HOLDER.address, recipient: this.user.address, amount };
     const call = callOf(
-      await route.abroad.token.prepareReturn(this.mars.client, request, { allowZero: true }),
+      await route.remote.token.prepareReturn(this.mars.client, request, { allowZero: true }),
     );
     return transferIn(route, (await transact(route.evm.client, HOLDER, call)).transactionHash);
   }
@@ -103,10 +103,10 @@ export class World {
 }
 
 export async function transferIn<Hash extends string>(
-  { home, abroad }: { home: End; abroad: End },
+  { home, remote }: { home: End; remote: End },
   hash: Hash,
 ) {
-  const [transfer, ...others] = await findTransfers(hash, home, abroad);
+  const [transfer, ...others] = await findTransfers(hash, home, remote);
   assert(transfer && others.length === 0);
   return { ...transfer, hash };
 }

@@ -5,9 +5,16 @@ mod backlog;
 mod cw2;
 mod delivery;
 mod fee_market;
+pub mod governance;
+pub mod health_check;
 mod lookup;
 mod pace;
+pub(crate) mod response;
+pub mod rpc;
+pub mod storage;
+pub(crate) mod transport;
 mod unpaid;
+pub(crate) mod validators;
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
@@ -33,13 +40,13 @@ use tokio::time::{Instant, sleep};
 use self::delivery::Pending;
 pub(crate) use self::delivery::Validity;
 use self::fee_market::Discovery;
-use crate::debts::Debtors;
+use crate::chain::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
+pub use crate::chain::response::{Attribute, BlockResponse, BlockResults, Event};
+use crate::chain::rpc::Responder;
+use crate::chain::transport::{Call, Transport, Verdict};
 use crate::error::{Refused, UNEXPECTED_CONTRACT_RESPONSE};
-use crate::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
-pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
-use crate::rpc::Responder;
-use crate::transport::{Call, Transport, Verdict};
-use crate::{Error, Result, http, storage};
+use crate::io::http;
+use crate::{Error, Result};
 
 /// A small query that every chain has. Like all, it names the height of its state.
 const AUTH_PARAMS: &str = "/cosmos.auth.v1beta1.Query/Params";
@@ -68,7 +75,6 @@ struct Shared {
     /// The latest broadcasts.
     sent: Mutex<VecDeque<Pending>>,
     fee_market: Mutex<Discovery>,
-    debtors: Debtors,
 }
 
 /// The status of a node.
@@ -162,12 +168,7 @@ impl Chain {
     }
 
     fn over(transport: Transport) -> Self {
-        let shared = Shared {
-            transport,
-            sent: Mutex::default(),
-            fee_market: Mutex::default(),
-            debtors: Mutex::default(),
-        };
+        let shared = Shared { transport, sent: Mutex::default(), fee_market: Mutex::default() };
         Self { shared: Arc::new(shared), height: None, is_impatient: false }
     }
 
@@ -447,10 +448,6 @@ impl Chain {
             }
             response => response.map(Some),
         }
-    }
-
-    pub(crate) fn debtors(&self) -> &Debtors {
-        &self.shared.debtors
     }
 
     /// Reads a key of a contract's storage. Empty if it does not exist.

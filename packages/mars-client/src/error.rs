@@ -3,8 +3,8 @@ use std::fmt;
 use mars_types::Refusal;
 use reqwest::StatusCode;
 
-use crate::amount::AmountError;
 use crate::keyring::KeyringError;
+use crate::network::amount::AmountError;
 
 /// The result type of this crate.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
@@ -85,7 +85,7 @@ impl Refused {
 
     /// Whether a contract has no message or query with the name of this one.
     pub fn does_not_know(&self, message: &serde_json::Value) -> bool {
-        crate::message::name_of(message)
+        crate::tx::message::name_of(message)
             .is_some_and(|name| self.log.contains(&format!("unknown variant `{name}`")))
     }
 

@@ -4,12 +4,10 @@
 //! passphrase. The private key is stored as PKCS#8 in the test keyring, and encrypted with scrypt and AES-256
 //! in the file keyring.
 
-use std::fmt;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::OnceLock;
+use std::{fmt, fs, io};
 
 use bip32::{DerivationPath, XPrv};
 use bip39::{Language, Mnemonic};
@@ -22,7 +20,7 @@ use pkcs8::{DecodePrivateKey, DecodePublicKey, EncodePrivateKey, EncodePublicKey
 use rand::RngCore;
 use rand::rngs::OsRng;
 
-use crate::{atomic_file, text};
+use crate::io::{atomic_file, text};
 
 /// The coin type of Cosmos chains in an HD path (SLIP-44).
 pub const COIN_TYPE: u32 = 118;

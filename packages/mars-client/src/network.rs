@@ -2,6 +2,7 @@
 //! the protocol's settings under `mars`. Command line, tests and app read the same file. Unknown fields are
 //! preserved.
 
+pub mod amount;
 pub mod names;
 
 use std::collections::BTreeMap;
@@ -11,8 +12,9 @@ use cosmwasm_std::{Decimal, Uint128};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Number, Value};
 
-use crate::amount::{AmountError, find_unit};
-use crate::{Error, Result, atomic_file, decimal, json};
+use crate::io::{atomic_file, decimal, json};
+use crate::network::amount::{AmountError, find_unit};
+use crate::{Error, Result};
 
 /// A network file.
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -3,7 +3,12 @@
 //! A [`Signer`] sends the transactions of one key in sequence. It signs the same messages with another sequence
 //! only when the first transaction can no longer succeed: it has expired, lost its sequence, or run out of gas.
 
+pub mod authz;
 mod bidding;
+pub(crate) mod gas;
+pub mod message;
+pub mod recipient;
+pub mod wasm;
 
 use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
@@ -27,10 +32,11 @@ pub(crate) use self::bidding::Bidder;
 pub use self::bidding::{Bidding, Replacement};
 use crate::chain::{Chain, Event, Included, Simulation, Validity};
 use crate::error::Refused;
-use crate::gas::{self, multiply};
+use crate::io::atomic_file;
 use crate::keyring::{Key, PublicKey};
 use crate::network::GasPrice;
-use crate::{Error, Result, atomic_file, message};
+use crate::tx::gas::multiply;
+use crate::{Error, Result};
 
 /// Factor for simulated gas, because the state can change before execution.
 pub const GAS_ADJUSTMENT: Decimal = Decimal::percent(140);
@@ -622,7 +628,7 @@ mod tests {
 
     use super::*;
     use crate::keyring::{HdPath, Words};
-    use crate::message;
+    use crate::tx::message;
 
     fn signer() -> Signer {
         let words = "economy stock theory fatal elder harbor betray wasp final emotion task crumble siren bottom \

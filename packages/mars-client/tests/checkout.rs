@@ -5,8 +5,8 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 
 use cosmwasm_std::HexBinary;
+use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::checkout::{CheckoutError, Details, LocalPrice, Rate};
-use mars_client::invoice::SignedInvoice;
 use mars_client::keyring::Key;
 use mars_types::payments::Invoice;
 use serde::de::DeserializeOwned;

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::PathBuf;
 
-use mars_client::airdrop::{Entry, Published};
 use mars_client::coins::Coins;
-use mars_client::delegator;
+use mars_client::contracts::airdrop::{Entry, Published};
+use mars_client::contracts::delegator;
+use mars_client::contracts::drop_list::DropList;
 use mars_client::deploy::Deployment;
-use mars_client::drop_list::DropList;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
 use mars_merkle::{Leaf, root_of};

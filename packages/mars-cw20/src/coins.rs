@@ -5,7 +5,7 @@
 //! which cannot receive transfers.
 
 use cosmwasm_std::{Addr, Coin, Deps, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
-use mars_control::{nonpayable, tokens, ControlError};
+use mars_access::{nonpayable, tokens, AccessError};
 use mars_types::token::{CoinsResponse, MIN_COIN_SUPPLY, TOP_UP};
 use mars_types::{checked_address, events, Asset, AssetUnchecked, InvalidInput};
 use serde::{Deserialize, Serialize};
@@ -147,7 +147,7 @@ pub fn convert_attached_coins(
     }
     let funds = std::mem::take(&mut info.funds);
     let denom =
-        ENABLED_DENOM.may_load(storage)?.ok_or_else(|| ControlError::wrong_funds(&funds, "no coins"))?;
+        ENABLED_DENOM.may_load(storage)?.ok_or_else(|| AccessError::wrong_funds(&funds, "no coins"))?;
     let amount = attached_amount(&funds, &denom)?;
     debit(storage, &env.contract.address, amount)?;
     credit(storage, &info.sender, amount)?;
@@ -203,7 +203,7 @@ impl BankSupply {
             amount: Coin,
         }
         let request = Request { bank: BankQuery::Supply { denom } };
-        let supply = mars_control::query_chain::<Supply>(deps.querier, &request)?.amount.amount;
+        let supply = mars_access::query_chain::<Supply>(deps.querier, &request)?.amount.amount;
         let unissued = deps.querier.query_balance(&env.contract.address, denom)?.amount;
         Ok(Self { supply, outside: supply.checked_sub(unissued)? })
     }
@@ -213,7 +213,7 @@ fn attached_amount(funds: &[Coin], denom: &str) -> Result<Uint128> {
     match funds {
         [] => Ok(Uint128::zero()),
         [coin] if coin.denom == denom => Ok(coin.amount),
-        _ => Err(ControlError::wrong_funds(funds, "the token's own coin").into()),
+        _ => Err(AccessError::wrong_funds(funds, "the token's own coin").into()),
     }
 }
 
@@ -222,7 +222,7 @@ fn load_enabled_denom(storage: &dyn Storage, env: &Env) -> Result<String> {
 }
 
 fn conversion_disabled_error(env: &Env) -> ContractError {
-    ControlError::NoCoins { token: env.contract.address.to_string() }.into()
+    AccessError::NoCoins { token: env.contract.address.to_string() }.into()
 }
 
 fn action_response(name: &str) -> Response {

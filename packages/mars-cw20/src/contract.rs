@@ -17,7 +17,7 @@ const LP: &str = "mars:lp-cw20";
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, mut msg: InstantiateMsg) -> Result {
-    mars_control::nonpayable(&info)?;
+    mars_access::nonpayable(&info)?;
     let coin = msg.coin.take();
     let response = create(deps.branch(), env, msg)?;
     if let Some(denom) = coin {
@@ -91,7 +91,7 @@ pub fn migrate(deps: DepsMut, _env: Env, msg: MigrateMsg) -> Result {
         Response::new().add_attribute("action", "migrate").add_attribute("version", VERSION)
     } else {
         let kind = [USDM, XMS, LP].into_iter().find(|kind| *kind == stored.contract).unwrap_or(USDM);
-        let response = mars_control::upgrade(deps.storage, kind, VERSION)?;
+        let response = mars_access::upgrade(deps.storage, kind, VERSION)?;
         crate::spenders::migrate(deps.storage)?;
         response
     };

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::token::MIN_COIN_SUPPLY;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
@@ -8,7 +8,7 @@ use thiserror::Error;
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    Control(ControlError),
+    Access(AccessError),
     NotMinter {
         sender: Addr,
         minter: Addr,
@@ -61,7 +61,7 @@ impl ContractError {
     pub fn refusal(&self) -> Refusal {
         use RefusalCode as Code;
         match self {
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
             Self::NotMinter { sender, minter } => {
                 Refusal::new(Code::Unauthorized, "only the minter can do this", sender, minter)
             }
@@ -109,7 +109,7 @@ impl ContractError {
     }
 }
 
-mars_control::contract_error!(ContractError);
+mars_access::contract_error!(ContractError);
 
 #[cfg(test)]
 mod tests {
@@ -120,7 +120,7 @@ mod tests {
         let account = || Addr::unchecked("mars1account");
         let (one, two) = (Uint128::new(1), Uint128::new(2));
         let errors = [
-            ContractError::Control(ControlError::wrong_funds(&[], "no coins")),
+            ContractError::Access(AccessError::wrong_funds(&[], "no coins")),
             ContractError::NotMinter { sender: account(), minter: account() },
             ContractError::NoMinter { sender: account() },
             ContractError::Permanent { sender: account() },

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Uint128};
 use cw20::{Cw20Coin, Cw20ExecuteMsg};
-use mars_control::nonpayable;
+use mars_access::nonpayable;
 use mars_types::token::DECIMALS;
 use mars_types::{checked_address, ListError};
 

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::LazyLock;
 
-use mars_client::wasm;
+use mars_client::tx::wasm;
 use mars_types::Contract;
 
 use crate::built_in;

@@ -3,8 +3,9 @@
 use std::future::Future;
 use std::time::Duration;
 
-use mars_client::rpc::{METHOD_NOT_FOUND, RpcClient, RpcError};
-use mars_client::{AccountId, Error, moment};
+use mars_client::chain::rpc::{METHOD_NOT_FOUND, RpcClient, RpcError};
+use mars_client::io::moment;
+use mars_client::{AccountId, Error};
 use mars_inspect::NetworkView;
 use mars_node::dev::NodeInfo;
 use serde::de::DeserializeOwned;

@@ -1,7 +1,7 @@
 //! What a newcomer should know about the practice chain, because it differs from the launch.
 
 use mars_client::Error;
-use mars_client::amount::find_asset;
+use mars_client::network::amount::find_asset;
 use mars_client::network::names::{DAO, TREASURY};
 use mars_format::figures::span;
 use mars_inspect::query::ask;

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use mars_client::{Error, atomic_file};
+use mars_client::Error;
+use mars_client::io::atomic_file;
 use serde_json::Value;
 
 pub struct ReadyFile(PathBuf);

@@ -2,11 +2,11 @@
 
 use cosmwasm_std::Uint128;
 use cw20::Expiration;
-use mars_client::amount::decimal_text;
+use mars_client::contracts::value::Status;
 use mars_client::network::Asset;
-use mars_client::value::Status;
+use mars_client::network::amount::decimal_text;
 
-pub use mars_client::amount::grouped;
+pub use mars_client::network::amount::grouped;
 
 /// Units of time in seconds, longest first.
 const SPANS: [(u64, &str); 4] = [(86_400, "day"), (3_600, "hour"), (60, "minute"), (1, "second")];

@@ -4,7 +4,7 @@
 use std::ops::RangeInclusive;
 
 use cosmwasm_std::Uint128;
-use mars_client::moment::MAX_TIMESTAMP;
+use mars_client::io::moment::MAX_TIMESTAMP;
 use mars_client::network::Asset;
 use mars_client::{Error, Refused};
 use mars_types::{Refusal, RefusalCode as Code};
@@ -176,7 +176,7 @@ pub fn error_message(error: &Error) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mars_client::amount::Amount;
+    use mars_client::network::amount::Amount;
     use mars_types::{Contract, ListError};
 
     use super::*;

@@ -3,9 +3,9 @@
 use std::sync::{Mutex, OnceLock};
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
+use mars_client::contracts::units::unit;
 use mars_client::network::Asset;
-use mars_client::units::unit;
+use mars_client::network::amount::Amount;
 use mars_types::{Contract, RefusalCode};
 
 #[derive(Debug, Default)]

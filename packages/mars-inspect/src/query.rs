@@ -1,8 +1,9 @@
 //! Queries contracts, and says so if one is too old for a request.
 
+use mars_client::Error;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::{Error, message};
+use mars_client::io::json::json_of;
+use mars_client::tx::message;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;

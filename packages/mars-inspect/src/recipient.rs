@@ -2,7 +2,7 @@
 
 use mars_client::AccountId;
 use mars_client::network::names::{COLLECTOR, DAO};
-use mars_client::recipient::is_burn_address;
+use mars_client::tx::recipient::is_burn_address;
 use mars_types::{AssetUnchecked, Contract};
 
 use crate::NetworkView;

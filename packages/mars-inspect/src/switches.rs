@@ -1,12 +1,12 @@
 //! All pause switches of the protocol and their state.
 
 use mars_client::chain::Chain;
+use mars_client::contracts::{list, older, pauses};
 use mars_client::network::Network;
 use mars_client::network::names::{
     AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, HYPERLANE, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING,
     SWAP, TREASURY,
 };
-use mars_client::{list, older, pauses};
 use mars_format::figures::utc;
 use mars_types::pause::{PauseEntry, PauseSwitch};
 use mars_types::{Asset, Contract};

@@ -6,7 +6,7 @@ mod incidents;
 pub mod program;
 
 use cosmwasm_std::Uint256;
-use mars_client::text;
+use mars_client::io::text;
 use serde::{Deserialize, Serialize};
 
 pub use self::incidents::{Incidents, Notice};

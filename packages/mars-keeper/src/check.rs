@@ -5,10 +5,12 @@ use std::os::unix::fs::MetadataExt;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
-use mars_client::amount::find_asset;
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
+use mars_client::io::http;
 use mars_client::network::GasPrice;
-use mars_client::{Error, Result, http, older};
+use mars_client::network::amount::find_asset;
+use mars_client::{Error, Result};
 use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery};
 
 use crate::account::Account;

@@ -5,8 +5,9 @@ use std::path::Path;
 use std::time::Duration;
 
 use cosmwasm_std::Decimal;
+use mars_client::io::{decimal, document, moment};
 use mars_client::network::GasPrice;
-use mars_client::{AccountId, Error, Result, decimal, document, moment};
+use mars_client::{AccountId, Error, Result};
 use serde::{Deserialize, Deserializer};
 
 use crate::guard::{CONFIRMATION, ROUND};

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
-use mars_client::amount::find_asset;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::network::amount::find_asset;
 use mars_client::{Error, Result};
 use mars_types::AssetUnchecked;
 use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, Source, SourcesResponse};

@@ -1,6 +1,6 @@
 //! Coins of other chains that back USDM.
 
-use mars_client::ibc::{Client, Hop};
+use mars_client::interchain::ibc::{Client, Hop};
 use mars_client::{Error, Result};
 
 use crate::jobs::View;

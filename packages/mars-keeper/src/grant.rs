@@ -1,6 +1,6 @@
 //! The guard's right to pause.
 
-use mars_client::moment::utc;
+use mars_client::io::moment::utc;
 use mars_client::{Error, Kind, Result};
 use mars_types::hyperlane::Switch;
 use mars_types::treasury::SwitchUnchecked;

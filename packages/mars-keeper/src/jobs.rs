@@ -21,10 +21,12 @@ use cosmwasm_std::{Addr, Decimal, Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
 use mars_client::coins::{Coins, Lookup};
-use mars_client::delegator::{self, Delegator};
+use mars_client::contracts::debts::Debtors;
+use mars_client::contracts::delegator::{self, Delegator};
 use mars_client::network::{self, Network};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::{Any, Error, Result, message};
+use mars_client::tx::message;
+use mars_client::{Any, Error, Result};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -238,6 +240,7 @@ pub fn asset_of(asset: &network::Asset) -> Asset {
 pub struct View<'a> {
     pub chain: &'a Chain,
     pub network: &'a Network,
+    pub debtors: &'a Debtors,
     /// Time of the block.
     pub now: u64,
 }

@@ -1,9 +1,11 @@
 //! Finds late or undercollateralized loans.
 
 use cosmwasm_std::Uint128;
+use mars_client::Result;
 use mars_client::chain::Chain;
+use mars_client::contracts::debts::Debtors;
+use mars_client::contracts::list;
 use mars_client::network::Network;
-use mars_client::{Result, debts, list};
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, LoanResponse, Params, QueryMsg};
 use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
 use mars_types::{Asset, Bps, Price};
@@ -25,7 +27,7 @@ pub struct Troubled {
 
 /// The loans that are late or undercollateralized at the time `now`, with their maturities.
 pub async fn liquidatable(chain: &Chain, network: &Network, now: u64) -> Result<Vec<(u64, LoanResponse)>> {
-    let found = troubled(View { chain, network, now }).await?;
+    let found = troubled(View { chain, network, debtors: &Debtors::default(), now }).await?;
     Ok(found.into_iter().map(|troubled| (troubled.date, troubled.loan)).collect())
 }
 
@@ -45,7 +47,7 @@ pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
     let (contract, mut found) = (view.address(CONTRACT)?, vec![]);
     for date in list::dates(view.chain, contract).await?.dates.into_iter().filter(|date| !date.debt.is_zero())
     {
-        for loan in debts::loans(view.chain, contract, date.date).await? {
+        for loan in view.debtors.loans(view.chain, contract, date.date).await? {
             let priced = assets.iter().find(|priced| priced.entry.asset == loan.asset);
             if let Some(priced) = priced.filter(|priced| priced.is_troubled(&loan, &date.terms, view.now)) {
                 let (collateral, min_part) = (priced.clone(), date.terms.min_debt);

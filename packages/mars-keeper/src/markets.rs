@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::{join, join_all};
-use mars_client::amount::find_asset;
 use mars_client::chain::Chain;
 use mars_client::network::Network;
+use mars_client::network::amount::find_asset;
 use mars_client::{Error, Result};
 use mars_types::Asset;
 use tokio::time::Instant;

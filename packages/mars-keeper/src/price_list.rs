@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use cosmwasm_std::Decimal;
-use mars_client::{Error, Result, decimal, text};
+use mars_client::io::{decimal, text};
+use mars_client::{Error, Result};
 
 /// Reads the prices in US dollars, by the symbol of their asset.
 pub fn read(path: &Path) -> Result<BTreeMap<String, Decimal>> {

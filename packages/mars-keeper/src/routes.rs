@@ -1,4 +1,4 @@
-//! Checks that each Hyperlane route's escrow covers the tokens abroad. Every route has a loop of its own, and the
+//! Checks that each Hyperlane route's escrow covers the remote tokens. Every route has a loop of its own, and the
 //! guard only reads their results, so a slow node of another chain delays nothing else.
 
 mod audit;
@@ -18,7 +18,7 @@ use std::cell::RefCell;
 use std::time::Duration;
 
 use cosmwasm_std::HexBinary;
-use mars_client::hyperlane::address::EVM_BYTES;
+use mars_client::interchain::hyperlane::address::EVM_BYTES;
 use mars_client::{Error, Result};
 use mars_types::hyperlane::{ConfigResponse, QueryMsg, RouteResponse, RouteTerms, RoutesResponse};
 use tokio::time::timeout;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::sync::{Mutex, PoisonError};
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_client::amount::Amount;
 use mars_client::coins::Coins;
+use mars_client::network::amount::Amount;
 use mars_client::network::{GasPrice, Network};
 use mars_client::{Error, Kind, Result};
 

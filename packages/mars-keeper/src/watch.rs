@@ -4,9 +4,9 @@
 mod channels;
 mod congestion;
 mod escrows;
+mod health_checks;
 mod invariants;
 mod liquidations;
-mod outlooks;
 mod pauses;
 mod prices;
 mod proposals;
@@ -14,7 +14,7 @@ mod reports;
 mod treasury;
 
 use mars_client::Result;
-use mars_client::queue::Standstill;
+use mars_client::contracts::queue::Standstill;
 use mars_types::Contract;
 
 pub use self::escrows::Escrows;

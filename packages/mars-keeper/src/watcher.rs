@@ -7,8 +7,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use mars_client::chain::Chain;
+use mars_client::contracts::debts::Debtors;
+use mars_client::io::http;
 use mars_client::network::Network;
-use mars_client::{Error, Result, http};
+use mars_client::{Error, Result};
 use tokio::net::TcpListener;
 use tokio::time::{MissedTickBehavior, interval};
 
@@ -30,6 +32,7 @@ pub struct Watcher {
     pub(crate) nodes: Vec<String>,
     pub(crate) chain: Chain,
     pub(crate) metrics: Metrics,
+    debtors: Debtors,
     outputs: WatchConfig,
     /// Where the open alerts are kept between runs.
     memory: Option<PathBuf>,
@@ -61,6 +64,7 @@ impl Watcher {
             nodes,
             chain,
             metrics: Metrics::new()?,
+            debtors: Debtors::default(),
             outputs,
             memory: None,
             max_block_age,
@@ -107,12 +111,12 @@ impl Watcher {
 
     /// The chain at the latest block of its best node, if that is up to date.
     pub(crate) async fn view(&self) -> Result<View<'_>> {
-        let Self { chain, network, .. } = self;
+        let Self { chain, network, debtors, .. } = self;
         let status = chain.status().await?;
         self.metrics.set(gauges::BLOCK_TIME, &[], status.block_time);
         node::check(&status, &network.chain_id, self.max_block_age, clock())
             .map_err(|reason| Error::Unreachable { node: http::redact(chain.node()), reason })?;
-        Ok(View { chain, network, now: status.block_time })
+        Ok(View { chain, network, debtors, now: status.block_time })
     }
 
     /// Runs a check once per period, and sends its notices. The check returns none if it has no node. Never returns.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use mars_client::http;
-use mars_client::rpc::is_local;
+use mars_client::chain::rpc::is_local;
+use mars_client::io::http;
 use reqwest::{Client, StatusCode, Url};
 use serde_json::Value;
 use tokio::time::{Instant, timeout};

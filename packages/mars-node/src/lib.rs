@@ -37,11 +37,6 @@ pub use chain::{backend, block, index, postings, query};
 pub use mars_codec::{address, coin, error, event, gojson, interface, proto, time, tx};
 pub use mars_exec::{app, auth, authz, bank, context, expiry, feegrant, gas, genesis, store, wasm};
 
-/// Queries by gRPC method, for the gRPC and REST servers.
-pub mod door {
-    pub use crate::api::service::{HEIGHT, QueryService, Reply, Status};
-}
-
 /// The developer controls, and chains for tests.
 pub mod dev {
     pub use mars_exec::overrides::Overrides;

@@ -2,7 +2,7 @@
 //! last claim can always be paid. Up to one unit of each asset per depositor is left over.
 
 use cosmwasm_std::{Addr, Event, Storage, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_math::{MathError, mul_div_ceil, mul_div_floor};
 use mars_types::events;
 
@@ -52,13 +52,13 @@ pub fn due<P: Copy + PartialEq + ToString>(
     let names: Vec<String> =
         parts.iter().filter(|due| requested(due)).map(|due| due.part.to_string()).collect();
     let unpaid: Vec<Due<P>> =
-        parts.into_iter().filter(|due| requested(due) && deposit.paid & due.bit == 0).collect();
+        parts.into_iter().filter(|due| requested(due) && !deposit.is_paid(due.bit)).collect();
     if unpaid.is_empty() {
         return Err(ContractError::Claimed { what: names.join(", ") });
     }
     let nonzero: Vec<Due<P>> = unpaid.into_iter().filter(|due| !due.amount.is_zero()).collect();
     if nonzero.is_empty() {
-        return Err(ControlError::TooSmall { amount: Uint128::zero() }.into());
+        return Err(AccessError::TooSmall { amount: Uint128::zero() }.into());
     }
     Ok(nonzero)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response, Uint128};
-use mars_control::{ControlError, assert_nonzero, assert_token};
+use mars_access::{AccessError, assert_nonzero, assert_token};
 use mars_math::{plus, times};
 use mars_types::{Asset, events};
 
@@ -23,14 +23,14 @@ impl Payment {
                 Ok(amount)
             }
             (Self::Cw20(token, _), Asset::Native(denom)) => {
-                Err(ControlError::WrongToken { got: token.into(), expected: denom.clone() }.into())
+                Err(AccessError::WrongToken { got: token.into(), expected: denom.clone() }.into())
             }
             (Self::Native(funds), Asset::Native(denom)) => match funds.as_slice() {
                 [coin] if coin.denom == *denom => Ok(coin.amount),
-                _ => Err(ControlError::wrong_funds(&funds, "one coin of the event's asset").into()),
+                _ => Err(AccessError::wrong_funds(&funds, "one coin of the event's asset").into()),
             },
             (Self::Native(funds), Asset::Cw20(_)) => {
-                Err(ControlError::wrong_funds(&funds, "a cw20 send").into())
+                Err(AccessError::wrong_funds(&funds, "a cw20 send").into())
             }
         }
     }

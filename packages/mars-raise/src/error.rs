@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Decimal, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::raise::Status;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
@@ -60,7 +60,7 @@ pub enum ContractError {
         planned: String,
         total: Uint128,
     },
-    Control(ControlError),
+    Access(AccessError),
 }
 
 impl ContractError {
@@ -108,7 +108,7 @@ impl ContractError {
                 planned,
                 total,
             ),
-            Self::Control(error) => error.into(),
+            Self::Access(error) => error.into(),
         }
     }
 }
@@ -121,9 +121,9 @@ impl From<ContractError> for Refusal {
 
 impl<E> From<E> for ContractError
 where
-    ControlError: From<E>,
+    AccessError: From<E>,
 {
     fn from(error: E) -> Self {
-        Self::Control(error.into())
+        Self::Access(error.into())
     }
 }

@@ -1,7 +1,7 @@
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
 use cw_storage_plus::Item;
-use mars_control::{assert_owner, pause_role};
+use mars_access::{assert_owner, pause_role};
 use mars_storage::{PackedItem, PackedMap};
 use mars_types::circulating::Held;
 use mars_types::raise::Status;
@@ -41,6 +41,13 @@ pub struct Deposit {
     pub weight: u128,
     /// Bitmask of the payouts already claimed.
     pub paid: u8,
+}
+
+impl Deposit {
+    /// Whether the payout with this bit has been claimed.
+    pub fn is_paid(&self, bit: u8) -> bool {
+        self.paid & bit != 0
+    }
 }
 
 pub const WINDOW: Item<Window> = Item::new("window");

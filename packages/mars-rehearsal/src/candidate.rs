@@ -49,9 +49,12 @@ impl Candidate {
                 });
             }
         }
-        let timelock =
-            mars_client::older::timelock(client, &view.network()?.contract(DAO)?.address, &self.messages)
-                .await?;
+        let timelock = mars_client::contracts::older::timelock(
+            client,
+            &view.network()?.contract(DAO)?.address,
+            &self.messages,
+        )
+        .await?;
         let hurdles = Hurdles::query(view, client, &self.messages, timelock).await?;
         Ok(Schedule { earliest: now.saturating_add(hurdles.duration()), is_heavy: hurdles.weight.heavy })
     }

@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::chain::{Chain, storage};
+use mars_client::contracts::pools::{self, Selection};
+use mars_client::io::http;
+use mars_client::io::json::json_of;
 use mars_client::network::names::{DAO, GATEWAY, INCENTIVES, ORACLE, SWAP, TREASURY};
-use mars_client::pools::{self, Selection};
 use mars_client::proto::cosmos::auth::v1beta1::{BaseAccount, QueryParamsRequest, QueryParamsResponse};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
@@ -16,7 +17,8 @@ use mars_client::proto::cosmwasm::wasm::v1::{
     CodeInfo, Model, QueryCodesRequest, QueryCodesResponse, QueryContractInfoRequest,
     QueryPinnedCodesRequest, QueryPinnedCodesResponse,
 };
-use mars_client::{AccountId, Error, http, storage, wasm};
+use mars_client::tx::wasm;
+use mars_client::{AccountId, Error};
 use mars_deploy::releases::Released;
 use mars_format::figures::{count, length};
 use mars_inspect::recipient::CONTRACT_ADDRESS_BYTES;

@@ -3,7 +3,7 @@
 use cosmwasm_std::CosmosMsg;
 use mars_client::Refused;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::DAO;
 use mars_inspect::InspectError;
 use mars_inspect::describe::messages::describe_all;

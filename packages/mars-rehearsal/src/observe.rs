@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Addr, Decimal, Uint128};
+use mars_client::contracts::value::Reserves;
 use mars_client::network::names::{ORACLE, TREASURY};
-use mars_client::value::Reserves;
 use mars_format::figures::grouped;
 use mars_format::refusal::coded_text;
 use mars_inspect::InspectError;

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Decimal256, Uint128};
 use cw20::Cw20ExecuteMsg;
-use mars_client::json::json_of;
+use mars_client::contracts::{list, pools};
+use mars_client::io::json::json_of;
 use mars_client::network::names::{DAO, FIXED_INCOME, STAKING, SWAP, TREASURY};
-use mars_client::{list, pools};
 use mars_inspect::InspectError;
 use mars_inspect::doctor::decimals::Declared;
 use mars_node::Event;

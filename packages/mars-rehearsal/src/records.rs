@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use mars_client::decode::Example;
+use mars_client::contracts::decode::Example;
 use mars_client::proto::cosmwasm::wasm::v1::Model;
 use mars_node::address;
 use mars_node::dev::{Action, Step};

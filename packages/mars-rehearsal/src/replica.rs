@@ -7,8 +7,8 @@ use std::sync::Arc;
 use cosmwasm_std::{Binary, Coin, CosmosMsg, WasmMsg};
 use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::rpc::{METHOD_NOT_FOUND, Responder, RpcError};
+use mars_client::chain::rpc::{METHOD_NOT_FOUND, Responder, RpcError};
+use mars_client::io::json::json_of;
 use mars_client::{Error, Refused};
 use mars_inspect::query::ask;
 use mars_inspect::{InspectError, NetworkView};
@@ -53,7 +53,7 @@ impl Replica {
             .map_err(InspectError::internal)?;
         let codes: Vec<&[u8]> = download.codes.values().map(|code| code.wasm.as_slice()).collect();
         chain.app().vm.store_all(&codes).map_err(|(code, error)| {
-            let checksum = hex::encode(mars_client::wasm::checksum(code));
+            let checksum = hex::encode(mars_client::tx::wasm::checksum(code));
             InspectError::config(format!(
                 "the code with checksum {checksum} cannot be compiled here: {error}"
             ))

@@ -2,8 +2,8 @@
 
 use cosmwasm_std::Uint128;
 use cw20::Cw20ExecuteMsg;
-use mars_client::decode::{Example, Form};
-use mars_client::message::name_of;
+use mars_client::contracts::decode::{Example, Form};
+use mars_client::tx::message::name_of;
 use mars_inspect::InspectError;
 use mars_node::Event;
 use mars_node::dev::Recorder;

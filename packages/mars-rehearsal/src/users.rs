@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{CosmosMsg, Uint128};
-use mars_client::json::json_of;
-use mars_client::message::name_of;
-use mars_client::pools;
+use mars_client::contracts::pools;
+use mars_client::io::json::json_of;
+use mars_client::tx::message::name_of;
 use mars_inspect::describe::values::{amount, word};
 use mars_inspect::{InspectError, NetworkView};
 use mars_node::Snapshot;

@@ -11,10 +11,10 @@ use mars_types::circulating::NonCirculatingResponse;
 use crate::actors::Actor::Owner;
 use crate::deploy::Mars;
 
-const BOOKS: Item<Books> = Item::new("books");
+const TOTALS: Item<Totals> = Item::new("books");
 
 #[cw_serde]
-struct Books {
+struct Totals {
     amount: Uint128,
     /// If false, every query fails.
     answers: bool,
@@ -28,7 +28,7 @@ struct Books {
 #[cw_serde]
 #[serde(untagged)]
 enum ExecuteMsg {
-    Set(Books),
+    Set(Totals),
     Vote { vote: Ballot },
 }
 
@@ -50,57 +50,57 @@ impl Mars {
     /// accepts `{"vote":{"proposal":1}}`.
     pub fn deploy_holder(&mut self, amount: u128) -> Addr {
         let code = self.app.store_code(Box::new(ContractWrapper::new(execute, set, query)));
-        let books = Books { amount: Uint128::new(amount), answers: true, uses_all_gas: false };
-        self.app.instantiate_contract(code, Owner.addr(), &books, &[], "holder", None).unwrap()
+        let totals = Totals { amount: Uint128::new(amount), answers: true, uses_all_gas: false };
+        self.app.instantiate_contract(code, Owner.addr(), &totals, &[], "holder", None).unwrap()
     }
 
     /// Sets the reported amount; none: queries fail.
     pub fn set_holder(&mut self, holder: &Addr, amount: Option<u128>) {
         let (answers, amount) = (amount.is_some(), Uint128::new(amount.unwrap_or_default()));
-        self.tell_holder(holder, &Books { amount, answers, uses_all_gas: false });
+        self.tell_holder(holder, &Totals { amount, answers, uses_all_gas: false });
     }
 
     /// Makes every query use up all gas.
     pub fn exhaust_gas(&mut self, holder: &Addr) {
-        self.tell_holder(holder, &Books { amount: Uint128::zero(), answers: false, uses_all_gas: true });
+        self.tell_holder(holder, &Totals { amount: Uint128::zero(), answers: false, uses_all_gas: true });
     }
 
     /// Replaces a protocol contract with a stub that fails every query and does nothing.
     pub fn break_contract(&mut self, contract: &Addr) {
         let code = ContractWrapper::new(set, set, query).with_migrate(fall_silent);
         let code = self.app.store_code(Box::new(code));
-        let books = Books { amount: Uint128::zero(), answers: false, uses_all_gas: false };
-        self.app.migrate_contract(Owner.addr(), contract.clone(), &books, code).unwrap();
+        let totals = Totals { amount: Uint128::zero(), answers: false, uses_all_gas: false };
+        self.app.migrate_contract(Owner.addr(), contract.clone(), &totals, code).unwrap();
     }
 
-    fn tell_holder(&mut self, holder: &Addr, books: &Books) {
-        self.app.execute_contract(Owner.addr(), holder.clone(), books, &[]).unwrap();
+    fn tell_holder(&mut self, holder: &Addr, totals: &Totals) {
+        self.app.execute_contract(Owner.addr(), holder.clone(), totals, &[]).unwrap();
     }
 }
 
 fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> StdResult<Response> {
     match msg {
-        ExecuteMsg::Set(books) => set(deps, env, info, books),
+        ExecuteMsg::Set(totals) => set(deps, env, info, totals),
         ExecuteMsg::Vote { .. } => Ok(Response::new()),
     }
 }
 
-fn set(deps: DepsMut, _env: Env, _info: MessageInfo, books: Books) -> StdResult<Response> {
-    BOOKS.save(deps.storage, &books)?;
+fn set(deps: DepsMut, _env: Env, _info: MessageInfo, totals: Totals) -> StdResult<Response> {
+    TOTALS.save(deps.storage, &totals)?;
     Ok(Response::new())
 }
 
-fn fall_silent(deps: DepsMut, _env: Env, books: Books) -> StdResult<Response> {
-    BOOKS.save(deps.storage, &books)?;
+fn fall_silent(deps: DepsMut, _env: Env, totals: Totals) -> StdResult<Response> {
+    TOTALS.save(deps.storage, &totals)?;
     Ok(Response::new())
 }
 
 fn query(deps: Deps, _env: Env, msg: QueryMsg) -> StdResult<Binary> {
-    let books = BOOKS.load(deps.storage)?;
-    assert!(!books.uses_all_gas, "out of gas");
+    let totals = TOTALS.load(deps.storage)?;
+    assert!(!totals.uses_all_gas, "out of gas");
     match msg {
-        QueryMsg::NonCirculating {} if books.answers => {
-            to_json_binary(&NonCirculatingResponse { amount: books.amount })
+        QueryMsg::NonCirculating {} if totals.answers => {
+            to_json_binary(&NonCirculatingResponse { amount: totals.amount })
         }
         _ => Err(StdError::generic_err("the mock is set to fail")),
     }

@@ -152,7 +152,12 @@ impl Mars {
     }
 
     /// Sends coins over a route, and pays its fee.
-    pub fn send_abroad(&mut self, who: impl Who, domain: u32, amount: u128) -> Result<AppResponse, Refusal> {
+    pub fn send_to_remote(
+        &mut self,
+        who: impl Who,
+        domain: u32,
+        amount: u128,
+    ) -> Result<AppResponse, Refusal> {
         let send = ExecuteMsg::TransferRemote {
             dest_domain: domain,
             recipient: evm_address(1),
@@ -162,7 +167,7 @@ impl Mars {
     }
 
     /// A burn of `amount` for an account on this chain.
-    pub fn burn_abroad(&self, origin: u32, nonce: u32, recipient: impl Who, amount: u128) -> Burn {
+    pub fn burn_remotely(&self, origin: u32, nonce: u32, recipient: impl Who, amount: u128) -> Burn {
         let (contract, recipient) = (self.word(&self.hyperlane), self.word(&recipient.address()));
         Burn::new(self.hyperlane_route(origin).terms, nonce, &contract, &recipient, amount)
     }

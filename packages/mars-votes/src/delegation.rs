@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_math::{minus, plus};
 use mars_types::{checked_address, events};
 
@@ -14,7 +14,7 @@ impl<V: Voter> Electorate<V> {
         env: &Env,
         sender: Addr,
         to: Option<String>,
-    ) -> Result<Response, ControlError> {
+    ) -> Result<Response, AccessError> {
         let height = env.block.height;
         let to = to.map(|to| checked_address(deps.api, "delegate", &to)).transpose()?;
         let to = to.filter(|to| *to != sender);
@@ -22,7 +22,7 @@ impl<V: Voter> Electorate<V> {
         let mut votes = voter.votes();
         let from = votes.delegate.clone();
         if from == to {
-            return Err(ControlError::SameDelegate { delegate: to.unwrap_or(sender).into_string() });
+            return Err(AccessError::SameDelegate { delegate: to.unwrap_or(sender).into_string() });
         }
         if from.is_none() || to.is_none() {
             self.checkpoint(deps.storage, height, &sender, &mut votes)?;

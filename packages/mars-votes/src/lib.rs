@@ -8,7 +8,7 @@
 mod delegation;
 
 use cosmwasm_std::{Addr, Deps, StdResult, Storage, Uint128};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_math::{MathError, minus, plus};
 use mars_storage::{History, PackedMap};
 use mars_types::checked_address;
@@ -88,7 +88,7 @@ impl<V: Voter> Electorate<V> {
         account: &Addr,
         voter: &mut V,
         amount: u128,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), AccessError> {
         self.update_own_votes(storage, height, account, voter, |votes| plus(votes, amount))
     }
 
@@ -100,7 +100,7 @@ impl<V: Voter> Electorate<V> {
         account: &Addr,
         voter: &mut V,
         amount: u128,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), AccessError> {
         self.update_own_votes(storage, height, account, voter, |votes| minus(votes, amount))
     }
 
@@ -111,7 +111,7 @@ impl<V: Voter> Electorate<V> {
         account: &Addr,
         voter: &mut V,
         change: impl Fn(u128) -> Result<u128, MathError>,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), AccessError> {
         let mut votes = voter.votes();
         match &votes.delegate {
             None => self.checkpoint(storage, height, account, &mut votes)?,
@@ -129,7 +129,7 @@ impl<V: Voter> Electorate<V> {
         height: u64,
         delegate: &Addr,
         change: impl Fn(u128) -> Result<u128, MathError>,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), AccessError> {
         let mut voter = self.load(storage, delegate)?;
         let mut votes = voter.votes();
         self.checkpoint(storage, height, delegate, &mut votes)?;
@@ -174,7 +174,7 @@ impl<V: Voter> Electorate<V> {
         deps: Deps,
         address: &str,
         height: u64,
-    ) -> Result<VotingPowerResponse, ControlError> {
+    ) -> Result<VotingPowerResponse, AccessError> {
         let account = checked_address(deps.api, "address", address)?;
         // An account without a record has never had voting power.
         let votes = self.load(deps.storage, &account)?.votes();

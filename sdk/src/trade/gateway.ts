@@ -67,7 +67,7 @@ function waysFor(network: Network, { pay, get }: TradeRequest): Way[] {
  * ```ts
  * import { gatewayOrder, quoteGateway } from "mars-sdk";
  *
- * declare const addressAbroad: string;
+ * declare const remoteAddress: string;
  *
  * const { network } = mars;
  * const { asset: pay, amount } = network.amount("100 USDC");
@@ -79,7 +79,7 @@ function waysFor(network: Network, { pay, get }: TradeRequest): Way[] {
  *   action: best.action,
  *   deadline: (await mars.now()) + 1_800,
  *   owner: me.address,
- *   forward: { receiver: addressAbroad },
+ *   forward: { receiver: remoteAddress },
  * });
  * ```
  */

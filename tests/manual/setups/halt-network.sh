@@ -15,7 +15,7 @@ on_orbit() { orbitd "$@" --keyring-backend test --home "$net/orbit-keys"; }
 balance() { get "$1/cosmos/bank/v1beta1/balances/$2/by_denom?denom=$3" .balance.amount; }
 
 # send_home AMOUNT TIMEOUT: the holder sends USDC to the chain that issues it.
-send_home() { marsd tx ibc transfer "$abroad" "$1" --channel channel-0 --expires "$2" --from trader --gas-prices 0.1uxms --yes; }
+send_home() { marsd tx ibc transfer "$remote" "$1" --channel channel-0 --expires "$2" --from trader --gas-prices 0.1uxms --yes; }
 
 # start_nodes NUMBER...: together, because each waits for a peer.
 start_nodes() {
@@ -30,7 +30,7 @@ halt_with_transfers_under_way() {
     local number
     payer=$(operator)
     holder=$(awk '$2 == "trader" { print $3 }' "$root/packages/marsd/assets/accounts")
-    abroad=$(on_orbit keys add holder --output json | jq --raw-output .address)
+    remote=$(on_orbit keys add holder --output json | jq --raw-output .address)
     marsd tx treasury mint 1000USDC --from trader --yes
     marsd tx token to-coins 5000000XMS --recipient "$payer" --from staker --yes
     usdc_before=$(balance "$mars" "$holder" $usdc)
@@ -95,7 +95,7 @@ restart_services() {
 check_transfers() {
     eventually prints 0 unsettled "$mars"
     eventually prints 0 unsettled "$orbit"
-    prints 1000000 balance "$orbit" "$abroad" uusdc
+    prints 1000000 balance "$orbit" "$remote" uusdc
     prints $((usdc_before + 299000000)) balance "$mars" "$holder" $usdc
 }
 
@@ -105,7 +105,7 @@ check_exit() {
     marsd tx treasury exit 500USDM --min-out 490USDC --from trader --gas-prices 0.1uxms --yes
     paid=$(($(balance "$mars" "$holder" $usdc) - before))
     send_home "$paid$usdc" 2h
-    eventually prints $((1000000 + paid)) balance "$orbit" "$abroad" uusdc
+    eventually prints $((1000000 + paid)) balance "$orbit" "$remote" uusdc
 }
 
 # All four sign again, and there is no evidence that one has signed twice.

@@ -1,6 +1,6 @@
 //! Sends raw requests that no client library would send, and returns the responses.
 //!
-//! A request has a `door` (`rpc`, `rest` or `grpc`) and one of
+//! A request has a `transport` (`rpc`, `rest` or `grpc`) and one of
 //! - `send`: bytes for a separate connection, which is read until the server closes it;
 //! - `frames`: bytes for a websocket, followed by another call that marks the end of the responses;
 //! - `call`: a gRPC method, with `message` or a complete `body`, and `headers`.
@@ -34,11 +34,11 @@ pub struct Addresses {
 
 impl Addresses {
     async fn connect(&self, request: &Value) -> TcpStream {
-        let address = match request["door"].as_str() {
+        let address = match request["transport"].as_str() {
             Some("rpc") => &self.rpc,
             Some("rest") => &self.rest,
             Some("grpc") => &self.grpc,
-            other => panic!("there is no door {other:?}"),
+            other => panic!("there is no transport {other:?}"),
         };
         TcpStream::connect(address).await.unwrap()
     }

@@ -28,19 +28,19 @@ impl Cases {
     }
 
     /// Raw bytes on a separate connection.
-    fn send(&mut self, door: &str, name: &str, parts: Value) {
-        self.add(format!("{door}: {name}"), json!({ "door": door, "send": parts }));
+    fn send(&mut self, transport: &str, name: &str, parts: Value) {
+        self.add(format!("{transport}: {name}"), json!({ "transport": transport, "send": parts }));
     }
 
     /// An HTTP request.
-    fn http(&mut self, door: &str, name: &str, line: &str, headers: &str, body: &str) {
+    fn http(&mut self, transport: &str, name: &str, line: &str, headers: &str, body: &str) {
         let length =
             if body.is_empty() { String::new() } else { format!("Content-Length: {}\r\n", body.len()) };
-        self.send(door, name, json!([format!("{line} HTTP/1.0\r\n{headers}{length}\r\n{body}")]));
+        self.send(transport, name, json!([format!("{line} HTTP/1.0\r\n{headers}{length}\r\n{body}")]));
     }
 
-    fn get(&mut self, door: &str, name: &str, path: &str) {
-        self.http(door, name, &format!("GET {path}"), "", "");
+    fn get(&mut self, transport: &str, name: &str, path: &str) {
+        self.http(transport, name, &format!("GET {path}"), "", "");
     }
 
     /// A body for JSON-RPC.
@@ -64,7 +64,7 @@ impl Cases {
     fn frames(&mut self, name: &str, frames: &[Vec<u8>]) {
         self.add(
             format!("websocket: {name}"),
-            json!({ "door": "rpc", "frames": [{ "hex": hex::encode(frames.concat()) }] }),
+            json!({ "transport": "rpc", "frames": [{ "hex": hex::encode(frames.concat()) }] }),
         );
     }
 
@@ -80,7 +80,7 @@ impl Cases {
     }
 
     fn grpc(&mut self, name: &str, mut request: Value) {
-        request["door"] = json!("grpc");
+        request["transport"] = json!("grpc");
         self.add(format!("grpc: {name}"), request);
     }
 

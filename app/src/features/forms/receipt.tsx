@@ -8,7 +8,7 @@ import { ShopRow } from "./shop-row";
 
 /** The shop, the full addresses and the fee of a transaction. */
 export function Receipt({ events, withSender = false }: { events: Event[]; withSender?: boolean }) {
-  const { sender, shops, recipients, isAbroad, fee } = partiesOf(useApp().network, events);
+  const { sender, shops, recipients, isRemote, fee } = partiesOf(useApp().network, events);
   return (
     <dl className="facts-list">
       {withSender && sender && <Row name={t("Sender")} value={sender} />}
@@ -16,7 +16,7 @@ export function Receipt({ events, withSender = false }: { events: Event[]; withS
         <ShopRow key={each} merchant={each} />
       ))}
       {recipients.map((each) => (
-        <Row key={each} name={isAbroad ? t("Recipient on another chain") : t("Recipient")} value={each} />
+        <Row key={each} name={isRemote ? t("Recipient on another chain") : t("Recipient")} value={each} />
       ))}
       {fee.length > 0 && <Row name={t("Fee paid")} value={listOf(fee.map(formatAmount))} />}
     </dl>

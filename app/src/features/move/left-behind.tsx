@@ -4,7 +4,7 @@ import { formatRounded } from "../../actions/preview";
 import { listOf, t } from "../../i18n";
 import { formatCount } from "../../money/amount";
 import { type Holding, spendable } from "../../portfolio/holdings";
-import { useAbroad } from "../../portfolio/use-balances";
+import { useRemoteBalances } from "../../portfolio/use-balances";
 import { usePositions } from "../../portfolio/use-portfolio";
 import { type Answered, useAnswer, useApp } from "../../state/hooks";
 import type { Passkey } from "../../wallet/passkey/store";
@@ -24,8 +24,8 @@ const itemOf = ({ name, href, amounts }: Holding): Item => ({
 export function LeftBehind({ address, successor }: { address: string; successor?: Passkey | undefined }) {
   const { network } = useApp();
   const positions = usePositions(address);
-  const { chains } = useAbroad();
-  const abroad = mapAnswer(chains, (all) =>
+  const { chains } = useRemoteBalances();
+  const remote = mapAnswer(chains, (all) =>
     all.flatMap(({ first, amounts }) => {
       const to = successor?.accounts.find(({ chainId }) => chainId === first.chain.file.chain_id)?.address;
       return amounts
@@ -56,7 +56,7 @@ export function LeftBehind({ address, successor }: { address: string; successor?
       ))}
       {network.has("membership") && <Memberships address={address} />}
       {network.has("payments") && <Shops address={address} />}
-      <Part name={t("On other chains")} items={abroad} />
+      <Part name={t("On other chains")} items={remote} />
       <Uncounted chains={{ value: chains.value ?? [] }} hasUnlisted={false} />
       <Part name={t("Coins that the app does not list")} items={unlisted} />
       {network.has("gateway") && <Outbox />}

@@ -49,9 +49,9 @@ export function Checkout({ signed, shop, details, foreign, inFlight }: Props) {
   const assets = [usdm, ...foreign, ...pooled];
   const affordable = useAffordable([usdm, ...pooled], BigInt(signed.invoice.usdm));
   // A wallet app that has nothing here probably has its money elsewhere. A new passkey has none anywhere.
-  const isFromAbroad = useUnfunded() && account?.wallet !== "Passkey";
+  const isFromRemote = useUnfunded() && account?.wallet !== "Passkey";
   const asset =
-    assets.find((each) => each.key === key) ?? ((isFromAbroad && foreign[0]) || affordable || usdm);
+    assets.find((each) => each.key === key) ?? ((isFromRemote && foreign[0]) || affordable || usdm);
   if (inFlight) return null;
   if (account === undefined && !isConnecting && isHandheld() && link.found().length === 0) {
     return (

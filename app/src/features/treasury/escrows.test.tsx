@@ -17,7 +17,7 @@ function AtHome({ children }: { children: ReactNode }) {
 }
 
 /** A form that signs on another chain, whose own network has no vouchers. */
-function Abroad({ children }: { children: ReactNode }) {
+function Remote({ children }: { children: ReactNode }) {
   const app = useApp();
   return <AppContext value={{ ...app, home: { ...app, network: home } }}>{children}</AppContext>;
 }
@@ -53,9 +53,9 @@ test.each([
 ])("a form on another chain warns only of its own coin or chain: %#", (scope, text) => {
   expect(
     shown(
-      <Abroad>
+      <Remote>
         <EscrowWarning {...scope} />
-      </Abroad>,
+      </Remote>,
       1_500_000n,
     ),
   ).toBe(text);

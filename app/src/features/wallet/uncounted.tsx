@@ -2,7 +2,7 @@ import { bankBalances } from "mars-sdk";
 import { Link } from "wouter-preact";
 import { t } from "../../i18n";
 import { sendLink } from "../../money/located";
-import type { Abroad } from "../../portfolio/read-abroad";
+import type { RemoteBalances } from "../../portfolio/read-remote";
 import { type Answered, useAnswer, useApp } from "../../state/hooks";
 
 export function useHasUnlisted(address: string): boolean {
@@ -12,7 +12,7 @@ export function useHasUnlisted(address: string): boolean {
 }
 
 /** Says which of an account's money may be missing from its total. */
-export const Uncounted = ({ chains, hasUnlisted }: { chains: Answered<Abroad[]>; hasUnlisted: boolean }) => (
+export const Uncounted = ({ chains, hasUnlisted }: { chains: Answered<RemoteBalances[]>; hasUnlisted: boolean }) => (
   <>
     {chains.error !== undefined && (
       <p className="note warn">{t("Your balances on other chains could not be loaded.")}</p>

@@ -269,13 +269,13 @@ describe("a restored wallet", () => {
 
     vi.stubGlobal("window", new EventTarget());
     const { WalletLink } = await import("../link");
-    const [home, abroad] = [new WalletLink(network), new WalletLink(network)];
+    const [home, remote] = [new WalletLink(network), new WalletLink(network)];
     const account = { name: "Wallet ABABAB", address: ADDRESS, wallet: "Passkey" } as const;
     home.wallet = { state: "connected", account };
     const states = [ADDRESS, "mars1stray"].map((address) => {
       stored.set("mars.account.mars-test-1", JSON.stringify({ ...account, address }));
-      abroad.follow(home);
-      return abroad.wallet.state;
+      remote.follow(home);
+      return remote.wallet.state;
     });
     expect(states).toEqual(["connected", "idle"]);
   });

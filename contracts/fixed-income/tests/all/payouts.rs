@@ -1,6 +1,6 @@
 //! Note payouts at maturity.
 
-use mars_fixed_income::state::{Books, Holder};
+use mars_fixed_income::state::{Holder, Totals};
 use mars_testing::refused;
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::RefusalCode;
@@ -31,7 +31,7 @@ fn shares_are_rounded_down() {
 fn a_loss_above_the_reserve_is_shared() {
     let mut market = World::market(MATURITY);
     market.term.paid = 97_500 * ONE;
-    let mut totals = Books { reserve: 1_000 * ONE, ..Books::default() };
+    let mut totals = Totals { reserve: 1_000 * ONE, ..Totals::default() };
     market.write_off(&mut totals, 2_500 * ONE).unwrap();
     assert_eq!(market.owed(&holder(10_000 * ONE, 0)).unwrap(), 9_850 * ONE);
     assert_eq!((market.term.lost, totals.reserve), (1_500 * ONE, 0));

@@ -1,6 +1,6 @@
 //! Attack: sandwich a borrower by selling notes first and buying them back afterward.
 
-use mars_fixed_income::state::Books;
+use mars_fixed_income::state::Totals;
 use mars_testing::refused;
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::RefusalCode;
@@ -10,7 +10,7 @@ use super::world::{btc, World, BTC, MATURITY, NOW, ONE};
 #[test]
 fn sandwiching_a_loan_of_five_percent_of_the_pool_is_unprofitable() {
     for size in [ONE, 100 * ONE, 1_000 * ONE, 10_000 * ONE, 40_000 * ONE] {
-        let (mut market, mut totals) = (World::market(NOW), Books::default());
+        let (mut market, mut totals) = (World::market(NOW), Totals::default());
         let sold = market.sell(&mut totals, size).unwrap().usdm;
         market.sell(&mut totals, 5_000 * ONE).unwrap();
         let bought = market.buy(&mut totals, size).unwrap().usdm;

@@ -1,7 +1,7 @@
 //! Note pricing.
 
 use mars_fixed_income::market::{Market, Trade};
-use mars_fixed_income::state::{Books, HOLDERS};
+use mars_fixed_income::state::{Totals, HOLDERS};
 use mars_testing::refused;
 use mars_types::fixed_income::{QueryMsg, SellReceipt, Size};
 use mars_types::{Refusal, RefusalCode, Simulation};
@@ -9,13 +9,13 @@ use mars_types::{Refusal, RefusalCode, Simulation};
 use super::world::{World, DAY, MATURITY, NOW, ONE};
 
 fn sell(market: &mut Market, notes: u128) -> Result<(Trade, u128), Refusal> {
-    let mut totals = Books::default();
+    let mut totals = Totals::default();
     let trade = market.sell(&mut totals, notes)?;
     Ok((trade, totals.reserve))
 }
 
 fn buy(market: &mut Market, notes: u128) -> Result<(Trade, u128), Refusal> {
-    let mut totals = Books::default();
+    let mut totals = Totals::default();
     let trade = market.buy(&mut totals, notes)?;
     Ok((trade, totals.reserve))
 }

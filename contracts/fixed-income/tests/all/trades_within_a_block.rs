@@ -2,7 +2,7 @@
 //! no fee.
 
 use mars_fixed_income::market::Market;
-use mars_fixed_income::state::Books;
+use mars_fixed_income::state::Totals;
 use mars_types::Bps;
 use proptest::prelude::*;
 
@@ -40,7 +40,7 @@ fn signed(amount: u128) -> i128 {
 
 /// Applies a step, leaving the state unchanged if the market rejects it.
 fn run(market: &mut Market, trader: &mut Trader, step: Step) {
-    let (mut candidate, mut totals) = (*market, Books::default());
+    let (mut candidate, mut totals) = (*market, Totals::default());
     match step {
         Step::Buy(notes) => {
             let Ok(trade) = candidate.buy(&mut totals, notes) else { return };

@@ -42,9 +42,9 @@ fn usdm_is_bought_and_forwarded_while_minting_is_closed() {
     let refusal = mars.send_order(usdc(), mars.order(Stranger, buy(&route, 100 * ONE))).unwrap_err();
     assert_eq!(refusal.code, MinOut);
 
-    let (bought, abroad) = (refusal.value.parse().unwrap(), mars.coins_of(escrow(), "uusdm"));
+    let (bought, remote) = (refusal.value.parse().unwrap(), mars.coins_of(escrow(), "uusdm"));
     mars.send_order(usdc(), mars.order_and_return(Stranger, buy(&route, bought))).unwrap();
-    assert_eq!(mars.coins_of(escrow(), "uusdm"), abroad + bought);
+    assert_eq!(mars.coins_of(escrow(), "uusdm"), remote + bought);
     assert_only_strays(&mars);
 }
 

@@ -28,7 +28,7 @@ fn root(mut nodes: Vec<Word>) -> Word {
 #[test]
 fn responses_have_the_names_of_hyperlane() {
     let mars = used_for(2);
-    let burn = mars.burn_abroad(ETHEREUM, 0, Stranger, ONE);
+    let burn = mars.burn_remotely(ETHEREUM, 0, Stranger, ONE);
     let message = to_hex(&burn.message);
     let verify = |signers| json!({"ism": {"verify": {"metadata": to_hex(burn.metadata(signers)), "message": message}}});
     for (query, response) in [
@@ -57,7 +57,7 @@ fn responses_have_the_names_of_hyperlane() {
 fn each_checkpoint_has_the_root_of_all_messages_so_far() {
     let (mut mars, mut leaves) = (opened(), vec![]);
     for index in 0..35 {
-        let response = mars.send_abroad(Minter, ETHEREUM, ONE).unwrap();
+        let response = mars.send_to_remote(Minter, ETHEREUM, ONE).unwrap();
         let id = attribute(event(&response, "mailbox_dispatch_id"), "message_id");
         leaves.push(HexBinary::from_hex(id).unwrap().to_array().unwrap());
         let checkpoint = ask(&mars, json!({"merkle_hook": {"check_point": {}}}));

@@ -21,7 +21,7 @@ fn assert_unpaid(mars: &Mars, burn: &Burn, expected: Option<u128>) {
 fn a_large_return_is_paid_in_installments_and_only_once() {
     let mut mars = used_for(4);
     let recipient = mars.key_address(9);
-    let burn = mars.burn_abroad(ETHEREUM, 0, &recipient, 130_000 * ONE);
+    let burn = mars.burn_remotely(ETHEREUM, 0, &recipient, 130_000 * ONE);
     assert_unpaid(&mars, &burn, None);
     for rest in [30_000 * ONE, 5_000 * ONE, 0] {
         let response = mars.tell_hyperlane(Stranger, &burn.signed_by(&VALIDATORS[2..])).unwrap();
@@ -39,7 +39,7 @@ fn a_large_return_is_paid_in_installments_and_only_once() {
 #[test]
 fn a_return_of_nothing_is_delivered_even_from_an_empty_escrow() {
     let mut mars = opened();
-    let burn = mars.burn_abroad(ETHEREUM, 0, Stranger, 0);
+    let burn = mars.burn_remotely(ETHEREUM, 0, Stranger, 0);
     assert_eq!(deliver(&mut mars, &burn), Ok(0));
     refused(deliver(&mut mars, &burn), Delivered, burn.id(), "once");
 }
@@ -47,7 +47,7 @@ fn a_return_of_nothing_is_delivered_even_from_an_empty_escrow() {
 #[test]
 fn only_distinct_validators_in_their_order_count() {
     let mut mars = used_for(1);
-    let burn = mars.burn_abroad(ETHEREUM, 0, Stranger, ONE);
+    let burn = mars.burn_remotely(ETHEREUM, 0, Stranger, ONE);
     let cases: [(&[u8], u8); 6] =
         [(&[], 0), (&[1, 2], 2), (&[1, 1, 1], 1), (&[1, 3, 2], 2), (&[1, 2, 9], 2), (&[9, 1, 2, 3], 0)];
     for (keys, counted) in cases {
@@ -60,7 +60,7 @@ fn only_distinct_validators_in_their_order_count() {
 #[test]
 fn a_signed_message_for_or_from_somebody_else_is_refused() {
     let mut mars = used_for(1);
-    let honest = mars.burn_abroad(ETHEREUM, 0, Stranger, ONE);
+    let honest = mars.burn_remotely(ETHEREUM, 0, Stranger, ONE);
     for (offset, part) in
         [(0, "version"), (40, "sender"), (44, "destination"), (76, "router"), (124, "amount")]
     {
@@ -80,7 +80,7 @@ fn a_signed_message_for_or_from_somebody_else_is_refused() {
 #[test]
 fn no_byte_of_a_proven_message_can_be_changed_or_dropped() {
     let mut mars = used_for(1);
-    let burn = mars.burn_abroad(ETHEREUM, 0, Stranger, ONE);
+    let burn = mars.burn_remotely(ETHEREUM, 0, Stranger, ONE);
     let parts = [burn.metadata(&VALIDATORS[..3]), burn.message];
     for part in 0..2 {
         for offset in 0..parts[part].len() {
@@ -99,8 +99,8 @@ fn no_byte_of_a_proven_message_can_be_changed_or_dropped() {
 #[test]
 fn new_validators_void_the_rest_of_a_forgery_and_complete_an_honest_return() {
     let mut mars = used_for(4);
-    let forged = mars.burn_abroad(ETHEREUM, 0, Attacker, u128::MAX);
-    let honest = mars.burn_abroad(ETHEREUM, 0, Stranger, 60_000 * ONE);
+    let forged = mars.burn_remotely(ETHEREUM, 0, Attacker, u128::MAX);
+    let honest = mars.burn_remotely(ETHEREUM, 0, Stranger, 60_000 * ONE);
     assert_eq!(deliver(&mut mars, &forged), Ok(100_000 * ONE));
     mars.advance(DAY / 2);
     assert_eq!(deliver(&mut mars, &honest), Ok(50_000 * ONE));
@@ -114,8 +114,8 @@ fn new_validators_void_the_rest_of_a_forgery_and_complete_an_honest_return() {
 fn a_route_pays_from_its_own_escrow_until_somebody_refills_it() {
     let mut mars = used_for(1);
     mars.tell_hyperlane(Owner, &ExecuteMsg::SetRoute(terms(AVALANCHE))).unwrap();
-    mars.send_abroad(Minter, AVALANCHE, 10 * ONE).unwrap();
-    let burn = mars.burn_abroad(AVALANCHE, 0, Stranger, 15 * ONE);
+    mars.send_to_remote(Minter, AVALANCHE, 10 * ONE).unwrap();
+    let burn = mars.burn_remotely(AVALANCHE, 0, Stranger, 15 * ONE);
     assert_eq!(deliver(&mut mars, &burn), Ok(10 * ONE));
     refused(deliver(&mut mars, &burn), EscrowEmpty, 5 * ONE, 0);
     mars.pay_hyperlane(Minter, 7 * ONE, &ExecuteMsg::Refill { domain: AVALANCHE }).unwrap();

@@ -40,7 +40,7 @@ fn opened() -> Mars {
 fn used_for(days: u64) -> Mars {
     let mut mars = opened();
     for _ in 0..days {
-        mars.send_abroad(Minter, ETHEREUM, 50_000 * ONE).unwrap();
+        mars.send_to_remote(Minter, ETHEREUM, 50_000 * ONE).unwrap();
         mars.advance(DAY);
     }
     mars

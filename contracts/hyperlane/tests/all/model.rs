@@ -67,7 +67,10 @@ impl Route {
             () if self.out.left < room => Err(RouteLimit),
             () => Err(RouteCap),
         };
-        assert_eq!(mars.send_abroad(Minter, self.domain, amount).map(drop).map_err(|it| it.code), expected);
+        assert_eq!(
+            mars.send_to_remote(Minter, self.domain, amount).map(drop).map_err(|it| it.code),
+            expected
+        );
         expected?;
         self.out.left -= amount;
         self.escrow += amount;
@@ -78,7 +81,7 @@ impl Route {
     /// All returns go to the minter, so that it never runs out of coins.
     fn dispatch(&mut self, mars: &Mars, amount: u128, forgers: Option<Vec<Validator>>) {
         self.supply -= if forgers.is_some() { 0 } else { amount };
-        let burn = mars.burn_abroad(self.domain, self.returns.len().try_into().unwrap(), Minter, amount);
+        let burn = mars.burn_remotely(self.domain, self.returns.len().try_into().unwrap(), Minter, amount);
         self.returns.push(Return { burn, unpaid: amount, forgers });
     }
 

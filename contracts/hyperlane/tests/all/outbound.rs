@@ -26,7 +26,7 @@ fn send_to(mars: &mut Mars, dest_domain: u32, recipient: &HexBinary) -> Result<(
 fn a_transfer_locks_its_amount_pays_the_fee_and_dispatches_a_message() {
     let mut mars = used_for(1);
     let (solvency, fees) = (mars.solvency(), mars.coins_of(Keeper, "uusdm"));
-    let response = mars.send_abroad(Minter, ETHEREUM, 5 * ONE).unwrap();
+    let response = mars.send_to_remote(Minter, ETHEREUM, 5 * ONE).unwrap();
     assert_eq!(mars.coins_of(&mars.hyperlane, "uusdm"), 50_005 * ONE);
     assert_eq!(mars.coins_of(Keeper, "uusdm"), fees + ONE);
     assert_eq!(mars.solvency(), solvency);
@@ -82,19 +82,24 @@ fn a_recipient_must_suit_the_route() {
 #[test]
 fn the_daily_limit_refills_until_the_cap_binds() {
     let mut mars = used_for(8);
-    refused(mars.send_abroad(Minter, ETHEREUM, 150_000 * ONE), RouteLimit, 150_000 * ONE, 50_000 * ONE);
-    mars.send_abroad(Minter, ETHEREUM, 50_000 * ONE).unwrap();
-    refused(mars.send_abroad(Minter, ETHEREUM, 1), RouteLimit, 1, 0);
+    refused(mars.send_to_remote(Minter, ETHEREUM, 150_000 * ONE), RouteLimit, 150_000 * ONE, 50_000 * ONE);
+    mars.send_to_remote(Minter, ETHEREUM, 50_000 * ONE).unwrap();
+    refused(mars.send_to_remote(Minter, ETHEREUM, 1), RouteLimit, 1, 0);
     mars.advance(12 * HOUR);
-    mars.send_abroad(Minter, ETHEREUM, 25_000 * ONE).unwrap();
+    mars.send_to_remote(Minter, ETHEREUM, 25_000 * ONE).unwrap();
     mars.advance(24 * HOUR);
-    refused(mars.send_abroad(Minter, ETHEREUM, 25_000 * ONE + 1), RouteCap, 25_000 * ONE + 1, 25_000 * ONE);
-    mars.send_abroad(Minter, ETHEREUM, 25_000 * ONE).unwrap();
+    refused(
+        mars.send_to_remote(Minter, ETHEREUM, 25_000 * ONE + 1),
+        RouteCap,
+        25_000 * ONE + 1,
+        25_000 * ONE,
+    );
+    mars.send_to_remote(Minter, ETHEREUM, 25_000 * ONE).unwrap();
 }
 
 /// Waiting for the limit to refill would not help.
 #[test]
 fn the_error_names_the_cap_if_the_daily_limit_is_equally_tight() {
     let (mut mars, room) = (used_for(9), 50_000 * ONE);
-    refused(mars.send_abroad(Minter, ETHEREUM, room + 1), RouteCap, room + 1, room);
+    refused(mars.send_to_remote(Minter, ETHEREUM, room + 1), RouteCap, room + 1, room);
 }

@@ -64,8 +64,8 @@ fn only_a_transfer_makes_the_router_permanent() {
     let refill = ExecuteMsg::Refill { domain: ETHEREUM };
     refused(mars.pay_hyperlane(Minter, 1, &refill), InvalidInput, ETHEREUM, "a route that has been used");
     revise(&mut mars, ETHEREUM, |terms| terms.router = evm_address(2)).unwrap();
-    mars.send_abroad(Minter, ETHEREUM, ONE).unwrap();
-    let burn = mars.burn_abroad(ETHEREUM, 0, Stranger, ONE);
+    mars.send_to_remote(Minter, ETHEREUM, ONE).unwrap();
+    let burn = mars.burn_remotely(ETHEREUM, 0, Stranger, ONE);
     deliver(&mut mars, &burn).unwrap();
     let revised = revise(&mut mars, ETHEREUM, |terms| terms.router = evm_address(3));
     refused(revised, InvalidInput, evm_address(3), evm_address(2));
@@ -106,11 +106,11 @@ fn a_repair_that_unpauses_succeeds_after_the_pause_has_lapsed() {
 fn a_retired_route_still_pays_returns_and_reopens_with_an_empty_limit() {
     let mut mars = used_for(1);
     revise(&mut mars, ETHEREUM, |terms| terms.out = 0u128.into()).unwrap();
-    let burn = mars.burn_abroad(ETHEREUM, 0, Stranger, ONE);
+    let burn = mars.burn_remotely(ETHEREUM, 0, Stranger, ONE);
     assert_eq!(deliver(&mut mars, &burn), Ok(ONE));
     mars.advance(DAY);
     revise(&mut mars, ETHEREUM, |terms| terms.out = ONE.into()).unwrap();
-    refused(mars.send_abroad(Minter, ETHEREUM, 1), RouteLimit, 1, 0);
+    refused(mars.send_to_remote(Minter, ETHEREUM, 1), RouteLimit, 1, 0);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn the_guardian_renews_a_pause_until_new_validators_are_in_place() {
         mars.tell_hyperlane(Guardian, &pause(Switch::Home(ETHEREUM))).unwrap();
         mars.advance(13 * DAY);
     }
-    let (burn, end) = (mars.burn_abroad(ETHEREUM, 0, Stranger, ONE), mars.now() + DAY);
+    let (burn, end) = (mars.burn_remotely(ETHEREUM, 0, Stranger, ONE), mars.now() + DAY);
     refused(deliver(&mut mars, &burn), Paused, "home:1", end);
     mars.advance(DAY);
     assert_eq!(deliver(&mut mars, &burn), Ok(ONE));

@@ -10,8 +10,8 @@ use mars_types::treasury::{
 };
 use mars_types::{token, Asset, Price, RefusalCode};
 
-use crate::control::recovery;
 use crate::error::ContractError;
+use crate::limits::recovery;
 use crate::state::{Listing, State, CONFIG, REGISTRY};
 use crate::valuation::assets;
 use crate::valuation::positions::PositionTotals;
@@ -35,7 +35,7 @@ pub struct Backing {
     pub liquidity: Uint128,
     /// Total USDM supply, in uusdm.
     pub supply: Uint128,
-    pub totals: PositionTotals,
+    pub position_totals: PositionTotals,
     /// XMS payout price, in USD. None if XMS, the pools or any non-dust holdings cannot be valued, because
     /// the shortfall for the reserve to cover is then unknown.
     pub xms_price: Option<Decimal>,
@@ -43,25 +43,25 @@ pub struct Backing {
 
 impl Backing {
     pub fn query(deps: Deps, state: &State) -> Result<Self, ContractError> {
-        let State { config, books, .. } = state;
+        let State { config, totals, .. } = state;
         let registry = REGISTRY.load(deps.storage)?;
         let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
         let prices = Prices::query(deps, &config.oracle, to_price, Some(&config.xms));
-        let totals = PositionTotals::query(deps, config)?;
-        let mut all_known = !totals.swap_failed;
+        let position_totals = PositionTotals::query(deps, config)?;
+        let mut all_known = !position_totals.swap_failed;
         // Upper bound on the value of holdings whose price is stale or capped, in µUSD.
         let mut uncertain = Uint128::zero();
         let mut backing = Self {
             holdings: vec![],
             high: Uint128::zero(),
             price_margin: Uint128::zero(),
-            liquidity: totals.usdm_fair,
+            liquidity: position_totals.usdm_fair,
             supply: token::query_supply(&deps.querier, &config.usdm)?,
-            totals,
+            position_totals,
             xms_price: None,
         };
         for listing in assets::external(&registry) {
-            let held = assets::held(deps.storage, books, listing)?;
+            let held = assets::held(deps.storage, totals, listing)?;
             let price = prices.for_exit(&listing.asset);
             if listing.level == Level::Stable {
                 let value = match price {
@@ -72,7 +72,7 @@ impl Backing {
                 };
                 // A stablecoin last seen below $1 may have regained its peg, leaving no shortfall.
                 if price.is_none() && value < PRICE_ONE {
-                    let units = held.checked_add(backing.totals.of(&listing.asset)?)?;
+                    let units = held.checked_add(backing.position_totals.of(&listing.asset)?)?;
                     uncertain = uncertain
                         .saturating_add(value_ceil(units.u128(), PRICE_ONE, listing.decimals)?.into());
                 }
@@ -110,7 +110,7 @@ impl Backing {
         price18: u128,
     ) -> Result<(), ContractError> {
         self.high = self.high.checked_add(value_ceil(held.u128(), price18, listing.decimals)?.into())?;
-        let pooled = self.totals.of(&listing.asset)?.u128();
+        let pooled = self.position_totals.of(&listing.asset)?.u128();
         let pooled = value_floor(pooled, price18.min(PRICE_ONE), listing.decimals)?;
         self.liquidity = self.liquidity.checked_add(pooled.into())?;
         Ok(())
@@ -188,7 +188,7 @@ pub struct Share {
 impl Share {
     /// An exit's share during recovery: pro rata across all user-owned USDM, capped at $1 per USDM.
     pub fn in_recovery(backing: &Backing, usdm: Uint128) -> Self {
-        let whole = backing.totals.user_owned(backing.supply).max(backing.high);
+        let whole = backing.position_totals.user_owned(backing.supply).max(backing.high);
         Self { part: usdm, whole, worth: backing.high }
     }
 

@@ -1,12 +1,12 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::treasury::{CancelReceipt, FREE_CANCEL_AGE};
 use mars_types::{events, Simulation};
 
-use crate::control::queue::{self, Claim};
-use crate::control::recovery;
 use crate::error::ContractError;
 use crate::exits::settle;
+use crate::limits::queue::{self, Claim};
+use crate::limits::recovery;
 use crate::state::State;
 use crate::valuation::prices::Prices;
 

@@ -7,9 +7,9 @@ use cosmwasm_std::{Deps, Env, Uint128};
 use mars_types::treasury::{ExitWindowResponse, Params};
 use mars_types::{Bps, TokenBucket};
 
-use crate::control::recovery;
 use crate::error::ContractError;
 use crate::exits::backing::{Backing, Share};
+use crate::limits::recovery;
 use crate::state::State;
 
 /// Returns the value of the holdings, including the price margin, and the denominator for pro rata exits. The
@@ -33,7 +33,7 @@ pub fn share(params: &Params, backing: &Backing, usdm: Uint128) -> Result<Share,
 pub fn query(deps: Deps, env: &Env) -> Result<ExitWindowResponse, ContractError> {
     let state = State::load(deps.storage)?;
     let backing = Backing::query(deps, &state)?;
-    let user_owned = backing.totals.user_owned(backing.supply);
+    let user_owned = backing.position_totals.user_owned(backing.supply);
     let budget = TokenBucket::full(user_owned, env.block.time.seconds());
     if recovery::basket_open(deps.storage, env, recovery::running(deps.storage)?)? {
         return Ok(ExitWindowResponse { fee: Bps(0), left: user_owned, budget });

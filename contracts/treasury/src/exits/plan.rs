@@ -1,13 +1,13 @@
 //! Plans payments to queued claims in FIFO order, for `settle` or ahead of a new redemption.
 
 use cosmwasm_std::{Addr, CosmosMsg, Event, StdResult, Storage, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::events;
 use mars_types::treasury::{Queue, Settlement};
 
-use crate::control::queue::{self, Claim};
 use crate::error::ContractError;
 use crate::exits::payout::Payout;
+use crate::limits::queue::{self, Claim};
 use crate::state::Config;
 
 /// Pending claim settlements and the resulting queue state. Nothing is stored until [`Plan::save`].

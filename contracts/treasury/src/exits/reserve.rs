@@ -1,11 +1,11 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_owner, assert_token, tokens};
+use mars_access::{assert_nonzero, assert_owner, assert_token, tokens};
 use mars_types::oracle::Market;
 use mars_types::{events, token};
 
-use crate::control::{queue, recovery};
 use crate::error::ContractError;
-use crate::state::{BOOKS, CONFIG};
+use crate::limits::{queue, recovery};
+use crate::state::{CONFIG, TOTALS};
 use crate::terms;
 use crate::valuation::assets;
 use crate::valuation::positions::PositionTotals;
@@ -16,14 +16,14 @@ pub fn fund(deps: DepsMut, token: &Addr, sender: Addr, amount: Uint128) -> Resul
     let config = CONFIG.load(deps.storage)?;
     assert_token(token, &config.xms)?;
     assert_nonzero(amount)?;
-    let mut books = BOOKS.load(deps.storage)?;
-    assets::forget_spent_xms(deps.storage, &config.xms, &books)?;
-    books.reserve = books.reserve.checked_add(amount)?;
-    BOOKS.save(deps.storage, &books)?;
+    let mut totals = TOTALS.load(deps.storage)?;
+    assets::forget_spent_xms(deps.storage, &config.xms, &totals)?;
+    totals.reserve = totals.reserve.checked_add(amount)?;
+    TOTALS.save(deps.storage, &totals)?;
     Ok(Response::new().add_attribute("action", "fund_reserve").add_event(events::ReserveFunded {
         sender,
         amount,
-        reserve: books.reserve,
+        reserve: totals.reserve,
     }))
 }
 
@@ -44,22 +44,22 @@ pub fn withdraw(
         return Err(ContractError::QueueNotEmpty { waiting });
     }
     let config = CONFIG.load(deps.storage)?;
-    let mut books = BOOKS.load(deps.storage)?;
-    books.reserve = books
+    let mut totals = TOTALS.load(deps.storage)?;
+    totals.reserve = totals
         .reserve
         .checked_sub(amount)
-        .map_err(|_| ContractError::ReserveShort { xms: amount, reserve: books.reserve })?;
+        .map_err(|_| ContractError::ReserveShort { xms: amount, reserve: totals.reserve })?;
     let supply = token::query_supply(&deps.querier, &config.usdm)?;
     let user_owned = PositionTotals::query(deps.as_ref(), &config)?.to_cover(supply);
     if !user_owned.is_zero() {
         let prices = Prices::query(deps.as_ref(), &config.oracle, vec![], Some(&config.xms));
-        assert_half_covered(books.reserve, user_owned, &prices.market_of(&config.xms_asset())?)?;
+        assert_half_covered(totals.reserve, user_owned, &prices.market_of(&config.xms_asset())?)?;
     }
-    BOOKS.save(deps.storage, &books)?;
+    TOTALS.save(deps.storage, &totals)?;
     Ok(Response::new()
         .add_attribute("action", "withdraw_reserve")
         .add_message(tokens::transfer(&config.xms, &recipient, amount)?)
-        .add_event(events::ReserveWithdrawn { recipient, amount, reserve: books.reserve }))
+        .add_event(events::ReserveWithdrawn { recipient, amount, reserve: totals.reserve }))
 }
 
 /// Requires the remaining reserve, `rest`, to be worth at least half of user-owned USDM at the 24-hour TWAP.

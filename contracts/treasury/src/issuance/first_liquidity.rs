@@ -2,7 +2,7 @@
 //! price manipulation can neither block it nor profit from it.
 
 use cosmwasm_std::{Addr, CosmosMsg, Deps, Env, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_math::{bps_of_floor, mul_div_floor, units_of_value_floor, value_floor, PRICE_ONE};
 use mars_types::launch::{LaunchPool, USDM_POOL_BPS};
 use mars_types::treasury::{Position, PositionKind};

@@ -31,11 +31,11 @@ impl InitialXmsPool {
         listing: &Listing,
         prices: &Prices,
     ) -> Result<Self, ContractError> {
-        let Supplies { usdm, positions, totals, .. } = supplies;
+        let Supplies { usdm, positions, position_totals, .. } = supplies;
         let Listing { asset, decimals, .. } = listing;
         let credited18 = credited(prices, &state.params, listing)?.atomics().u128();
-        let surplus =
-            surplus::unpaired_asset_value(deps, state, totals)?.saturating_sub(totals.to_cover(*usdm));
+        let surplus = surplus::unpaired_asset_value(deps, state, position_totals)?
+            .saturating_sub(position_totals.to_cover(*usdm));
         // Surplus is valued at the low price, which can exceed the credited price of at most $1.
         let units = units_of_value_floor(surplus.u128(), prices.of(asset)?.band.low18(), *decimals)?;
         let value = value_floor(units, credited18, *decimals)?;

@@ -1,7 +1,7 @@
 //! Deposits that mint nothing, and so add to the surplus.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response};
-use mars_control::{assert_nonzero, assert_not_paused, ControlError};
+use mars_access::{assert_nonzero, assert_not_paused, AccessError};
 use mars_types::treasury::{Level, Switch};
 use mars_types::{events, token, InvalidInput};
 
@@ -20,7 +20,7 @@ pub fn donate(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Resul
         return Err(InvalidInput::new("asset", asset, "a class 1 asset").into());
     }
     assert_nonzero(amount)?;
-    let State { config, params, books } = State::load(deps.storage)?;
+    let State { config, params, totals } = State::load(deps.storage)?;
     // Exits pay every asset pro rata, so donating a depegged coin would dilute them. Before any USDM exists
     // there are no exits, and prices may not be available yet.
     if !token::query_supply(&deps.querier, &config.usdm)?.is_zero() {
@@ -29,7 +29,7 @@ pub fn donate(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Resul
         }
         credited(&Prices::query(deps.as_ref(), &config.oracle, vec![asset.clone()], None), &params, listing)?;
     }
-    let held = assets::held(deps.storage, &books, listing)?.checked_add(amount)?;
+    let held = assets::held(deps.storage, &totals, listing)?.checked_add(amount)?;
     let total_held = held.checked_add(positions::cost_of(deps.storage, &asset)?)?;
     if total_held > listing.cap {
         return Err(ContractError::AssetCap { held: total_held, cap: listing.cap });
@@ -53,7 +53,7 @@ pub fn receive_returned_assets(
     };
     if !is_trusted {
         let role = "contracts that the owner created";
-        return Err(ControlError::Unauthorized { sender: sender.into(), role }.into());
+        return Err(AccessError::Unauthorized { sender: sender.into(), role }.into());
     }
     let (asset, amount) = payment.exact()?;
     let level = assets::registered(&mut REGISTRY.load(deps.storage)?, &asset)?.level;

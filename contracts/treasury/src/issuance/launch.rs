@@ -3,19 +3,19 @@
 //! can stop a launch by depositing too much.
 
 use cosmwasm_std::{Addr, Decimal, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_min_out, assert_nonzero, assert_not_paused, assert_owner, tokens};
+use mars_access::{assert_min_out, assert_nonzero, assert_not_paused, assert_owner, tokens};
 use mars_math::{open_price_floor, open_room_floor, price_term_floor, value_floor, Fill};
 use mars_types::launch::{LaunchMode, LaunchReceipt, LaunchTerms, MIN_CIRCULATING, OPEN_PRICE_MULTIPLE};
 use mars_types::treasury::{CapTerm, Level, Position, Switch};
 use mars_types::{checked_address, events, AssetUnchecked, Bps, InvalidInput, Simulation};
 
-use crate::control::epoch::Control;
-use crate::control::recovery;
 use crate::error::ContractError;
 use crate::issuance::first_liquidity::{Opening, Raised};
 use crate::issuance::first_market::InitialXmsPool;
 use crate::issuance::mint::{check_class, credited, has_class_limit, listed, Payment};
-use crate::state::{Books, State, BOOKS, GENESIS, HELD, LAUNCHED, REGISTRY};
+use crate::limits::epoch::CurrentEpoch;
+use crate::limits::recovery;
+use crate::state::{State, Totals, GENESIS, HELD, LAUNCHED, REGISTRY, TOTALS};
 use crate::valuation::assets::{self, External};
 use crate::valuation::circulating::Supply;
 use crate::valuation::positions;
@@ -30,8 +30,8 @@ struct Quote {
     receipt: LaunchReceipt,
     asset: mars_types::Asset,
     held: Uint128,
-    books: Books,
-    control: Control,
+    totals: Totals,
+    epoch: CurrentEpoch,
     /// All positions before the launch.
     positions: Vec<Position>,
     openings: Vec<Opening>,
@@ -69,7 +69,7 @@ pub fn execute(
     let (asset, amount) = payment.exact()?;
     let state = State::load(deps.storage)?;
     let quote = quote(deps.as_ref(), env, &state, asset, terms)?;
-    let Quote { receipt, asset, held, books, control, positions, openings } = quote;
+    let Quote { receipt, asset, held, totals, epoch, positions, openings } = quote;
     let LaunchReceipt { credited, accepted, usdm, .. } = receipt;
     if amount != accepted {
         return Err(ContractError::LaunchPayment { amount, accepted });
@@ -78,11 +78,11 @@ pub fn execute(
     assert_min_out(usdm, min_out)?;
     LAUNCHED.save(deps.storage, &env.block.time.seconds())?;
     HELD.save(deps.storage, &asset.key(), &held)?;
-    BOOKS.save(deps.storage, &books)?;
-    control.save(deps.storage)?;
+    TOTALS.save(deps.storage, &totals)?;
+    epoch.save(deps.storage)?;
     let mut response = Response::new()
         .add_attribute("action", "launch")
-        .add_events(control.events())
+        .add_events(epoch.events())
         .add_event(events::Mint {
             sender: sender.clone(),
             recipient: sender.clone(),
@@ -126,7 +126,7 @@ fn quote(
     asset: mars_types::Asset,
     terms: &LaunchTerms,
 ) -> Result<Quote, ContractError> {
-    let State { config, params, books } = state;
+    let State { config, params, totals } = state;
     if let Some(at) = LAUNCHED.may_load(deps.storage)? {
         return Err(ContractError::Launched { at });
     }
@@ -140,24 +140,24 @@ fn quote(
         return Err(InvalidInput::new("asset", asset, "a class 1 asset").into());
     }
     let now = env.block.time.seconds();
-    let stored = Control::stored(deps.storage, now)?;
+    let stored = CurrentEpoch::stored(deps.storage, now)?;
     let market = stored.due(env).then_some(&config.xms);
     let prices = Prices::query(deps, &config.oracle, vec![asset.clone()], market);
     let credited = credited(&prices, params, listing)?;
     let credited18 = credited.atomics().u128();
     let supplies = Supplies::query(deps, now, state)?;
-    let mut control = stored.closed_with(deps, env, state, &prices, &supplies)?;
-    control.assert_not_in_recovery()?;
+    let mut epoch = stored.closed_with(deps, env, state, &prices, &supplies)?;
+    epoch.assert_not_in_recovery()?;
 
-    let user_owned = control.user_owned(supplies.usdm);
+    let user_owned = epoch.user_owned(supplies.usdm);
     let market = match terms.mode {
         LaunchMode::Fresh { max_open_price } => {
             Market::Fresh { circulating: checked_circulating_supply(&supplies.xms)?, max_open_price }
         }
         LaunchMode::ExistingMarket {} => {
-            let reason = format!("none at the close of epoch {}", control.closing.epoch);
+            let reason = format!("none at the close of epoch {}", epoch.state.epoch);
             let no_price = || ContractError::NoPrice { asset: config.xms_asset().to_string(), reason };
-            Market::Existing { raw: control.closing.raw.ok_or_else(no_price)? }
+            Market::Existing { raw: epoch.state.raw.ok_or_else(no_price)? }
         }
     };
     let xms_pool = match market {
@@ -165,7 +165,7 @@ fn quote(
         Market::Existing { .. } => None,
     };
     let by_depth = xms_pool.as_ref().map_or(u128::MAX, InitialXmsPool::supported_usdm);
-    let held = assets::held(deps.storage, books, listing)?;
+    let held = assets::held(deps.storage, totals, listing)?;
     let free = listing.cap.saturating_sub(held).saturating_sub(positions::cost_of(deps.storage, &asset)?);
     // Treat the cap as unlimited if its value overflows.
     let by_asset_cap = value_floor(free.u128(), credited18, listing.decimals).unwrap_or(u128::MAX);
@@ -178,7 +178,7 @@ fn quote(
 
     let held = held.checked_add(accepted)?;
     if has_class_limit(params, listing) {
-        let external = External::query(deps, state, &supplies.totals)?;
+        let external = External::query(deps, state, &supplies.position_totals)?;
         check_class(deps, state, Level::Stable, &external, fill.usdm.into())?;
     }
 
@@ -186,7 +186,7 @@ fn quote(
     let mut openings: Vec<Opening> = raised.beside_usdm(deps, env)?.into_iter().collect();
     if let Some((xms_pool, price)) = xms_pool.zip(open_price).filter(|_| !accepted.is_zero()) {
         let idle = held.checked_sub(openings.first().map_or(Uint128::zero(), |opening| opening.asset))?;
-        let surplus = xms_pool.stablecoin_amount(books.reserve, price, owned_after)?.min(idle);
+        let surplus = xms_pool.stablecoin_amount(totals.reserve, price, owned_after)?.min(idle);
         let opening = Raised { accepted: surplus, ..raised }.beside_xms(deps, env, price.atomics().u128())?;
         openings.push(opening.ok_or_else(|| ContractError::LaunchTerms {
             what: "the treasury has no position in an empty pool of XMS and this asset",
@@ -194,25 +194,25 @@ fn quote(
             limit: "an empty pool".into(),
         })?);
     }
-    let mut books = *books;
+    let mut totals = *totals;
     let (mut held, mut minted) = (held, Uint128::new(fill.usdm));
     for Opening { asset, usdm, xms, .. } in &openings {
         held = held.checked_sub(*asset)?;
         minted = minted.checked_add(*usdm)?;
-        control.closing.treasury_owned = control.closing.treasury_owned.checked_add(*usdm)?;
-        let short = |_| ContractError::ReserveShort { xms: *xms, reserve: books.reserve };
-        books.reserve = books.reserve.checked_sub(*xms).map_err(short)?;
+        epoch.state.treasury_owned = epoch.state.treasury_owned.checked_add(*usdm)?;
+        let short = |_| ContractError::ReserveShort { xms: *xms, reserve: totals.reserve };
+        totals.reserve = totals.reserve.checked_sub(*xms).map_err(short)?;
     }
-    books.minted = books.minted.checked_add(minted)?;
+    totals.minted = totals.minted.checked_add(minted)?;
 
-    raise_ceiling(&mut control, owned_after)?;
+    raise_ceiling(&mut epoch, owned_after)?;
     if let Some(price) = open_price {
-        set_opening_cap(&mut control, price, &market, params.support_ratio)?;
+        set_opening_cap(&mut epoch, price, &market, params.support_ratio)?;
     } else {
-        let raw = control.closing.raw.unwrap_or_default();
-        control.closing.cap_user = raw.min(control.closing.ceiling);
+        let raw = epoch.state.raw.unwrap_or_default();
+        epoch.state.cap_user = raw.min(epoch.state.ceiling);
     }
-    let (cap_user, ceiling) = (control.closing.cap_user, control.closing.ceiling);
+    let (cap_user, ceiling) = (epoch.state.cap_user, epoch.state.ceiling);
     if owned_after > cap_user && !accepted.is_zero() {
         return Err(ContractError::SupplyCap { user_owned: owned_after, cap: cap_user });
     }
@@ -226,7 +226,7 @@ fn quote(
         cap_user,
         ceiling,
     };
-    Ok(Quote { receipt, asset, held, books, control, positions: supplies.positions, openings })
+    Ok(Quote { receipt, asset, held, totals, epoch, positions: supplies.positions, openings })
 }
 
 /// The XMS market conditions that cap user-owned USDM at launch.
@@ -282,21 +282,21 @@ fn checked_circulating_supply(supply: &Supply) -> Result<Uint128, ContractError>
 }
 
 /// Raises the ceiling to allow 25% growth, as if the day had started with the launch.
-fn raise_ceiling(control: &mut Control, user_owned: Uint128) -> Result<(), ContractError> {
+fn raise_ceiling(epoch: &mut CurrentEpoch, user_owned: Uint128) -> Result<(), ContractError> {
     let grown = mars_math::bps_of_floor(user_owned.u128(), CEILING_GROWTH.u128())?;
-    let closing = &mut control.closing;
-    if closing.ceiling.u128() < grown {
-        closing.ceiling = grown.into();
-        closing.day_base = closing.day_base.max(user_owned);
+    let epoch_state = &mut epoch.state;
+    if epoch_state.ceiling.u128() < grown {
+        epoch_state.ceiling = grown.into();
+        epoch_state.day_base = epoch_state.day_base.max(user_owned);
     }
-    control.mark_changed();
+    epoch.mark_changed();
     Ok(())
 }
 
 /// Sets the cap implied by the opening price. Minting is not possible until the new pool provides an XMS
 /// price.
 fn set_opening_cap(
-    control: &mut Control,
+    epoch: &mut CurrentEpoch,
     price: Decimal,
     market: &Market,
     support_ratio: Bps,
@@ -305,9 +305,9 @@ fn set_opening_cap(
         return Ok(());
     };
     let cap = price_term_floor(price.atomics().u128(), circulating.u128(), support_ratio.u128())?;
-    let closing = &mut control.closing;
-    closing.raw = None;
-    closing.binding = CapTerm::NoPrice;
-    closing.cap_user = closing.ceiling.min(cap.into());
+    let epoch_state = &mut epoch.state;
+    epoch_state.raw = None;
+    epoch_state.binding = CapTerm::NoPrice;
+    epoch_state.cap_user = epoch_state.ceiling.min(cap.into());
     Ok(())
 }

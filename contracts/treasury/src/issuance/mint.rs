@@ -1,12 +1,12 @@
 use cosmwasm_std::{Addr, Coin, Decimal, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_not_paused, tokens, ControlError};
+use mars_access::{assert_not_paused, tokens, AccessError};
 use mars_types::treasury::{Level, MintReceipt, MintRequirement, Params, Switch};
 use mars_types::{events, token, Asset, AssetUnchecked, Bps, Simulation};
 
-use crate::control::epoch::Control;
-use crate::control::recovery;
 use crate::error::ContractError;
-use crate::state::{Books, Config, Listing, State, BOOKS, HELD, REGISTRY};
+use crate::limits::epoch::CurrentEpoch;
+use crate::limits::recovery;
+use crate::state::{Config, Listing, State, Totals, HELD, REGISTRY, TOTALS};
 use crate::terms::{Order, Terms};
 use crate::valuation::assets::{self, held, External};
 use crate::valuation::positions::{self, PositionTotals};
@@ -24,8 +24,8 @@ pub enum Payment {
 struct Quote {
     receipt: MintReceipt,
     held: Uint128,
-    books: Books,
-    control: Control,
+    totals: Totals,
+    epoch: CurrentEpoch,
 }
 
 /// Takes the payment and mints USDM to the recipient.
@@ -34,15 +34,15 @@ pub fn execute(deps: DepsMut, env: &Env, order: Order, payment: Payment) -> Resu
     assert_not_paused(deps.storage, env, &Switch::Mint.to_string())?;
     let (asset, amount) = payment.exact()?;
     let state = State::load(deps.storage)?;
-    let Quote { receipt, held, books, control } = quote(deps.as_ref(), env, &state, asset, amount, terms)?;
+    let Quote { receipt, held, totals, epoch } = quote(deps.as_ref(), env, &state, asset, amount, terms)?;
 
     HELD.save(deps.storage, &receipt.asset.key(), &held)?;
-    BOOKS.save(deps.storage, &books)?;
-    control.save_after_mint(deps.storage)?;
+    TOTALS.save(deps.storage, &totals)?;
+    epoch.save_after_mint(deps.storage)?;
     let mint = tokens::mint(&state.config.usdm, &recipient, receipt.usdm)?;
     Ok(Response::new()
         .add_attribute("action", "mint")
-        .add_events(control.events())
+        .add_events(epoch.events())
         .add_event(events::Mint {
             sender,
             recipient,
@@ -103,7 +103,7 @@ impl Payment {
             Self::Cw20(token, amount) => Ok((Asset::Cw20(token), amount)),
             Self::Native(funds) => match <[Coin; 1]>::try_from(funds) {
                 Ok([coin]) => Ok((Asset::Native(coin.denom), coin.amount)),
-                Err(funds) => Err(ControlError::wrong_funds(&funds, "one coin of a listed denom").into()),
+                Err(funds) => Err(AccessError::wrong_funds(&funds, "one coin of a listed denom").into()),
             },
         }
     }
@@ -118,7 +118,7 @@ fn quote(
     amount: Uint128,
     terms: Terms,
 ) -> Result<Quote, ContractError> {
-    let State { config, params, books } = state;
+    let State { config, params, totals } = state;
     let registry = REGISTRY.load(deps.storage)?;
     assert_not_paused(deps.storage, env, &Switch::Asset(asset.clone()).to_string())?;
     recovery::assert_not_running(deps.storage)?;
@@ -126,23 +126,23 @@ fn quote(
     terms.assert_deadline(env)?;
 
     let class = if has_class_limit(params, listing) { registry.as_slice() } else { &[] };
-    let stored = Control::stored(deps.storage, env.block.time.seconds())?;
+    let stored = CurrentEpoch::stored(deps.storage, env.block.time.seconds())?;
     let prices = query_prices(deps, config, class, listing, stored.due(env));
     let price = credited(&prices, params, listing)?;
     let (price18, fee) = (price.atomics().u128(), params.mint_fee.get(listing.level));
     let minted = mars_math::mint_floor(amount.u128(), price18, listing.decimals, fee.u128())?;
     let usdm = Uint128::new(minted.usdm);
     if usdm.is_zero() {
-        return Err(ControlError::TooSmall { amount }.into());
+        return Err(AccessError::TooSmall { amount }.into());
     }
     let value = Uint128::new(minted.usdm).checked_add(Uint128::new(minted.fee))?;
 
-    let held = held(deps.storage, books, listing)?.checked_add(amount)?;
+    let held = held(deps.storage, totals, listing)?.checked_add(amount)?;
     let supply = token::query_supply(&deps.querier, &config.usdm)?;
     let minted_supply = supply.checked_add(usdm)?;
     if !class.is_empty() {
-        let totals = PositionTotals::query(deps, config)?;
-        let external = External::at(deps.storage, books, class, &prices, &totals)?;
+        let position_totals = PositionTotals::query(deps, config)?;
+        let external = External::at(deps.storage, totals, class, &prices, &position_totals)?;
         let deposit = match listing.level {
             Level::Xms => value,
             _ => Uint128::new(mars_math::value_floor(
@@ -152,7 +152,7 @@ fn quote(
             )?),
         };
         check_class(deps, state, listing.level, &external, deposit)?;
-        let user_owned = totals.to_cover(minted_supply);
+        let user_owned = position_totals.to_cover(minted_supply);
         if listing.level == Level::Xms && user_owned > external.low {
             return Err(ContractError::CoverageShort { user_owned, external: external.low });
         }
@@ -162,30 +162,34 @@ fn quote(
         return Err(ContractError::AssetCap { held: whole, cap: listing.cap });
     }
 
-    let mut control = stored.closed(deps, env, state, &prices)?;
-    control.assert_not_in_recovery()?;
-    control.spend_mint(usdm)?;
-    let closing = &control.closing;
-    if closing.raw.is_none() {
-        let reason = format!("none at the close of epoch {}", closing.epoch);
+    let mut epoch = stored.closed(deps, env, state, &prices)?;
+    epoch.assert_not_in_recovery()?;
+    epoch.spend_mint(usdm)?;
+    let epoch_state = &epoch.state;
+    if epoch_state.raw.is_none() {
+        let reason = format!("none at the close of epoch {}", epoch_state.epoch);
         return Err(ContractError::NoPrice { asset: config.xms_asset().to_string(), reason });
     }
-    let user_owned = control.user_owned(minted_supply);
-    if user_owned > closing.cap_user {
-        return Err(ContractError::SupplyCap { user_owned, cap: closing.cap_user });
+    let user_owned = epoch.user_owned(minted_supply);
+    if user_owned > epoch_state.cap_user {
+        return Err(ContractError::SupplyCap { user_owned, cap: epoch_state.cap_user });
     }
     terms.assert_min_out(usdm)?;
 
-    let room = closing.room(user_owned);
-    let books = Books {
-        minted: books.minted.checked_add(usdm)?,
-        fees: books.fees.checked_add(Uint128::new(minted.fee))?,
+    let room = epoch_state.room(user_owned);
+    let totals = Totals {
+        minted: totals.minted.checked_add(usdm)?,
+        fees: totals.fees.checked_add(Uint128::new(minted.fee))?,
         // Deposited XMS goes into the redemption reserve.
-        reserve: if listing.level == Level::Xms { books.reserve.checked_add(amount)? } else { books.reserve },
-        ..*books
+        reserve: if listing.level == Level::Xms {
+            totals.reserve.checked_add(amount)?
+        } else {
+            totals.reserve
+        },
+        ..*totals
     };
     let fee = Uint128::new(minted.fee);
-    Ok(Quote { receipt: MintReceipt { asset, amount, price, value, fee, usdm, room }, held, books, control })
+    Ok(Quote { receipt: MintReceipt { asset, amount, price, value, fee, usdm, room }, held, totals, epoch })
 }
 
 /// Looks up an asset's listing, failing if the asset is unregistered or delisted.

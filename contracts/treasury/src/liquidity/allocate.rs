@@ -2,20 +2,20 @@
 //! the reserve.
 
 use cosmwasm_std::{Addr, Decimal, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_not_paused, tokens, ControlError};
+use mars_access::{assert_not_paused, tokens, AccessError};
 use mars_types::treasury::{
     AllocateReceipt, Position, PositionKind, Switch, KEEPER_BPS, MAX_KEEPER_REWARD, POOLED_USDM_BPS,
     SLICE_BPS,
 };
 use mars_types::{events, token, Asset, Epoch, ListError, Simulation};
 
-use crate::control::epoch::Control;
-use crate::control::{queue, recovery};
 use crate::error::ContractError;
 use crate::exits::reserve;
+use crate::limits::epoch::CurrentEpoch;
+use crate::limits::{queue, recovery};
 use crate::liquidity::pool_price::at_oracle;
 use crate::liquidity::{provide, surplus};
-use crate::state::{Books, State, BOOKS, REGISTRY, REWARDED};
+use crate::state::{State, Totals, REGISTRY, REWARDED, TOTALS};
 use crate::terms::Terms;
 use crate::valuation::assets::{self, External};
 use crate::valuation::positions::{self, PositionTotals};
@@ -25,8 +25,8 @@ use crate::valuation::prices::Prices;
 struct Quote {
     receipt: AllocateReceipt,
     position: Position,
-    books: Books,
-    control: Control,
+    totals: Totals,
+    epoch: CurrentEpoch,
     paired: Asset,
 }
 
@@ -41,12 +41,12 @@ pub fn execute(
     let state = State::load(deps.storage)?;
     let terms = Terms { min_out: Uint128::zero(), deadline };
     let quote = quote(deps.as_ref(), env, &state, pool, amount, terms)?;
-    let Quote { receipt, position, books, control, paired } = quote;
-    BOOKS.save(deps.storage, &books)?;
-    control.save(deps.storage)?;
+    let Quote { receipt, position, totals, epoch, paired } = quote;
+    TOTALS.save(deps.storage, &totals)?;
+    epoch.save(deps.storage)?;
     positions::save(deps.storage, &position)?;
     assets::spend_held(deps.storage, &paired, amount)?;
-    let mut response = Response::new().add_attribute("action", "allocate").add_events(control.events());
+    let mut response = Response::new().add_attribute("action", "allocate").add_events(epoch.events());
     if !receipt.usdm.is_zero() {
         response =
             response.add_message(tokens::mint(&state.config.usdm, &env.contract.address, receipt.usdm)?);
@@ -86,7 +86,7 @@ fn quote(
     amount: Uint128,
     terms: Terms,
 ) -> Result<Quote, ContractError> {
-    let State { config, books, .. } = state;
+    let State { config, totals, .. } = state;
     assert_not_paused(deps.storage, env, &Switch::Allocate.to_string())?;
     recovery::assert_not_running(deps.storage)?;
     terms.assert_deadline(env)?;
@@ -105,9 +105,9 @@ fn quote(
     let registry = REGISTRY.load(deps.storage)?;
     let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
     let prices = Prices::query(deps, &config.oracle, to_price, Some(&config.xms));
-    let stored = Control::stored(deps.storage, env.block.time.seconds())?;
-    let mut control = stored.closed(deps, env, state, &prices)?;
-    control.assert_not_in_recovery()?;
+    let stored = CurrentEpoch::stored(deps.storage, env.block.time.seconds())?;
+    let mut epoch = stored.closed(deps, env, state, &prices)?;
+    epoch.assert_not_in_recovery()?;
     let paired_price = prices.of(&paired)?;
     let target = match position.kind {
         PositionKind::Xms => prices.market_of(&own)?.twap_30m,
@@ -127,49 +127,53 @@ fn quote(
         _ => pro_rata,
     };
     if own_amount.is_zero() {
-        return Err(ControlError::TooSmall { amount }.into());
+        return Err(AccessError::TooSmall { amount }.into());
     }
 
-    let totals = PositionTotals::query(deps, config)?;
+    let position_totals = PositionTotals::query(deps, config)?;
     let supply = token::query_supply(&deps.querier, &config.usdm)?;
-    let epoch = Epoch::at(env.block.time.seconds());
-    let before = position.sliced.filter(|(of, _)| *of == epoch).map_or(Uint128::zero(), |(_, sum)| sum);
+    let this_epoch = Epoch::at(env.block.time.seconds());
+    let before = position.sliced.filter(|(of, _)| *of == this_epoch).map_or(Uint128::zero(), |(_, sum)| sum);
     let sliced = before.checked_add(slice)?;
-    let max = mars_math::bps_of_floor(control.closing.user_owned.u128(), SLICE_BPS)?;
+    let max = mars_math::bps_of_floor(epoch.state.user_owned.u128(), SLICE_BPS)?;
     if sliced.u128() > max {
         return Err(ContractError::SliceLimit { slice: sliced, max: Uint128::new(max) });
     }
-    let mut books = *books;
+    let mut totals = *totals;
     let mut usdm = Uint128::zero();
     let surplus;
     match position.kind {
         PositionKind::Usdm => {
             usdm = own_amount;
             let position_minted = position.minted.checked_add(usdm)?;
-            let total_minted = totals.usdm_minted.checked_add(usdm)?;
-            let owned = supply.saturating_sub(control.closing.treasury_owned);
+            let total_minted = position_totals.usdm_minted.checked_add(usdm)?;
+            let owned = supply.saturating_sub(epoch.state.treasury_owned);
             let cap = Uint128::new(mars_math::bps_of_floor(owned.u128(), POOLED_USDM_BPS)?);
             if total_minted > cap {
                 return Err(ContractError::PositionCap { worth: total_minted, cap });
             }
             position.minted = position_minted;
-            books.minted = books.minted.checked_add(usdm)?;
-            control.closing.treasury_owned = control.closing.treasury_owned.checked_add(usdm)?;
-            control.mark_changed();
-            let external = External::at(deps.storage, &books, &registry, &prices, &totals)?;
-            surplus = external.low.saturating_sub(totals.to_cover(supply));
+            totals.minted = totals.minted.checked_add(usdm)?;
+            epoch.state.treasury_owned = epoch.state.treasury_owned.checked_add(usdm)?;
+            epoch.mark_changed();
+            let external = External::at(deps.storage, &totals, &registry, &prices, &position_totals)?;
+            surplus = external.low.saturating_sub(position_totals.to_cover(supply));
         }
         _ => {
             let waiting = queue::load(deps.storage)?.waiting;
             if !waiting.is_zero() {
                 return Err(ContractError::QueueAhead { waiting });
             }
-            surplus = surplus::remaining_after_pairing(deps, state, &totals, slice)?;
-            let short = |_| ContractError::ReserveShort { xms: own_amount, reserve: books.reserve };
-            books.reserve = books.reserve.checked_sub(own_amount).map_err(short)?;
+            surplus = surplus::remaining_after_pairing(deps, state, &position_totals, slice)?;
+            let short = |_| ContractError::ReserveShort { xms: own_amount, reserve: totals.reserve };
+            totals.reserve = totals.reserve.checked_sub(own_amount).map_err(short)?;
             // This call is permissionless, so it must respect the same minimum reserve as an owner
             // withdrawal.
-            reserve::assert_half_covered(books.reserve, totals.to_cover(supply), &prices.market_of(&own)?)?;
+            reserve::assert_half_covered(
+                totals.reserve,
+                position_totals.to_cover(supply),
+                &prices.market_of(&own)?,
+            )?;
         }
     }
     let mut amounts = vec![amount; 2];
@@ -185,13 +189,13 @@ fn quote(
     }
     let lp = provide::simulate(deps, &position, &amounts)?;
     position.lp = position.lp.checked_add(lp)?;
-    position.sliced = Some((epoch, sliced));
+    position.sliced = Some((this_epoch, sliced));
 
-    let room = control.closing.room(control.user_owned(supply.checked_add(usdm)?));
-    let reward = keeper_reward(deps, epoch, slice, surplus.min(room))?;
-    books.minted = books.minted.checked_add(reward)?;
+    let room = epoch.state.room(epoch.user_owned(supply.checked_add(usdm)?));
+    let reward = keeper_reward(deps, this_epoch, slice, surplus.min(room))?;
+    totals.minted = totals.minted.checked_add(reward)?;
     let receipt = AllocateReceipt { pool, amounts, usdm, lp, reward };
-    Ok(Quote { receipt, position, books, control, paired })
+    Ok(Quote { receipt, position, totals, epoch, paired })
 }
 
 /// The keeper reward. It is paid once per epoch, and only if both the surplus and the supply cap headroom

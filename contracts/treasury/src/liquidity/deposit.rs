@@ -1,11 +1,11 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::events;
 use mars_types::treasury::PositionKind;
 use mars_types::InvalidInput;
 
-use crate::control::{recovery, spend, spend_limit};
 use crate::error::ContractError;
+use crate::limits::{recovery, spend, spend_limit};
 use crate::liquidity::provide;
 use crate::state::CONFIG;
 use crate::terms::Terms;

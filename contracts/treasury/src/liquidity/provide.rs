@@ -1,7 +1,7 @@
 //! Adding the treasury's assets to a pool.
 
 use cosmwasm_std::{Coin, CosmosMsg, Deps, Uint128};
-use mars_control::tokens;
+use mars_access::tokens;
 use mars_types::treasury::Position;
 use mars_types::Asset;
 

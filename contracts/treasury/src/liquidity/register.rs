@@ -1,7 +1,7 @@
 //! The owner's list of pools in which the treasury may hold a position.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Response, Uint128};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::treasury::{Level, Position, PositionKind, MAX_POSITIONS};
 use mars_types::{checked_address, events, Asset, InvalidInput, ListError};
 
@@ -100,8 +100,8 @@ pub fn update(
     if reopens && !position.lp.is_zero() {
         // Reopening the position removes its assets from the backing.
         let state = State::load(deps.storage)?;
-        let totals = PositionTotals::query(deps.as_ref(), &state.config)?;
-        surplus::remaining_after_pairing(deps.as_ref(), &state, &totals, Uint128::zero())?;
+        let position_totals = PositionTotals::query(deps.as_ref(), &state.config)?;
+        surplus::remaining_after_pairing(deps.as_ref(), &state, &position_totals, Uint128::zero())?;
     }
     position.cap = cap.unwrap_or(position.cap);
     position.exit_only = exit_only.unwrap_or(position.exit_only);

@@ -1,13 +1,13 @@
 //! Withdrawing liquidity: by the owner for its fair value, or by anyone in recovery.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_min_out, assert_nonzero, assert_owner, tokens};
+use mars_access::{assert_min_out, assert_nonzero, assert_owner, tokens};
 use mars_types::treasury::{Position, PositionKind, REMOVE_BPS};
 use mars_types::{events, Asset, InvalidInput, ListError, RefusalCode};
 
-use crate::control::recovery;
 use crate::error::ContractError;
-use crate::state::{Config, BOOKS, CLOSING, CONFIG, HELD};
+use crate::limits::recovery;
+use crate::state::{Config, CONFIG, EPOCH_STATE, HELD, TOTALS};
 use crate::terms::Terms;
 use crate::valuation::prices::Prices;
 use crate::valuation::{assets, positions, swap};
@@ -81,7 +81,7 @@ fn withdraw(
     unwound: bool,
 ) -> Result<Response, ContractError> {
     let Config { usdm, xms, .. } = CONFIG.load(deps.storage)?;
-    let mut books = BOOKS.load(deps.storage)?;
+    let mut totals = TOTALS.load(deps.storage)?;
     let written_off = amounts.is_none();
     let amounts = amounts.unwrap_or_else(|| vec![Uint128::zero(); position.assets.len()]);
     let part = |whole: Uint128| -> Result<Uint128, ContractError> {
@@ -96,22 +96,22 @@ fn withdraw(
         if *asset == Asset::Cw20(usdm.clone()) {
             burned = burned.checked_add(*amount)?;
         } else if *asset == Asset::Cw20(xms.clone()) {
-            assets::forget_spent_xms(deps.storage, &xms, &books)?;
-            books.reserve = books.reserve.checked_add(*amount)?;
+            assets::forget_spent_xms(deps.storage, &xms, &totals)?;
+            totals.reserve = totals.reserve.checked_add(*amount)?;
         } else {
             let held = HELD.may_load(deps.storage, &asset.key())?.unwrap_or_default();
             HELD.save(deps.storage, &asset.key(), &held.checked_add(*amount)?)?;
         }
     }
-    books.returned = books.returned.checked_add(burned)?;
-    BOOKS.save(deps.storage, &books)?;
+    totals.returned = totals.returned.checked_add(burned)?;
+    TOTALS.save(deps.storage, &totals)?;
     positions::save(deps.storage, &position)?;
     // The supply drops immediately, so stop excluding the burned USDM from the cap. Also cap the exclusion at
     // the USDM still minted for positions, in case users bought some out of the pool.
-    let mut closing = CLOSING.load(deps.storage)?;
+    let mut epoch_state = EPOCH_STATE.load(deps.storage)?;
     let minted = positions::total_minted(&positions::load(deps.storage)?)?;
-    closing.treasury_owned = closing.treasury_owned.saturating_sub(burned).min(minted);
-    CLOSING.save(deps.storage, &closing)?;
+    epoch_state.treasury_owned = epoch_state.treasury_owned.saturating_sub(burned).min(minted);
+    EPOCH_STATE.save(deps.storage, &epoch_state)?;
 
     let event = events::Removed { pool: position.pool, lp, amounts: events::list(&amounts), burned, unwound };
     let mut response =

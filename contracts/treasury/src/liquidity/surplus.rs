@@ -16,15 +16,15 @@ use crate::valuation::positions::PositionTotals;
 pub fn unpaired_asset_value(
     deps: Deps,
     state: &State,
-    totals: &PositionTotals,
+    position_totals: &PositionTotals,
 ) -> Result<Uint128, ContractError> {
-    let mut totals = totals.clone();
-    for paired in &totals.paired_with_xms {
-        if let Some(at) = totals.assets.iter().position(|entry| entry == paired) {
-            totals.assets.swap_remove(at);
+    let mut position_totals = position_totals.clone();
+    for paired in &position_totals.paired_with_xms {
+        if let Some(at) = position_totals.assets.iter().position(|entry| entry == paired) {
+            position_totals.assets.swap_remove(at);
         }
     }
-    Ok(External::query(deps, state, &totals)?.low)
+    Ok(External::query(deps, state, &position_totals)?.low)
 }
 
 /// Returns the surplus remaining after another `value` µUSD is paired with XMS. Fails if the unpaired assets
@@ -32,10 +32,10 @@ pub fn unpaired_asset_value(
 pub fn remaining_after_pairing(
     deps: Deps,
     state: &State,
-    totals: &PositionTotals,
+    position_totals: &PositionTotals,
     value: Uint128,
 ) -> Result<Uint128, ContractError> {
-    let user_owned = totals.to_cover(token::query_supply(&deps.querier, &state.config.usdm)?);
-    let external = unpaired_asset_value(deps, state, totals)?.saturating_sub(value);
+    let user_owned = position_totals.to_cover(token::query_supply(&deps.querier, &state.config.usdm)?);
+    let external = unpaired_asset_value(deps, state, position_totals)?.saturating_sub(value);
     external.checked_sub(user_owned).map_err(|_| ContractError::CoverageShort { user_owned, external })
 }

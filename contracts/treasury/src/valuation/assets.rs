@@ -1,11 +1,11 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Response, Storage, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::treasury::{Level, PerLevel, MAX_ASSETS, MAX_DECIMALS};
 use mars_types::{events, token, Asset, AssetUnchecked, Bps, InvalidInput, ListError, Refusal};
 
 use crate::error::ContractError;
-use crate::state::{Books, Listing, State, CONFIG, HELD, REGISTRY};
+use crate::state::{Listing, State, Totals, CONFIG, HELD, REGISTRY};
 use crate::valuation::positions::PositionTotals;
 use crate::valuation::prices::{self, Prices};
 
@@ -39,7 +39,7 @@ pub fn register(
         return Err(InvalidInput::new("level", level.number(), "5 for XMS, 1 to 4 for anything else").into());
     }
     if let Asset::Cw20(token) = &asset {
-        let info: TokenInfoResponse = mars_control::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
+        let info: TokenInfoResponse = mars_access::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
         if info.decimals != decimals {
             return Err(InvalidInput::new(
                 "decimals",
@@ -90,20 +90,20 @@ pub fn external(registry: &[Listing]) -> impl Iterator<Item = &Listing> {
 
 /// The recorded balance of an asset, in base units. Deposited XMS is part of the reserve, so it is capped at
 /// the reserve balance.
-pub fn held(storage: &dyn Storage, books: &Books, listing: &Listing) -> Result<Uint128, ContractError> {
+pub fn held(storage: &dyn Storage, totals: &Totals, listing: &Listing) -> Result<Uint128, ContractError> {
     let held = HELD.may_load(storage, &listing.asset.key())?.unwrap_or_default();
     Ok(match listing.level {
-        Level::Xms => held.min(books.reserve),
+        Level::Xms => held.min(totals.reserve),
         _ => held,
     })
 }
 
 /// Caps the recorded XMS deposits at the reserve balance. Call this before topping up the reserve, or the new
 /// XMS would count as deposited. Payouts can skip it because [`held`] applies the same cap.
-pub fn forget_spent_xms(storage: &mut dyn Storage, xms: &Addr, books: &Books) -> Result<(), ContractError> {
+pub fn forget_spent_xms(storage: &mut dyn Storage, xms: &Addr, totals: &Totals) -> Result<(), ContractError> {
     let key = Asset::Cw20(xms.clone()).key();
-    if HELD.may_load(storage, &key)?.is_some_and(|held| held > books.reserve) {
-        HELD.save(storage, &key, &books.reserve)?;
+    if HELD.may_load(storage, &key)?.is_some_and(|held| held > totals.reserve) {
+        HELD.save(storage, &key, &totals.reserve)?;
     }
     Ok(())
 }
@@ -154,11 +154,11 @@ pub struct External {
 
 impl External {
     /// Values the assets at current oracle prices.
-    pub fn query(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Self, ContractError> {
+    pub fn query(deps: Deps, state: &State, position_totals: &PositionTotals) -> Result<Self, ContractError> {
         let registry = REGISTRY.load(deps.storage)?;
         let to_price = external(&registry).map(|listing| listing.asset.clone()).collect();
         let prices = Prices::query(deps, &state.config.oracle, to_price, None);
-        Self::at(deps.storage, &state.books, &registry, &prices, totals)
+        Self::at(deps.storage, &state.totals, &registry, &prices, position_totals)
     }
 
     /// Whether every asset has a price, except for negligible amounts.
@@ -174,10 +174,10 @@ impl External {
     /// Values the treasury's assets at the given prices.
     pub fn at(
         storage: &dyn Storage,
-        books: &Books,
+        totals: &Totals,
         registry: &[Listing],
         prices: &Prices,
-        totals: &PositionTotals,
+        position_totals: &PositionTotals,
     ) -> Result<Self, ContractError> {
         let zero = Uint128::zero();
         let mut external = Self {
@@ -187,7 +187,7 @@ impl External {
             unpriced: vec![],
         };
         for listing in registry {
-            let held = held(storage, books, listing)?.checked_add(totals.of(&listing.asset)?)?;
+            let held = held(storage, totals, listing)?.checked_add(position_totals.of(&listing.asset)?)?;
             if held.is_zero() {
                 continue;
             }

@@ -11,7 +11,7 @@ use cosmwasm_std::{
     WasmMsg,
 };
 use cw_storage_plus::Map;
-use mars_control::assert_owner;
+use mars_access::assert_owner;
 use mars_types::circulating::{Held, NonCirculatingResponse, QueryMsg, HELD_KEY};
 use mars_types::treasury::MAX_NON_CIRCULATING;
 use mars_types::{checked_address, events, token, ListError};
@@ -58,11 +58,11 @@ impl Supply {
         deps: Deps,
         now: u64,
         state: &State,
-        totals: &PositionTotals,
+        position_totals: &PositionTotals,
     ) -> Result<Self, ContractError> {
         let supply = token::query_supply(&deps.querier, &state.config.xms)?;
-        let mut amount = supply.saturating_sub(state.books.reserve).saturating_sub(totals.xms);
-        let mut incomplete = totals.swap_failed;
+        let mut amount = supply.saturating_sub(state.totals.reserve).saturating_sub(position_totals.xms);
+        let mut incomplete = position_totals.swap_failed;
         let registered = NON_CIRCULATING.load(deps.storage)?;
         if let Some(dao) = dao_address(deps)?.filter(|dao| !registered.contains(dao)) {
             amount = amount.saturating_sub(token::query_balance(&deps.querier, &state.config.xms, &dao)?);
@@ -119,7 +119,7 @@ pub fn record(deps: DepsMut, env: &Env, contract: &str) -> Result<Response, Cont
         return Err(ListError::not_found("registered contract", contract).into());
     };
     let response: NonCirculatingResponse =
-        mars_control::query(deps.querier, contract, &QueryMsg::NonCirculating {})?;
+        mars_access::query(deps.querier, contract, &QueryMsg::NonCirculating {})?;
     let now = env.block.time.seconds();
     let at = if query_non_circulating(deps.querier, now, contract)?.is_some() { u64::MAX } else { now };
     let report = Report { amount: Some(response.amount), at };

@@ -8,7 +8,7 @@ use mars_types::treasury::{Position, PositionEntry, PositionKind, PositionsRespo
 use mars_types::{Asset, ListError};
 
 use crate::error::ContractError;
-use crate::state::{Config, CLOSING, CONFIG};
+use crate::state::{Config, CONFIG, EPOCH_STATE};
 use crate::valuation::swap;
 
 /// All positions, in order of registration; at most `MAX_POSITIONS`.
@@ -120,27 +120,27 @@ impl PositionTotals {
         config: &Config,
         positions: &[Position],
     ) -> Result<Self, ContractError> {
-        let mut totals = Self { usdm_minted: total_minted(positions)?, ..Self::default() };
+        let mut position_totals = Self { usdm_minted: total_minted(positions)?, ..Self::default() };
         let Some(valuations) = value_positions(querier, positions)? else {
-            return Ok(Self { swap_failed: true, ..totals });
+            return Ok(Self { swap_failed: true, ..position_totals });
         };
         for (position, fair, now) in valuations {
             let (usdm, xms) = (config.usdm_asset(), config.xms_asset());
             for ((asset, fair), now) in position.assets.iter().zip(fair).zip(now) {
                 if *asset == usdm {
-                    totals.usdm_fair = totals.usdm_fair.checked_add(fair)?;
-                    totals.usdm_now = totals.usdm_now.checked_add(now)?;
+                    position_totals.usdm_fair = position_totals.usdm_fair.checked_add(fair)?;
+                    position_totals.usdm_now = position_totals.usdm_now.checked_add(now)?;
                 } else if *asset == xms {
-                    totals.xms = totals.xms.checked_add(fair)?;
+                    position_totals.xms = position_totals.xms.checked_add(fair)?;
                 } else if is_backing(position) {
                     if position.kind == PositionKind::Xms {
-                        totals.paired_with_xms.push((asset.clone(), fair));
+                        position_totals.paired_with_xms.push((asset.clone(), fair));
                     }
-                    totals.assets.push((asset.clone(), fair));
+                    position_totals.assets.push((asset.clone(), fair));
                 }
             }
         }
-        Ok(totals)
+        Ok(position_totals)
     }
 
     /// The part of `supply` that the treasury does not own, in uusdm.
@@ -246,7 +246,7 @@ fn capped_at_cost(
 pub fn list(deps: Deps) -> Result<PositionsResponse, ContractError> {
     let positions = load(deps.storage)?;
     let valuations = value_positions(deps.querier, &positions)?.unwrap_or_default();
-    let totals = PositionTotals::query(deps, &CONFIG.load(deps.storage)?)?;
+    let position_totals = PositionTotals::query(deps, &CONFIG.load(deps.storage)?)?;
     let entry = |position: &Position| PositionEntry {
         position: position.clone(),
         fair: valuations
@@ -256,7 +256,7 @@ pub fn list(deps: Deps) -> Result<PositionsResponse, ContractError> {
     };
     Ok(PositionsResponse {
         positions: positions.iter().map(entry).collect(),
-        treasury_owned_cap: CLOSING.load(deps.storage)?.treasury_owned,
-        treasury_owned_now: totals.usdm_now,
+        treasury_owned_cap: EPOCH_STATE.load(deps.storage)?.treasury_owned,
+        treasury_owned_now: position_totals.usdm_now,
     })
 }

@@ -22,7 +22,7 @@ pub fn last_known(deps: Deps, oracle: &Addr, asset: &Asset) -> Option<Price> {
         anchor: Option<Decimal>,
     }
     let Inspected { price, anchor } =
-        mars_control::query(deps.querier, oracle, &OracleQuery::Inspect { asset }).ok()?;
+        mars_access::query(deps.querier, oracle, &OracleQuery::Inspect { asset }).ok()?;
     Some(price?.at_least(anchor))
 }
 
@@ -43,7 +43,7 @@ impl Prices {
     pub fn query(deps: Deps, oracle: &Addr, assets: Vec<Asset>, xms: Option<&Addr>) -> Self {
         let query = OracleQuery::Prices { assets, market: xms.map(|xms| Asset::Cw20(xms.clone())) };
         let failed = |_| Refusal::new(RefusalCode::NoAnswer, "the oracle query failed", "", "");
-        Self(mars_control::query(deps.querier, oracle, &query).map_err(failed))
+        Self(mars_access::query(deps.querier, oracle, &query).map_err(failed))
     }
 
     /// The price of `asset`, or the reason it is unavailable.

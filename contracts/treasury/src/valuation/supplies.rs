@@ -15,15 +15,15 @@ pub struct Supplies {
     pub usdm: Uint128,
     pub xms: Supply,
     pub positions: Vec<Position>,
-    pub totals: PositionTotals,
+    pub position_totals: PositionTotals,
 }
 
 impl Supplies {
     pub fn query(deps: Deps, now: u64, state: &State) -> Result<Self, ContractError> {
         let positions = positions::load(deps.storage)?;
-        let totals = PositionTotals::of_positions(deps.querier, &state.config, &positions)?;
+        let position_totals = PositionTotals::of_positions(deps.querier, &state.config, &positions)?;
         let usdm = token::query_supply(&deps.querier, &state.config.usdm)?;
-        let xms = Supply::query(deps, now, state, &totals)?;
-        Ok(Self { usdm, xms, positions, totals })
+        let xms = Supply::query(deps, now, state, &position_totals)?;
+        Ok(Self { usdm, xms, positions, position_totals })
     }
 }

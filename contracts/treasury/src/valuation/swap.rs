@@ -2,7 +2,7 @@
 //! unused ones out of the wasm binary.
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, QuerierWrapper, StdResult, Uint128};
-use mars_control::{query, tokens};
+use mars_access::{query, tokens};
 use mars_types::swap::{ObserveResponse, PoolAsset};
 use mars_types::treasury::Position;
 use mars_types::{PriceBand, Refusal, Simulation};

@@ -4,7 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Minter, Owner};
 use mars_testing::Token::{Btc, Busd, Defi, Eth, Gold, Usdc, Xms};
 use mars_testing::{attribute, decimal, event, refused, Mars, Token};
-use mars_treasury::state::CLOSING;
+use mars_treasury::state::EPOCH_STATE;
 use mars_types::oracle::{self, SourceUnchecked};
 use mars_types::treasury::{ExecuteMsg, Level, MAX_ASSETS};
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode};
@@ -272,7 +272,7 @@ fn a_negligible_amount_without_a_price_closes_nothing() {
         mars.next_epoch();
         assert_eq!(mars.solvency().unpriced.len(), usize::from(closes));
         mars.poke(Owner).unwrap();
-        let closing = CLOSING.query(&mars.app.wrap(), mars.treasury.clone()).unwrap();
+        let closing = EPOCH_STATE.query(&mars.app.wrap(), mars.treasury.clone()).unwrap();
         assert_eq!(closing.control.unwrap().all_priced, !closes);
         let minted = mars.mint(Minter, Btc, 1_000).err().map(|refusal| refusal.code);
         assert_eq!(minted, closes.then_some(RefusalCode::NoPrice));

@@ -6,7 +6,7 @@ use cw20::Cw20ExecuteMsg;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{attribute, decimal, event, message, refused, Mars};
-use mars_treasury::control::epoch::Control;
+use mars_treasury::limits::epoch::CurrentEpoch;
 use mars_treasury::state::State;
 use mars_treasury::valuation::prices::Prices;
 use mars_types::treasury::{CapTerm, ExecuteMsg};
@@ -332,6 +332,6 @@ fn within_an_epoch_the_limits_depend_on_no_other_contract() {
     mock.querier.update_wasm(|query| panic!("unexpected {query:?}"));
     let deps = Deps { storage: &*storage, ..mock.as_ref() };
     let env = Env { block: mars.app.block_info(), ..mock_env() };
-    let control = Control::now(deps, &env).unwrap().closed(deps, &env, &state, &no_prices).unwrap();
-    assert_eq!(control.closing.cap_user, mars.epoch().cap_user);
+    let epoch = CurrentEpoch::now(deps, &env).unwrap().closed(deps, &env, &state, &no_prices).unwrap();
+    assert_eq!(epoch.state.cap_user, mars.epoch().cap_user);
 }

@@ -118,7 +118,7 @@ fn vectors_with_liquidity_in_pools() {
             price_margin: Uint128::zero(),
             liquidity: liquidity.into(),
             supply: supply.into(),
-            totals: PositionTotals::default(),
+            position_totals: PositionTotals::default(),
             xms_price: None,
         };
         let params = Params { exit_fee: Some(Bps(50)), ..Params::default() };

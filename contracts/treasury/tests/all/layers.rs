@@ -10,7 +10,7 @@ const LAYERS: [&str; 13] = [
     "state",
     "terms",
     "valuation",
-    "control",
+    "limits",
     "exits",
     "liquidity",
     "issuance",

@@ -4,7 +4,7 @@ use cosmwasm_std::{Event, Uint128};
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Btc, Busd, Usdc, Xms};
 use mars_testing::{decimal, hop, refused, Mars, Mint, USDM_USDC, XMS_USDC};
-use mars_treasury::state::BOOKS;
+use mars_treasury::state::TOTALS;
 use mars_treasury::valuation::positions;
 use mars_types::oracle::{self, PoolRules, SourceUnchecked};
 use mars_types::treasury::{ExecuteMsg, Level, PositionKind, QueryMsg};
@@ -97,7 +97,7 @@ fn all_usdm_that_a_withdrawal_burns_stops_counting_as_the_treasurys() {
     let burned = 1_503 * THOUSAND - mars.usdm_supply();
     assert!(burned > 1_100 * ONE, "more than a third of what was minted");
     assert_eq!(mars.solvency().treasury_owned_cap.u128(), 3 * THOUSAND - burned);
-    assert_eq!(BOOKS.query(&mars.app.wrap(), mars.treasury.clone()).unwrap().returned.u128(), burned);
+    assert_eq!(TOTALS.query(&mars.app.wrap(), mars.treasury.clone()).unwrap().returned.u128(), burned);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{decimal, refused, Mars, Redeem, Script};
-use mars_treasury::control::queue::{self, Claim};
+use mars_treasury::limits::queue::{self, Claim};
 use mars_types::oracle::Market;
 use mars_types::treasury::{ClaimsResponse, ExecuteMsg, QueryMsg, Queue, Settlement, SwitchUnchecked};
 use mars_types::{Bps, PriceBand, RefusalCode};

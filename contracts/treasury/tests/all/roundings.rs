@@ -5,7 +5,7 @@ use cw20::Cw20ExecuteMsg;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Btc, Busd, Usdc, Xms};
 use mars_testing::{decimal, hop, message, refused, Mars, Script, Token, USDM_USDC, XMS_USDC};
-use mars_treasury::state::{CLOSING, SPEND_LIMIT};
+use mars_treasury::state::{EPOCH_STATE, SPEND_LIMIT};
 use mars_types::oracle::{Market, Peg};
 use mars_types::swap::{self, WithdrawReceipt};
 use mars_types::treasury::ExecuteMsg;
@@ -63,7 +63,7 @@ fn holdings_are_rounded_down_at_low_and_up_at_high() {
     // The control ratio that the DAO reads uses the high value too. Circulating XMS is worth $225 M.
     mars.next_epoch();
     mars.poke(Keeper).unwrap();
-    let control = CLOSING.query(&mars.app.wrap(), mars.treasury.clone()).unwrap().control.unwrap();
+    let control = EPOCH_STATE.query(&mars.app.wrap(), mars.treasury.clone()).unwrap().control.unwrap();
     assert_eq!(control.external_high, solvency.external_high);
     assert_eq!(control.ratio.unwrap().u128(), floored(225 * MILLION, 10_000, control.external_high.u128()));
 }

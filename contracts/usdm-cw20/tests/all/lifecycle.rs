@@ -4,7 +4,7 @@ use cosmwasm_std::testing::{message_info, mock_dependencies, mock_env};
 use cosmwasm_std::{Empty, coin, coins};
 use cw_multi_test::Executor;
 use cw20::{Cw20ExecuteMsg as Msg, MinterResponse};
-use mars_control::ControlError;
+use mars_access::AccessError;
 use mars_types::token::{MigrateMsg, QueryMsg, UsdmInstantiateMsg};
 use mars_types::{Refusal, RefusalCode as Code};
 use usdm_cw20::contract;
@@ -93,7 +93,7 @@ fn only_older_versions_of_a_protocol_token_can_migrate() {
             // The token keeps its kind.
             assert_eq!((stored.contract.as_str(), stored.version.as_str()), (name, version));
         } else {
-            let refused = ControlError::NotNewer {
+            let refused = AccessError::NotNewer {
                 from: format!("{name} {from}"),
                 to: format!("mars:usdm-cw20 {version}"),
             };

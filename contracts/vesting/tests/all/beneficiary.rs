@@ -5,7 +5,7 @@ use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::{attribute, event, refused, Actor, Contract, Mars};
 use mars_types::vesting::{ExecuteMsg, GrantorRole};
 use mars_types::{Refusal, RefusalCode};
-use mars_vesting::state::{ACCOUNTS, BOOKS, OFFERS, OFFER_LIMITS};
+use mars_vesting::state::{ACCOUNTS, OFFERS, OFFER_LIMITS, TOTALS};
 
 use super::{grant, linear, monthly, DAY, ONE};
 
@@ -35,7 +35,7 @@ fn a_transfer_preserves_the_whole_balance() {
     let response = mars.tell_vesting(Trader, &accept(Minter)).unwrap();
     let changed = event(&response, "mars_beneficiary");
     assert_eq!(attribute(changed, "amount"), before[0].power.to_string());
-    let books = BOOKS.load(&*mars.app.contract_storage(&mars.vesting)).unwrap();
+    let books = TOTALS.load(&*mars.app.contract_storage(&mars.vesting)).unwrap();
     assert_eq!(books.owed_since, mars.app.block_info().height, "the total is checkpointed");
     let after = mars.vesting_account(Trader);
     assert_eq!(after.power, before[0].power + before[1].power);

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::Chain;
 use crate::Result;
-use crate::response::number;
+use crate::chain::response::number;
 
 /// A burst that fills fewer blocks is no backlog.
 const BLOCKS: usize = 3;

@@ -16,8 +16,8 @@ use tokio::time::{Instant, sleep, timeout};
 use super::lookup::parse_hash;
 use super::unpaid::{claims, last_block};
 use super::{Chain, Included, POLL_INTERVAL};
-use crate::response::Broadcast;
-use crate::transport::{Call, Unanswered, Verdict, locked};
+use crate::chain::response::Broadcast;
+use crate::chain::transport::{Call, Unanswered, Verdict, locked};
 use crate::tx::Bidder;
 use crate::{Error, Refused, Result, tx};
 

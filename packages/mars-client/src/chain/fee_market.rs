@@ -7,8 +7,8 @@ use cosmwasm_std::Decimal;
 use prost::Message;
 
 use super::Chain;
+use crate::chain::transport::locked;
 use crate::network::{FeeToken, GasPrice};
-use crate::transport::locked;
 use crate::{Error, Result};
 
 /// Factor for the market's price, which can rise before the transaction is in a block.

@@ -9,8 +9,8 @@ use tokio::time::timeout;
 
 use super::unpaid::last_block;
 use super::{Chain, Included};
-use crate::response::{BlockTxs, TxResponse, TxResults, TxSearch};
-use crate::transport::{Call, Verdict};
+use crate::chain::response::{BlockTxs, TxResponse, TxResults, TxSearch};
+use crate::chain::transport::{Call, Verdict};
 use crate::{Error, Result, tx};
 
 /// How far back a transaction is looked for without an index.

@@ -6,7 +6,7 @@ use cosmrs::tendermint::Time;
 use serde_json::json;
 
 use super::{Chain, Status};
-use crate::response::Blockchain;
+use crate::chain::response::Blockchain;
 
 /// Assumed if the node does not tell.
 const DEFAULT_INTERVAL: Duration = Duration::from_secs(1);

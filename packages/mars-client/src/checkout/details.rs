@@ -10,7 +10,7 @@ use reqwest::Url;
 use serde::{Deserialize, Serialize};
 
 use super::{CheckoutError, LocalPrice};
-use crate::invoice::{SignedInvoice, link_field};
+use crate::checkout::invoice::{SignedInvoice, link_field};
 use crate::keyring::Key;
 
 /// Ends the id of an invoice with details. The chain verifies the id, so nobody can remove them unnoticed.

@@ -4,7 +4,7 @@ use super::DETAILS_MARK;
 use super::number::MAX_DIGITS;
 use super::rate::MAX_AGE_DAYS;
 use crate::Error;
-use crate::moment::utc;
+use crate::io::moment::utc;
 
 /// Why a price, a rate or the details of an invoice cannot be used.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

@@ -2,6 +2,7 @@
 
 mod details;
 mod error;
+pub mod invoice;
 mod number;
 mod payment;
 mod price;

@@ -6,10 +6,11 @@ use mars_types::AssetUnchecked;
 use mars_types::payments::Cw20HookMsg;
 use mars_types::swap::Hop;
 
-use crate::invoice::SignedInvoice;
+use crate::Result;
+use crate::checkout::invoice::SignedInvoice;
 use crate::network::Network;
 use crate::trade::{Order, Quote, Way};
-use crate::{Result, message};
+use crate::tx::message;
 
 /// Where the USDM for an invoice comes from.
 #[derive(Debug, Clone, PartialEq)]

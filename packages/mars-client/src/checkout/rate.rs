@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::number::{Notation, rounded};
 use super::{CheckoutError, Currency};
-use crate::{http, moment};
+use crate::io::{http, moment};
 
 const DAY: u64 = 86_400;
 /// Central banks publish no rates on weekends and holidays. At Easter, the ECB's gets almost six days old.
@@ -106,6 +106,6 @@ async fn download(url: &str) -> Result<Value, String> {
     let client = reqwest::Client::builder().user_agent(http::USER_AGENT).timeout(TIMEOUT).build();
     let response = client.map_err(http::cause)?.get(url).send().await;
     let response = response.and_then(reqwest::Response::error_for_status).map_err(http::cause)?;
-    let text = crate::text::decode(&http::body(response, MAX_RESPONSE).await?).ok();
+    let text = crate::io::text::decode(&http::body(response, MAX_RESPONSE).await?).ok();
     text.and_then(|text| serde_json::from_str(&text).ok()).ok_or_else(|| "its response is not JSON".into())
 }

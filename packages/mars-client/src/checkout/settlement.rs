@@ -5,7 +5,7 @@ use cosmwasm_std::HexBinary;
 use mars_types::payments::PaymentResponse;
 
 use super::details::is_signed;
-use crate::invoice::SignedInvoice;
+use crate::checkout::invoice::SignedInvoice;
 
 impl SignedInvoice {
     /// Whether a payment to this merchant paid this invoice, and not another with its id. A payment from before

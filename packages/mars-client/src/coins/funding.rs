@@ -15,8 +15,8 @@ use prost::Message;
 
 use super::{Coins, Holding, Pair};
 use crate::Result;
-use crate::ibc::{MSG_TRANSFER, MsgTransfer};
-use crate::message::{any, execute, unpack};
+use crate::interchain::ibc::{MSG_TRANSFER, MsgTransfer};
+use crate::tx::message::{any, execute, unpack};
 
 /// How a message spends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -175,7 +175,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::message::bank_send;
+    use crate::tx::message::bank_send;
     use crate::vectors::{cases, field};
 
     const USDM: Pair<'static> = Pair { token: "usdm", denom: "uusdm" };

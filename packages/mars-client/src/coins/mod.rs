@@ -23,8 +23,8 @@ pub use self::fee::Affordable;
 pub use self::price_limit::max_gas_price;
 use crate::chain::Chain;
 use crate::network::{Asset, Network};
-use crate::tx::Signer;
-use crate::{Error, Result, authz, message};
+use crate::tx::{Signer, authz, message};
+use crate::{Error, Result};
 
 /// Addresses of contracts are longer.
 const KEY_ADDRESS_BYTES: usize = 20;

@@ -9,8 +9,8 @@ use mars_types::token::ExecuteMsg;
 use super::top_ups::{TopUps, is_short};
 use super::{Coins, Lookup, Pair, coin_balance, is_key_address, token_balance};
 use crate::chain::Event;
-use crate::tx::Signer;
-use crate::{Error, Kind, Result, message};
+use crate::tx::{Signer, message};
+use crate::{Error, Kind, Result};
 
 /// Max payees whose balances are read.
 const MAX_PAYEES: usize = 100;

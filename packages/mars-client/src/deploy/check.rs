@@ -11,7 +11,8 @@ use serde_json::Value;
 
 use super::file::ContractSpec;
 use super::placeholder;
-use crate::{Error, Result, decode};
+use crate::contracts::decode;
+use crate::{Error, Result};
 
 /// Checks the instantiate message of a contract of the protocol, which is identified by its wasm file. Other
 /// contracts are not checked.

@@ -8,7 +8,8 @@ use mars_types::token::{MIN_COIN_SUPPLY, XMS_SUPPLY};
 use super::file::ContractSpec;
 use super::funds::units;
 use crate::chain::Chain;
-use crate::{Error, Result, older};
+use crate::contracts::older;
+use crate::{Error, Result};
 
 /// The field of a token's instantiate message that names its coin.
 pub(super) const FIELD: &str = "coin";

@@ -9,7 +9,7 @@ use mars_types::treasury::{Level, PositionKind};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::decimal;
+use crate::io::decimal;
 
 /// A deployment file.
 #[derive(Debug, Clone, Deserialize)]
@@ -217,7 +217,7 @@ pub struct SourceSpec {
     /// Feeder accounts.
     pub feeders: Option<Vec<String>>,
     /// Rules for the feeders, by default those of the oracle.
-    #[serde(default, deserialize_with = "crate::decode::strictly")]
+    #[serde(default, deserialize_with = "crate::contracts::decode::strictly")]
     pub rules: Option<FeederRules>,
     /// Pools in this file whose average prices are used.
     pub pools: Option<Vec<String>>,

@@ -9,9 +9,9 @@ use serde_json::Value;
 
 use super::coins::Opening;
 use super::plan::Plan;
-use crate::amount::Amount;
 use crate::chain::Chain;
 use crate::network::Asset;
+use crate::network::amount::Amount;
 use crate::tx::FeeChoice;
 use crate::{Error, Result};
 

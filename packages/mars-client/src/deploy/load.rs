@@ -8,7 +8,8 @@ use serde_json::{Map, Value};
 
 use super::file::Deployment;
 use super::{bond, params, placeholder, substitute, substitute_all};
-use crate::{Error, Result, document, text};
+use crate::io::{document, text};
+use crate::{Error, Result};
 
 const WHAT: &str = "deployment file";
 /// Limits the `extends` chain, which also catches cycles.

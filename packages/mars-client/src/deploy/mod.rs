@@ -40,9 +40,10 @@ use cosmrs::proto::cosmwasm::wasm::v1::{AccessConfig, AccessType, CodeInfoRespon
 use sha2::{Digest, Sha256};
 
 use crate::chain::Chain;
+use crate::io::substitution::{substitute, substitute_all};
 use crate::network::Network;
-use crate::substitution::{substitute, substitute_all};
-use crate::{Error, Kind, Result, wasm};
+use crate::tx::wasm;
+use crate::{Error, Kind, Result};
 
 pub use file::{
     AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, FarmSpec, PoolSpec, PositionSpec,

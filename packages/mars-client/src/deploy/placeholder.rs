@@ -4,10 +4,10 @@
 
 use serde_json::Value;
 
-use crate::amount::find_asset;
-use crate::moment::{Moment, MomentError};
+use crate::io::moment::{Moment, MomentError};
+use crate::io::substitution::map_strings;
 use crate::network::Asset;
-use crate::substitution::map_strings;
+use crate::network::amount::find_asset;
 use crate::{Error, Result};
 
 const CODE: &str = "code ";

@@ -13,11 +13,11 @@ use serde_json::{Value, json};
 
 use super::coins::TokenCoin;
 use super::placeholder::{self, Placeholder};
-use crate::amount::Amount;
 use crate::chain::Included;
-use crate::message::{self, Instance};
+use crate::network::amount::Amount;
 use crate::network::{Asset, Contract, Network};
 use crate::proposal::{Action, Proposal};
+use crate::tx::message::{self, Instance};
 use crate::tx::{Progress, Signer, TxOptions};
 use crate::{Error, Result};
 

@@ -18,12 +18,14 @@ use super::{
     Accounts, CompiledCode, check, placeholder, requirements, safety, substitute, substitute_all,
     usable_codes,
 };
-use crate::amount::Amount;
-use crate::backing_settings::Backing;
 use crate::chain::Chain;
+use crate::contracts::older::MIGRATED_TOGETHER;
+use crate::contracts::{guardian, older};
+use crate::interchain::hyperlane;
+use crate::network::amount::Amount;
 use crate::network::{self, Asset, Network};
-use crate::older::MIGRATED_TOGETHER;
-use crate::{Error, Result, guardian, hyperlane, older};
+use crate::proposal::backing_settings::Backing;
+use crate::{Error, Result};
 
 const ATTEMPTS: usize = 3;
 

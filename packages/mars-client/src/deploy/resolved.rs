@@ -11,7 +11,8 @@ use super::file::ContractSpec;
 use super::plan::Call;
 use super::{coins, difference};
 use crate::chain::Chain;
-use crate::{Kind, Result, older};
+use crate::contracts::older;
+use crate::{Kind, Result};
 
 /// A contract of the file, with names replaced by addresses.
 pub(super) struct ResolvedContract<'a> {

@@ -5,9 +5,9 @@ use serde_json::Value;
 
 use super::file::{ContractSpec, Deployment};
 use super::placeholder;
-use crate::amount::{Amount, find_asset};
-use crate::backing_settings::Backing;
+use crate::network::amount::{Amount, find_asset};
 use crate::network::{Asset, Network};
+use crate::proposal::backing_settings::Backing;
 use crate::{Error, Result};
 
 /// With the oracle's minimum of three reports, five feeders keep a price when two fail or lie.

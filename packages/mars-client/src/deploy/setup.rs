@@ -24,10 +24,11 @@ use super::changes::{Authority, Changes, Owners};
 use super::coins::TokenCoin;
 use super::file::{AssetSpec, Deployment};
 use super::plan::Call;
-use crate::amount::{Amount, find_asset};
 use crate::chain::Chain;
 use crate::network::Asset;
-use crate::{Error, Result, message};
+use crate::network::amount::{Amount, find_asset};
+use crate::tx::message;
+use crate::{Error, Result};
 
 pub use pools::provide_messages;
 

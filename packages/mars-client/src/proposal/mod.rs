@@ -1,5 +1,6 @@
 //! Proposals of the MarsDAO: parses proposal files, converts them to messages and simulates these as the DAO.
 
+pub mod backing_settings;
 mod params;
 mod quantity;
 mod simulation;
@@ -17,11 +18,14 @@ pub use params::current_params;
 pub use simulation::{DryRun, Simulated, dry_run};
 pub use units::Units;
 
-use crate::amount::{Amount, AmountError};
-use crate::decode::{self, Form};
+use crate::contracts::decode::{self, Form};
+use crate::contracts::older;
+use crate::interchain::hyperlane;
+use crate::io::substitution::substitute_all;
+use crate::io::{document, text};
 use crate::network::Asset;
-use crate::substitution::substitute_all;
-use crate::{Error, Result, document, hyperlane, older, text};
+use crate::network::amount::{Amount, AmountError};
+use crate::{Error, Result};
 
 /// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key, and
 /// numbers can have units, like `"100000XMS"`, `"7d"` and `"0.5%"`.

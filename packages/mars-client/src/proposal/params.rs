@@ -7,9 +7,10 @@ use serde_json::{Value, json};
 
 use super::{Action, Names, Proposal, Units};
 use crate::chain::Chain;
-use crate::decode::Form;
+use crate::contracts::decode::Form;
+use crate::contracts::older;
 use crate::network::Asset;
-use crate::{Error, Result, older};
+use crate::{Error, Result};
 
 /// The parameters that a contract has now.
 pub async fn current_params(chain: &Chain, contract: &str) -> Result<Value> {
@@ -26,7 +27,7 @@ pub(super) fn edited(
 ) -> Result<Value> {
     let params = units.read(contract, Form::Params, params)?;
     let Some(baseline) = baseline else { return Ok(params) };
-    let baseline = crate::json::parse(baseline)
+    let baseline = crate::io::json::parse(baseline)
         .map_err(|error| Error::Usage(format!("the baseline of {contract}: {error}")))?;
     changes(&params, &baseline).ok_or_else(|| {
         Error::Usage(format!(

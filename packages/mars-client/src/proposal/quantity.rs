@@ -2,9 +2,9 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 
-use crate::amount::{Amount, AmountError, decimal_text};
-use crate::moment::{self, MomentError};
+use crate::io::moment::{self, MomentError};
 use crate::network::Asset;
+use crate::network::amount::{Amount, AmountError, decimal_text};
 
 const NANOS_PER_SECOND: u64 = 1_000_000_000;
 

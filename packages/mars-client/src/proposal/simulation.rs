@@ -6,7 +6,7 @@ use cosmwasm_std::{BankMsg, Binary, CosmosMsg, WasmMsg};
 use serde_json::Value;
 
 use crate::chain::Chain;
-use crate::message::{self, Instance};
+use crate::tx::message::{self, Instance};
 use crate::{Error, Refused, Result, tx};
 
 /// The result of simulating a proposal's messages in a single transaction, as the DAO and on the state of the

@@ -9,12 +9,12 @@ use serde_json::Value;
 
 use super::Names;
 use super::quantity::Quantity;
-use crate::amount::find_unit;
-use crate::decode::Form;
-use crate::decode::schema::{Number, Schema};
-use crate::listed_assets::is_lp_token;
+use crate::contracts::decode::Form;
+use crate::contracts::decode::schema::{Number, Schema};
+use crate::contracts::listed_assets::is_lp_token;
+use crate::contracts::units::{asset_beside, unit};
 use crate::network::Asset;
-use crate::units::{asset_beside, unit};
+use crate::network::amount::find_unit;
 use crate::{Error, Result};
 
 /// The field in which serde keeps a TOML date that has no quotes.

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::cell::{as_text, cell, escape_controls};
 use super::{Row, Statement};
-use crate::amount::decimal_text;
+use crate::network::amount::decimal_text;
 
 const HEADER: &str = "time,type,payment,invoice,paid,fee,received,refunded,account,time_utc,reference,currency,local_amount,rate";
 

@@ -7,11 +7,11 @@ use mars_types::{AssetAmount, AssetUnchecked};
 use super::limit::MAX_UNASKED_SLIPPAGE;
 use super::payment::{Sources, mint_with_margin, plus_slippage};
 use super::{Comparison, Offer, Quote, SwapQuote, Way, quote_swap, rank, survey, token, trade, trusted};
-use crate::amount::Amount;
 use crate::chain::Chain;
-use crate::invoice::SignedInvoice;
+use crate::checkout::invoice::SignedInvoice;
+use crate::network::amount::Amount;
 use crate::network::{self, Network};
-use crate::route::Goal;
+use crate::trade::route::Goal;
 use crate::{Error, Result};
 
 /// The most that an order gives up for the treasury's sure price.

@@ -10,9 +10,11 @@ mod offer;
 mod order;
 pub(crate) mod payment;
 mod pools;
+pub mod route;
 mod slippage;
 mod treasury;
 mod value;
+pub mod warnings;
 
 use std::fmt;
 
@@ -28,11 +30,11 @@ pub use self::payment::{compare_payments, with_margin};
 pub use self::pools::{SwapQuote, deposit_loss, points, quote_swap, withdrawal_loss};
 pub use self::slippage::{Shortfall, floors};
 pub use self::value::{Quote, Warning, rank};
-use crate::amount::Amount;
 use crate::chain::Chain;
+pub use crate::contracts::value::Prices;
+use crate::network::amount::Amount;
 use crate::network::{self, Network};
-use crate::route::Goal;
-pub use crate::value::Prices;
+use crate::trade::route::Goal;
 use crate::{Error, Result};
 
 /// A way to turn one asset into another.

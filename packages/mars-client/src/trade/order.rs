@@ -8,7 +8,8 @@ use mars_types::treasury::{self, AssetFloor, BasketTerms};
 
 use super::{Quote, Way};
 use crate::network::Network;
-use crate::{Error, Result, message};
+use crate::tx::message;
+use crate::{Error, Result};
 
 /// Who trades, for whom, and until when. Pass its messages through [`Coins::prepare`](crate::coins::Coins::prepare).
 #[derive(Debug, Clone)]

@@ -8,7 +8,7 @@ use super::{Comparison, Deal, Quote, SwapQuote, Unavailable, Way, appraise, quot
 use crate::Result;
 use crate::chain::Chain;
 use crate::network::Network;
-use crate::route::Goal;
+use crate::trade::route::Goal;
 
 /// A mint and a swap that each turn the same asset into USDM.
 pub(crate) struct Sources {

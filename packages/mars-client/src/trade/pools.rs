@@ -7,10 +7,11 @@ use serde::Serialize;
 
 use super::value::distance;
 use super::{Attempt, Deal, Offer, PoolLoss, Prices, Way, offered};
+use crate::Result;
 use crate::chain::Chain;
+use crate::contracts::pools;
 use crate::network::Network;
-use crate::route::{self, Goal};
-use crate::{Result, pools};
+use crate::trade::route::{self, Goal};
 
 /// The simulation of a swap by the best route.
 #[derive(Debug, Clone, Serialize)]

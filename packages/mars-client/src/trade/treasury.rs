@@ -9,8 +9,8 @@ use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 use super::{Attempt, Coverage, Offer, Prices, Unavailable, Way, offered, token};
 use crate::Result;
 use crate::chain::Chain;
+use crate::contracts::value::Reserves;
 use crate::network::Network;
-use crate::value::Reserves;
 
 /// A deadline that never passes: the end of the year 9999.
 const NEVER: u64 = 253_402_300_799;

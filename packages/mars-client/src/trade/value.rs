@@ -8,8 +8,8 @@ use mars_types::{Asset, AssetAmount, Bps};
 use serde::Serialize;
 
 use super::{Coverage, Deal, Offer, WARN_LOSS, Way, floors};
-use crate::value::{Prices, Status};
-use crate::warnings::is_undercovered;
+use crate::contracts::value::{Prices, Status};
+use crate::trade::warnings::is_undercovered;
 
 /// In basis points.
 pub(super) const TOTAL_LOSS: i64 = 10_000;

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_client::amount::Amount;
+use mars_client::Error;
 use mars_client::coins::max_gas_price;
+use mars_client::io::{document, moment};
+use mars_client::network::amount::Amount;
 use mars_client::network::{Apis, Asset};
-use mars_client::{Error, document, moment};
 use mars_codec::{address, coin, time};
 use mars_format::figures::{decimal, length};
 use serde::de::Error as _;

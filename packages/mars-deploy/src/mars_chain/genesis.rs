@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use cosmwasm_std::{Binary, Coin, Uint128};
 use mars_client::Error;
 use mars_client::network::Asset;
-use mars_client::wasm::checksum;
+use mars_client::tx::wasm::checksum;
 use mars_codec::address;
 use mars_types::Contract;
 use serde_json::{Value, json};
@@ -119,7 +119,7 @@ fn wasm(file: &ChainFile) -> Result<Value, Error> {
         if contract == Contract::Hyperlane && !path.exists() {
             continue;
         }
-        let code = mars_client::wasm::read(&path)?;
+        let code = mars_client::tx::wasm::read(&path)?;
         if !code.starts_with(b"\0asm") {
             return Err(Error::config(format!("{} is not a wasm file", path.display())));
         }

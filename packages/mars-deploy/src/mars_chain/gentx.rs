@@ -3,7 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
-use mars_client::{Any, Error, text};
+use mars_client::io::text;
+use mars_client::{Any, Error};
 use mars_codec::address;
 use mars_codec::proto::cosmos::staking::v1beta1::MsgCreateValidator;
 use mars_codec::proto::cosmos::tx::v1beta1::{SignDoc, TxRaw};

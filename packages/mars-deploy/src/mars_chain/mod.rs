@@ -9,7 +9,7 @@ mod peers;
 pub mod rules;
 pub mod settings;
 
-pub use mars_client::ibc::voucher;
+pub use mars_client::interchain::ibc::voucher;
 use mars_client::network::Asset;
 
 /// The name under which the node reports its application, whatever the address prefix.

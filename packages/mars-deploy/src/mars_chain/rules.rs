@@ -2,7 +2,7 @@
 //! them, and `marsd doctor` checks that no vote has weakened them.
 
 use cosmwasm_std::{Decimal, Uint128};
-pub use mars_client::chain_gov::DISABLED_MESSAGES;
+pub use mars_client::chain::governance::DISABLED_MESSAGES;
 
 const DAY: u64 = 86_400;
 

@@ -9,8 +9,9 @@ pub mod proposal;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use mars_client::io::{json, text};
 use mars_client::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, TxRaw};
-use mars_client::{Any, Error, json, text};
+use mars_client::{Any, Error};
 use mars_codec::interface::Interface;
 use mars_codec::json::Codec;
 use mars_codec::proto::TxBody;

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use mars_client::chain_gov::Proposal;
-use mars_client::{Any, Error, text};
+use mars_client::chain::governance::Proposal;
+use mars_client::io::text;
+use mars_client::{Any, Error};
 use mars_codec::address;
 use mars_codec::interface::{Interface, set_option};
 use serde_json::value::RawValue;

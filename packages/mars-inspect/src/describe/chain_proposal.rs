@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use mars_client::Error;
 use mars_client::chain::Chain;
-use mars_client::chain_gov::{Proposal, spends};
-use mars_client::chain_outlook::{Gap, Outlook};
+use mars_client::chain::governance::{Proposal, spends};
+use mars_client::chain::health_check::{Gap, HealthCheck};
 use mars_client::proto::cosmos::gov::v1::ProposalStatus;
 use mars_format::figures::{grouped, utc};
 use mars_format::tx_file::message_json;
@@ -53,17 +53,17 @@ impl Review {
         }
     }
 
-    fn add_outlook(&mut self, outlook: Outlook) {
+    fn add_health_check(&mut self, health_check: HealthCheck) {
         let Self { description: found, obstacles, .. } = self;
         // A simulation does not show what the other warnings are about.
-        if outlook.is_clear() && found.warnings.is_empty() {
+        if health_check.is_clear() && found.warnings.is_empty() {
             found.details.push(
                 "its simulation succeeds on today's state; after it, a new account could pay, stake, and pass a proposal \
                  with 99% of the stake"
                     .into(),
             );
         }
-        for obstacle in outlook.obstacles {
+        for obstacle in health_check.obstacles {
             // `fatal_names` has the node's own words for a known plan.
             if !obstacles.contains(&format!("{}, because {}", obstacle.effect, obstacle.cause)) {
                 let warning = format!("if the chain proposal passes, {obstacle}");
@@ -73,8 +73,8 @@ impl Review {
         }
         found
             .details
-            .extend(outlook.existing.iter().map(|obstacle| format!("with or without it, {obstacle}")));
-        match outlook.gap {
+            .extend(health_check.existing.iter().map(|obstacle| format!("with or without it, {obstacle}")));
+        match health_check.gap {
             // An older node is no reason to distrust a proposal.
             Some(gap @ Gap::NotProbed) => found.details.push(format!("it {gap}")),
             Some(gap) if gap.is_failure() => found.warnings.push(format!("the chain proposal {gap}")),
@@ -104,7 +104,7 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
             ));
             continue;
         };
-        let comparison = chain_params::compare(view, chain, &json, &mut params).await.unwrap_or_default();
+        let comparison = chain_params::compare(view, chain, &json, &mut params).await;
         if decided.is_some() {
             found.warnings.extend(comparison.warnings);
         }
@@ -141,7 +141,7 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
     review.obstacles.extend(fatal.iter().flatten().cloned());
     review.add(fatal);
     if !messages.is_empty() {
-        review.add_outlook(Outlook::of(chain, view.network().ok(), proposal).await);
+        review.add_health_check(HealthCheck::of(chain, view.network().ok(), proposal).await);
     }
     if !plans.is_empty() {
         review.description.details.push(

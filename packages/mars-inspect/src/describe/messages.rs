@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::{iter, mem};
 
 use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
-use mars_client::decode::{self, Decoded};
-use mars_client::listed_assets::is_lp_token;
+use mars_client::contracts::decode::{self, Decoded};
+use mars_client::contracts::listed_assets::is_lp_token;
+use mars_client::contracts::units::asset_beside;
 use mars_client::network::names::{HYPERLANE, INCENTIVES};
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
-use mars_client::units::asset_beside;
 use mars_deploy::releases::{Released, VERSION};
 use mars_types::hyperlane::RouteTerms;
 use mars_types::{AssetUnchecked, Contract};

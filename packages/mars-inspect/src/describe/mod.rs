@@ -25,7 +25,7 @@ pub mod venues;
 use std::fmt;
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::decode::UnknownField;
+use mars_client::contracts::decode::UnknownField;
 use mars_types::hyperlane::RouteTerms;
 
 use self::messages::describe_all;

@@ -1,8 +1,8 @@
 //! Warns when a proposal weakens the protection of the backing, the reserve or the stakers.
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::backing_settings::Backing;
 use mars_client::chain::Chain;
+use mars_client::proposal::backing_settings::Backing;
 
 use crate::NetworkView;
 use crate::governance::quorums::{self, QUORUMS_DIFFER};

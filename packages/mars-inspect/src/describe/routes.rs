@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use mars_client::hyperlane::address;
+use mars_client::interchain::hyperlane::address;
 use mars_client::network::names::HYPERLANE;
 use mars_types::hyperlane::RouteTerms;
 use serde_json::json;

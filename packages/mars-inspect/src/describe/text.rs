@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-pub use mars_client::text::escaped as quoted;
+pub use mars_client::io::text::escaped as quoted;
 
 /// Max width of a line of [`indented`], in columns.
 const WIDTH: usize = 76;

@@ -1,9 +1,7 @@
 //! Explains one message of a transaction: with all of its fields, or else raw and marked.
 
 use cosmwasm_std::{BankMsg, CosmosMsg, WasmMsg};
-use mars_client::authz::{self, Permission};
-use mars_client::ibc::{MSG_TRANSFER, MsgTransfer, TRANSFER_PORT};
-use mars_client::message::unpack;
+use mars_client::interchain::ibc::{MSG_TRANSFER, MsgTransfer, TRANSFER_PORT};
 use mars_client::proto::cosmos::authz::v1beta1::{GenericAuthorization, Grant, MsgExec, MsgGrant, MsgRevoke};
 use mars_client::proto::cosmos::bank::v1beta1::MsgSend;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
@@ -11,7 +9,10 @@ use mars_client::proto::cosmwasm::wasm::v1::{
     MsgClearAdmin, MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2, MsgMigrateContract,
     MsgStoreCode, MsgUpdateAdmin,
 };
-use mars_client::{AccountId, Any, wasm};
+use mars_client::tx::authz::{self, Permission};
+use mars_client::tx::message::unpack;
+use mars_client::tx::wasm;
+use mars_client::{AccountId, Any};
 use mars_codec::proto::Timestamp;
 use mars_codec::{address, time};
 use mars_format::figures::{grouped, utc};

@@ -1,8 +1,8 @@
 //! Formats the fields of messages and configurations. Nothing is rounded, so different values never look alike.
 
 use cosmwasm_std::{Coin, Decimal, Uint128};
+use mars_client::contracts::units::{asset_beside, unit};
 use mars_client::network::Asset;
-use mars_client::units::{asset_beside, unit};
 use mars_format::figures::{amount_text, decimal, exact_span, grouped, lp_text, percent, usd, utc};
 use mars_types::AssetUnchecked;
 use serde::Deserialize;

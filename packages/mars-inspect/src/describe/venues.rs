@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cosmwasm_std::{CosmosMsg, WasmMsg, from_json};
 use mars_client::Any;
 use mars_client::chain::Chain;
-use mars_client::chain_gov::Proposal;
+use mars_client::chain::governance::Proposal;
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, QueryMsg, Venue};
 use mars_types::{Contract, treasury};
 

@@ -1,8 +1,8 @@
 //! Checks that settings for a single backing coin have not met a second asset.
 
-use mars_client::backing_settings::Backing;
 use mars_client::chain::Chain;
 use mars_client::network::Network;
+use mars_client::proposal::backing_settings::Backing;
 use mars_types::AssetUnchecked;
 
 use super::Checkup;

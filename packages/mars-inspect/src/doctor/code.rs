@@ -1,10 +1,11 @@
 //! Checks that the contracts exist and run the code that the network file lists, in a version that marsd supports.
 
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::{Contract, Network};
 use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
 use mars_client::proto::cosmwasm::wasm::v1::{ContractInfo, QueryCodesRequest, QueryCodesResponse};
-use mars_client::{Error, Kind, older};
+use mars_client::{Error, Kind};
 use mars_deploy::releases::{Released, VERSION};
 
 use super::{Checkup, contracts};

@@ -1,7 +1,7 @@
 //! Checks that the contracts count each asset with the decimals of the network file.
 
 use mars_client::chain::Chain;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
 use mars_client::network::names::{FIXED_INCOME, SWAP, TREASURY};
 use mars_types::swap::{self, Native, NativesResponse};
 use mars_types::{AssetUnchecked, fixed_income, treasury};

@@ -1,7 +1,7 @@
 //! Checks that other chains still hold the coins behind the protocol's vouchers.
 
 use mars_client::chain::Chain;
-use mars_client::escrow;
+use mars_client::interchain::escrow;
 use mars_client::network::Network;
 
 use super::{Checkup, NOT_CHECKED};

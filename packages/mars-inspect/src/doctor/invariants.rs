@@ -1,7 +1,7 @@
 //! Checks that the accounts of each contract add up, and says what is too long to check.
 
 use mars_client::chain::Chain;
-use mars_client::invariants::{self, Audit, Gap};
+use mars_client::contracts::invariants::{self, Audit, Gap};
 use mars_client::network::Network;
 use mars_format::figures::{count, length};
 

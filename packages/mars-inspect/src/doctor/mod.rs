@@ -1,9 +1,9 @@
 //! Checks the node, the network file and the protocol.
 
+mod access;
 mod backing;
 pub(crate) mod chain_security;
 mod code;
-mod control;
 pub mod decimals;
 mod escrows;
 mod feeders;
@@ -21,10 +21,10 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use mars_client::chain::{Chain, Status};
 use mars_client::coins::Coins;
+use mars_client::contracts::queue::Waiting;
 use mars_client::deploy::is_for_tests;
 use mars_client::network::{Api, Network};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
-use mars_client::queue::Waiting;
 use mars_format::figures::{count, length, span};
 use mars_types::Contract;
 use mars_types::oracle::{self, PricesResponse};
@@ -148,7 +148,7 @@ impl Checkup {
         deployed: &[Deployed<'_>],
         now: u64,
     ) {
-        self.control(chain, network, deployed, now).await;
+        self.access(chain, network, deployed, now).await;
         self.wiring(view, chain, network, deployed).await;
         let sole_coin = self.backing(view, chain, network).await;
         self.feeders(view, chain, network, sole_coin.as_ref()).await;

@@ -1,9 +1,9 @@
 //! Checks that no price can drain the reserve (G11).
 
-use mars_client::backing_settings::Backing;
 use mars_client::chain::Chain;
+use mars_client::contracts::reserve_risk::ReserveRisk::NoLimits;
 use mars_client::network::Network;
-use mars_client::reserve_risk::ReserveRisk::NoLimits;
+use mars_client::proposal::backing_settings::Backing;
 
 use super::Checkup;
 use crate::treasury::reserve_limits;

@@ -1,8 +1,8 @@
-//! Checks the Hyperlane contract and its routes. Only a keeper compares their escrows with the supply abroad.
+//! Checks the Hyperlane contract and its routes. Only a keeper compares their escrows with the remote supply.
 
 use mars_client::chain::Chain;
-use mars_client::hyperlane::Hyperlane;
-use mars_client::hyperlane::registry::is_registered;
+use mars_client::interchain::hyperlane::Hyperlane;
+use mars_client::interchain::hyperlane::registry::is_registered;
 use mars_client::network::Network;
 use mars_client::network::names::HYPERLANE;
 use mars_format::figures::{count, length};

@@ -5,8 +5,8 @@ use std::time::Duration;
 use cosmwasm_std::{CosmosMsg, Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::names::{DAO, STAKING};
-use mars_client::older;
 use mars_format::figures::span;
 use mars_types::governance::{
     ConfigResponse, Params, QueryMsg, TimelockReason, TimelockResponse, WeightResponse,

@@ -1,7 +1,8 @@
 //! Finds proposals of the DAO: those that can still be executed, and an account's latest.
 
+use mars_client::Error;
+use mars_client::contracts::list;
 use mars_client::network::names::DAO;
-use mars_client::{Error, list};
 use mars_types::governance::{ProposalResponse, ProposalSummary, QueryMsg, Status};
 
 use crate::{InspectError, NetworkView};

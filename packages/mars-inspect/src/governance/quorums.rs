@@ -2,8 +2,8 @@
 
 use cosmwasm_std::{CosmosMsg, WasmMsg};
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::names::DAO;
-use mars_client::older;
 use mars_types::governance::{ConfigResponse, QueryMsg};
 use serde_json::Value;
 

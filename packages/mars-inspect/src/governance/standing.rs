@@ -1,8 +1,8 @@
 //! Says why a proposal has its status, and what happens next.
 
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::names::DAO;
-use mars_client::older;
 use mars_format::figures::utc;
 use mars_types::governance::{ProposalResponse, QueryMsg, Status, Tally, TimelockResponse};
 

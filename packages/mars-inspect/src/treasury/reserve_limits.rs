@@ -1,8 +1,8 @@
 //! The limits on the XMS that leaves the reserve.
 
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::names::TREASURY;
-use mars_client::older;
 use mars_types::treasury::ReserveLimits;
 
 use crate::view::token;

@@ -4,11 +4,12 @@ use std::fmt;
 use std::time::Duration;
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::AmountError;
+use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::coins::Coins;
+use mars_client::contracts::listed_assets;
+use mars_client::network::amount::AmountError;
 use mars_client::network::{Asset, Network};
-use mars_client::{Error, listed_assets};
 use mars_format::figures::{amount_text, grouped};
 use mars_format::refusal::error_message;
 use mars_types::AssetUnchecked;

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use mars_client::Error;
+use mars_client::chain::rpc::RpcClient;
+use mars_client::io::moment;
 use mars_client::network::names::SWAP;
-use mars_client::rpc::RpcClient;
-use mars_client::{Error, moment};
 use mars_types::swap::{ObserveResponse, QueryMsg};
 use serde_json::{Value, json};
 

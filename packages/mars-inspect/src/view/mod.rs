@@ -6,9 +6,10 @@ mod clock;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 
+use mars_client::Error;
 use mars_client::chain::{Chain, Status};
+use mars_client::io::http;
 use mars_client::network::{Asset, Network};
-use mars_client::{Error, http};
 use mars_format::subject::Subject;
 
 pub use self::assets::{parse_id, token};

@@ -4,7 +4,7 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::{fmt, fs};
 
-use mars_client::atomic_file;
+use mars_client::io::atomic_file;
 use serde::{Deserialize, Serialize};
 
 use super::growth::Growth;

@@ -1,5 +1,6 @@
 use cosmwasm_std::Uint128;
-use mars_client::{Result, older, pauses};
+use mars_client::Result;
+use mars_client::contracts::{older, pauses};
 use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
 use mars_types::treasury::{
     AllocateReceipt, AssetsResponse, ExecuteMsg, MAX_KEEPER_REWARD, Position, PositionKind,

@@ -1,5 +1,6 @@
 use cosmwasm_std::Uint128;
-use mars_client::{Result, list, pools};
+use mars_client::Result;
+use mars_client::contracts::{list, pools};
 use mars_types::collector::{self, ConfigResponse, ConvertReceipt, DistributeReceipt, RoutesResponse};
 use mars_types::oracle::{PricesResponse, QueryMsg as OracleQuery};
 use mars_types::swap::{self, MAX_POOLS_PER_CALL, PoolResponse};

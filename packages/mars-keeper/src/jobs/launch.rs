@@ -1,5 +1,6 @@
 use cosmwasm_std::Uint128;
-use mars_client::{Result, list, older, pauses};
+use mars_client::Result;
+use mars_client::contracts::{list, older, pauses};
 use mars_types::circulating::{NonCirculatingResponse, QueryMsg as CirculatingQuery};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::Status;

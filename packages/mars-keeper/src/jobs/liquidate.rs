@@ -3,8 +3,9 @@
 
 use cosmwasm_std::{Addr, Uint128};
 use mars_client::coins::Coins;
-use mars_client::route::{self, Goal};
-use mars_client::{Error, Result, pauses, pools};
+use mars_client::contracts::{pauses, pools};
+use mars_client::trade::route::{self, Goal};
+use mars_client::{Error, Result};
 use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::swap::{self, SwapReceipt};

@@ -2,7 +2,8 @@
 //! reserve.
 
 use cosmwasm_std::Uint128;
-use mars_client::{Result, debts, list, older, pauses};
+use mars_client::Result;
+use mars_client::contracts::{list, older, pauses};
 use mars_types::fixed_income::{
     AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
     SALE_AFTER,
@@ -30,7 +31,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     for date in
         dates.iter().filter(|date| !date.debt.is_zero() && view.now >= date.date.saturating_add(SALE_AFTER))
     {
-        for loan in debts::loans(view.chain, contract, date.date).await? {
+        for loan in view.debtors.loans(view.chain, contract, date.date).await? {
             calls.extend(end(view, date.date, &loan).await?);
         }
     }

@@ -1,6 +1,6 @@
 use mars_client::Result;
 use mars_types::Epoch;
-use mars_types::treasury::{CLOSING_KEY, Clocks, ExecuteMsg, QueryMsg, Queue, RecoveryResponse};
+use mars_types::treasury::{Clocks, EPOCH_STATE_KEY, ExecuteMsg, QueryMsg, Queue, RecoveryResponse};
 use serde::Deserialize;
 
 use super::{Call, View};
@@ -10,17 +10,17 @@ const MAX_GAP: u64 = 720;
 
 /// The last epoch close, read from storage because the treasury's queries treat a due close as already done.
 #[derive(Clone, Copy, Debug, Deserialize)]
-struct Closing {
+struct EpochState {
     epoch: Epoch,
     closed_at: u64,
 }
 
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let closing: Closing = view.stored("treasury", CLOSING_KEY).await?;
+    let epoch_state: EpochState = view.stored("treasury", EPOCH_STATE_KEY).await?;
     let queue: Queue = view.ask("treasury", &QueryMsg::Queue {}).await?;
     let recovery: RecoveryResponse = view.ask("treasury", &QueryMsg::Recovery {}).await?;
     let is_urgent = !queue.waiting.is_zero() || recovery.running.is_some() || has_clock(&recovery.clocks);
-    match is_due(closing, is_urgent, view.now) {
+    match is_due(epoch_state, is_urgent, view.now) {
         Some(why) => Ok(vec![Call::new("treasury", &ExecuteMsg::Poke {}, why)?]),
         None => Ok(vec![]),
     }
@@ -32,9 +32,9 @@ fn has_clock(clocks: &Clocks) -> bool {
 }
 
 /// While redemptions are queued or a recovery clock runs, every epoch is closed.
-fn is_due(closing: Closing, is_urgent: bool, now: u64) -> Option<String> {
-    let gap = now.saturating_sub(closing.closed_at);
-    let is_over = Epoch::at(now) > closing.epoch;
+fn is_due(epoch_state: EpochState, is_urgent: bool, now: u64) -> Option<String> {
+    let gap = now.saturating_sub(epoch_state.closed_at);
+    let is_over = Epoch::at(now) > epoch_state.epoch;
     (is_over && (is_urgent || gap >= MAX_GAP)).then(|| format!("the last epoch close was {gap} s ago"))
 }
 
@@ -44,8 +44,8 @@ mod tests {
 
     #[test]
     fn each_epoch_if_somebody_waits_else_every_fourth() {
-        let closing = Closing { epoch: Epoch(10), closed_at: 1_850 };
-        let due = |urgent, now| is_due(closing, urgent, now).is_some();
+        let epoch_state = EpochState { epoch: Epoch(10), closed_at: 1_850 };
+        let due = |urgent, now| is_due(epoch_state, urgent, now).is_some();
         assert_eq!(
             [due(true, 1_979), due(true, 1_980), due(false, 2_569), due(false, 2_570)],
             [false, true, false, true]

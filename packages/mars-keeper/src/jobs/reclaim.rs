@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
 use mars_client::coins::Coins;
-use mars_client::delegator::Delegator;
+use mars_client::contracts::delegator::Delegator;
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, HoldingsResponse, QueryMsg};
 use mars_types::treasury::{self, AssetsResponse, Level};
 use mars_types::{Asset, AssetUnchecked};

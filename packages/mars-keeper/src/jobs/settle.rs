@@ -1,5 +1,5 @@
 use mars_client::Result;
-use mars_client::queue::Waiting;
+use mars_client::contracts::queue::Waiting;
 use mars_types::treasury::{ExecuteMsg, MAX_SETTLE};
 
 use super::{Call, Message, View};

@@ -1,7 +1,7 @@
 //! Casts the votes of delegators. Where the bond has not voted, validators vote with its stake.
 
 use mars_client::Result;
-use mars_client::delegator::{self, Ballot, Delegator};
+use mars_client::contracts::delegator::{self, Ballot, Delegator};
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, QueryMsg};
 
 use super::{Call, View, for_each_delegator};

@@ -1,6 +1,6 @@
 //! Why a route has no verdict, or an incomplete one. No error quotes the node, which could echo an API key.
 
-use mars_client::amount::decimal_text;
+use mars_client::network::amount::decimal_text;
 
 use crate::web::{Backoff, WebError};
 

@@ -1,7 +1,7 @@
 //! JSON-RPC to a node of the other chain.
 
-use mars_client::http;
-use mars_client::hyperlane::address;
+use mars_client::interchain::hyperlane::address;
+use mars_client::io::http;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};

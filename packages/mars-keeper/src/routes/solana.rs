@@ -1,8 +1,8 @@
 //! Reads the supply of a route's token from a Solana node. It does not read burns.
 
 use cosmwasm_std::Binary;
-use mars_client::hyperlane::address::show;
-use mars_client::hyperlane::solana::{mint, program_address};
+use mars_client::interchain::hyperlane::address::show;
+use mars_client::interchain::hyperlane::solana::{mint, program_address};
 use mars_types::hyperlane::{RouteTerms, Word};
 use serde::Deserialize;
 use serde::de::IgnoredAny;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use mars_client::amount::decimal_text;
+use mars_client::network::amount::decimal_text;
 
 use super::audit::Verdict;
 use super::error::{Result, RouteError};

@@ -3,8 +3,8 @@
 use std::fmt;
 
 use cosmwasm_std::Decimal;
-use mars_client::moment::{Moment, MomentError};
-use mars_client::{decimal, json, text};
+use mars_client::io::moment::{Moment, MomentError};
+use mars_client::io::{decimal, json, text};
 use serde::Deserialize;
 use serde_json::Value;
 

@@ -7,10 +7,10 @@ use std::process::Stdio;
 use std::time::UNIX_EPOCH;
 
 use cosmwasm_std::Decimal;
-use mars_client::amount::find_asset;
 use mars_client::chain::Chain;
+use mars_client::io::text;
 use mars_client::network::Network;
-use mars_client::text;
+use mars_client::network::amount::find_asset;
 use reqwest::Url;
 use tokio::io::{AsyncRead, AsyncReadExt};
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mars_client::Result;
-use mars_client::ibc::{Client, Hop};
+use mars_client::interchain::ibc::{Client, Hop};
 use mars_types::Asset;
 use mars_types::bridge::{LanesResponse, PortResponse, QueryMsg as BridgeQuery};
 use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
@@ -149,7 +149,10 @@ mod tests {
             tokio::spawn(axum::serve(listener, node).into_future());
             let mut watch = Channels::default();
             for (now, is_stuck) in [(0, false), (900, false), (901, true)] {
-                let found = watch.foreign_coins(View { chain, network, now }, &metrics).await.unwrap();
+                let found = watch
+                    .foreign_coins(View { chain, network, debtors: &Default::default(), now }, &metrics)
+                    .await
+                    .unwrap();
                 assert_eq!(
                     found.iter().any(|it| it.kind == "transit" && it.about == channel),
                     is_stuck,

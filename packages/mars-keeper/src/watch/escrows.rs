@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
 use mars_client::Result;
-use mars_client::escrow::{self, Unchecked};
+use mars_client::interchain::escrow::{self, Unchecked};
 
 use crate::alerts::Alert;
 use crate::gauges;
@@ -39,7 +39,7 @@ impl Escrows {
         metrics: &Metrics,
         log: &dyn Fn(&str),
     ) -> Result<Vec<Alert>> {
-        let View { chain, network, now } = view;
+        let View { chain, network, now, .. } = view;
         let vouchers = escrow::vouchers(chain, network).await?;
         let verdicts = join_all(vouchers.iter().map(|it| escrow::check(chain, network, &it.base))).await;
         // Any chain counts, because a forged upgrade of the client could rename the issuer's.

@@ -1,7 +1,7 @@
 //! Contracts whose accounts do not add up.
 
 use mars_client::Result;
-use mars_client::invariants::{self, Audit};
+use mars_client::contracts::invariants::{self, Audit};
 use mars_types::Invariant;
 
 use super::{contracts, or_unanswered};
@@ -45,7 +45,7 @@ fn alerts(contract: &str, audit: Result<Audit>) -> Vec<Alert> {
 #[cfg(test)]
 mod tests {
     use mars_client::Error;
-    use mars_client::invariants::Gap;
+    use mars_client::contracts::invariants::Gap;
     use serde_json::json;
 
     use super::*;

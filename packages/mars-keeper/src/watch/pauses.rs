@@ -1,7 +1,7 @@
 //! Running pauses, and those that are about to end.
 
-use mars_client::moment::utc;
-use mars_client::pauses;
+use mars_client::contracts::pauses;
+use mars_client::io::moment::utc;
 
 use super::{contracts, or_unanswered};
 use crate::alerts::Alert;

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mars_client::chain_gov::Proposal;
-use mars_client::chain_outlook::{Gap, Outlook};
-use mars_client::moment::utc;
-use mars_client::{Result, list};
+use mars_client::Result;
+use mars_client::chain::governance::Proposal;
+use mars_client::chain::health_check::{Gap, HealthCheck};
+use mars_client::contracts::list;
+use mars_client::io::moment::utc;
 use mars_types::governance::{ProposalSummary, Status};
 
-use super::outlooks::{Outlooks, PATIENCE, warning};
+use super::health_checks::{HealthChecks, PATIENCE, warning};
 use crate::alerts::{Alert, quoted};
 use crate::gauges;
 use crate::jobs::{View, vote};
@@ -23,7 +24,7 @@ pub struct Proposals {
     first: u64,
     /// Since when each vote of a delegator has been missing, by its description.
     uncast: BTreeMap<String, u64>,
-    outlooks: Outlooks,
+    health_checks: HealthChecks,
 }
 
 impl Proposals {
@@ -47,10 +48,10 @@ impl Proposals {
     /// The chain's own governance can replace any contract.
     pub async fn of_chain(&mut self, view: View<'_>) -> Result<Vec<Alert>> {
         let open = view.chain.open_proposals().await?;
-        let simulate = |proposal| Outlook::of(view.chain, Some(view.network), proposal);
-        let changed = self.outlooks.refresh(&open, view.now, PATIENCE, simulate).await;
+        let simulate = |proposal| HealthCheck::of(view.chain, Some(view.network), proposal);
+        let changed = self.health_checks.refresh(&open, view.now, PATIENCE, simulate).await;
         let alert = |proposal: &Proposal| {
-            let alert = chain_notice(proposal, &self.outlooks.of(proposal), &view.network.bech32_prefix);
+            let alert = chain_notice(proposal, &self.health_checks.of(proposal), &view.network.bech32_prefix);
             if changed.contains(&proposal.id) { alert.with_news() } else { alert }
         };
         Ok(open.iter().map(alert).collect())
@@ -95,8 +96,8 @@ fn notice(summary: &ProposalSummary, now: u64) -> Option<Alert> {
 }
 
 /// Has none of a stranger's text, and is short enough to leave room for the list of messages.
-fn in_brief(outlook: &Outlook) -> String {
-    let finding = match (warning(outlook), &outlook.gap, outlook.existing.first()) {
+fn in_brief(health_check: &HealthCheck) -> String {
+    let finding = match (warning(health_check), &health_check.gap, health_check.existing.first()) {
         (Some(warning), ..) => format!("warning: {warning}"),
         (_, Some(Gap::Fails(_)), _) => "it would fail today, so its effect is not known".into(),
         (_, Some(_), _) => "whether the chain could go on after it is not known".into(),
@@ -123,12 +124,12 @@ fn message_types(proposal: &Proposal) -> String {
     format!("{} types, including {}", names.len(), names.join(", "))
 }
 
-fn chain_notice(proposal: &Proposal, outlook: &Outlook, prefix: &str) -> Alert {
-    let (messages, outlook) = (message_types(proposal), in_brief(outlook));
+fn chain_notice(proposal: &Proposal, health_check: &HealthCheck, prefix: &str) -> Alert {
+    let (messages, health_check) = (message_types(proposal), in_brief(health_check));
     let (id, ends, title) = (proposal.id, utc(proposal.ends()), quoted(&proposal.title()));
     let text = format!(
         "the chain's stakers vote until {ends}; if it passes, it takes effect at once, and the guardian cannot veto \
-         it; {outlook}; see {prefix}chaind query gov proposal {id}; its messages: {messages}; its author \
+         it; {health_check}; see {prefix}chaind query gov proposal {id}; its messages: {messages}; its author \
          calls it {title}"
     );
     Alert::new("proposal", format!("{id} of the chain"), text).critical()
@@ -137,7 +138,7 @@ fn chain_notice(proposal: &Proposal, outlook: &Outlook, prefix: &str) -> Alert {
 #[cfg(test)]
 mod tests {
     use mars_client::Any;
-    use mars_client::chain_outlook::Obstacle;
+    use mars_client::chain::health_check::Obstacle;
     use mars_client::proto::Timestamp;
     use mars_client::proto::cosmos::gov::v1 as gov;
     use mars_client::proto::traits::Message;
@@ -188,10 +189,13 @@ mod tests {
             messages: vec![Any { type_url: "/cosmwasm.wasm.v1.MsgUpdateAdmin".into(), value: vec![] }; 2],
             ..Default::default()
         };
-        let mut outlook = Outlook::from(Gap::Unsupported);
-        outlook.obstacles.push(Obstacle::new("no proposal could pass", "@all"));
-        let alert =
-            chain_notice(&Proposal::decode(stored.encode_to_vec().as_slice()).unwrap(), &outlook, "marsusd");
+        let mut health_check = HealthCheck::from(Gap::Unsupported);
+        health_check.obstacles.push(Obstacle::new("no proposal could pass", "@all"));
+        let alert = chain_notice(
+            &Proposal::decode(stored.encode_to_vec().as_slice()).unwrap(),
+            &health_check,
+            "marsusd",
+        );
         assert_eq!((alert.about.as_str(), alert.severity), ("3 of the chain", Severity::Critical));
         for part in [
             "until 2027-01-15T08:00:00Z;",
@@ -206,8 +210,8 @@ mod tests {
 
     #[test]
     fn a_proposal_that_was_not_simulated_is_not_called_sound() {
-        let outlook = Outlook::not_simulated(&Proposal::default(), "no answer");
-        assert!(in_brief(&outlook).contains("after it is not known"));
+        let health_check = HealthCheck::not_simulated(&Proposal::default(), "no answer");
+        assert!(in_brief(&health_check).contains("after it is not known"));
     }
 
     #[test]

@@ -2,9 +2,9 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::Result;
-use mars_client::amount::decimal_text;
-use mars_client::moment::utc;
-use mars_client::queue::{Standstill, Waiting};
+use mars_client::contracts::queue::{Standstill, Waiting};
+use mars_client::io::moment::utc;
+use mars_client::network::amount::decimal_text;
 use mars_types::treasury::{
     CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
 };
@@ -69,7 +69,8 @@ pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 /// A trader who lowers XMS slowly never trips the guard, but has to redeem a lot to gain from it.
 pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
     let EpochResponse { day_budget, .. } = view.ask("treasury", &QueryMsg::Epoch {}).await?;
-    let reserve = mars_client::older::reserve_limits(view.chain, view.address("treasury")?).await?;
+    let reserve =
+        mars_client::contracts::older::reserve_limits(view.chain, view.address("treasury")?).await?;
     // The daily budget leaves this limit out while XMS has no price, as when a thief has paused its pool.
     let per_day = reserve.and_then(|response| response.limits).map(|limits| (limits.per_day, "XMS"));
     let alert = [(day_budget, "USDM")].into_iter().chain(per_day).find_map(|(bucket, symbol)| {

@@ -192,9 +192,9 @@ impl Metrics {
         self.mempool_bytes.set(signed(bytes));
     }
 
-    /// Counts a request to the API `door`. `method` must be an existing method or [`UNKNOWN`].
-    pub fn request(&self, door: &str, method: &str, code: i64) {
-        self.requests.with_label_values(&[door, method, &code.to_string()]).inc();
+    /// Counts a request to the API `transport`. `method` must be an existing method or [`UNKNOWN`].
+    pub fn request(&self, transport: &str, method: &str, code: i64) {
+        self.requests.with_label_values(&[transport, method, &code.to_string()]).inc();
     }
 
     /// Counts a query until the returned value is dropped.

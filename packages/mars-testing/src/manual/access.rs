@@ -16,7 +16,7 @@ use crate::contract::Contract;
 /// Roles, and the messages that only they can send.
 type Rights<'a> = (&'a [Role], &'a [&'a str]);
 
-/// Messages of every contract owned by the DAO, from mars-control.
+/// Messages of every contract owned by the DAO, from mars-access.
 const OWNED: [Rights; 4] = [
     (&[Role::Owner, Role::Guardian], &["unpause"]),
     (&[Role::Owner], &["confirm_pause", "set_guardian", "update_ownership: transfer_ownership"]),

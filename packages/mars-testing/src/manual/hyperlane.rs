@@ -18,7 +18,7 @@ pub fn prepare(mars: &mut Mars) {
     mars.open_hyperlane();
     let (anyone, usdm) = (mars.who(Role::Anyone), mars.usdm.clone());
     mars.pay_coins(&anyone, &anyone, &usdm, 4 * ONE).unwrap();
-    mars.send_abroad(anyone, ETHEREUM, ONE).unwrap();
+    mars.send_to_remote(anyone, ETHEREUM, ONE).unwrap();
     mars.tell_hyperlane(Owner, &ExecuteMsg::SetRoute(terms(SWITCH.domain()))).unwrap();
     for switch in [SWITCH, Switch::Out(SWITCH.domain())] {
         mars.tell_hyperlane(Guardian, &ExecuteMsg::Pause { switch }).unwrap();
@@ -30,7 +30,7 @@ pub(super) fn samples(mars: &Mars) -> Vec<Sample> {
         ExecuteMsg::TransferRemote { dest_domain: ETHEREUM, recipient: evm_address(1), amount: ONE.into() };
     Samples::of(mars, Contract::Hyperlane)
         .paying(Coin::new(2 * ONE, "uusdm"), &send)
-        .add(&mars.burn_abroad(ETHEREUM, 0, Keeper, ONE).signed_by(&VALIDATORS[..3]))
+        .add(&mars.burn_remotely(ETHEREUM, 0, Keeper, ONE).signed_by(&VALIDATORS[..3]))
         .add(&mars.announcement(VALIDATORS[0], "s3://checkpoints/us-east-1"))
         .paying(Coin::new(ONE, "uusdm"), &ExecuteMsg::Refill { domain: ETHEREUM })
         .add(&ExecuteMsg::SetRoute(terms(ETHEREUM)))

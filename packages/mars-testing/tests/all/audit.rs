@@ -119,6 +119,31 @@ fn drawn_dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 #[test]
+fn no_module_of_marsd_imports_a_higher_one() {
+    let lib = read("packages/marsd/src/lib.rs");
+    let groups = lib.split("\n\n").filter(|group| group.starts_with("mod "));
+    let mut ranks = BTreeMap::new();
+    for (rank, group) in groups.enumerate() {
+        ranks.extend(group.lines().map(|line| (line.trim_start_matches("mod ").trim_end_matches(';'), rank)));
+    }
+    assert!(ranks["output"] < ranks["cli"]);
+    for path in files("packages/marsd/src", "rs") {
+        let in_src = path.to_str().unwrap().split_once("marsd/src/").unwrap().1;
+        let module = in_src.split(['/', '.']).next().unwrap();
+        let Some(own) = ranks.get(module) else { continue };
+        let source = read(&path);
+        let code = source.split("#[cfg(test)]").next().unwrap();
+        for import in code.split("crate::").skip(1) {
+            let names = import.split(if import.starts_with('{') { '}' } else { ':' }).next().unwrap();
+            for name in names.split(';').next().unwrap().split(['{', ',', ':']).map(str::trim) {
+                let is_lower = name == module || ranks.get(name).is_none_or(|rank| rank < own);
+                assert!(is_lower, "{in_src} imports {name}");
+            }
+        }
+    }
+}
+
+#[test]
 fn dependencies_match_the_architecture() {
     let drawn = drawn_dependencies();
     let names: BTreeSet<String> = drawn.keys().chain(drawn.values().flatten()).cloned().collect();

@@ -57,7 +57,7 @@ const AFTER_PAUSES: &str = "
   Early repayment of a loan costs face value while a pause stops `sell`.
 ";
 
-/// Messages from mars-control, which the page describes once.
+/// Messages from mars-access, which the page describes once.
 const COMMON: [&str; 5] = ["pause", "confirm_pause", "unpause", "set_guardian", "update_ownership"];
 
 /// Messages that emit no event of the protocol. Any other sample without one has skipped a branch.

@@ -3,8 +3,8 @@
 //! the files are written.
 
 mod continuation;
-mod control;
 mod deployment;
+mod limits;
 mod responses;
 mod treasury;
 

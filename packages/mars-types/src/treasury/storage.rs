@@ -9,7 +9,7 @@ use super::Recovery;
 use crate::asset::Asset;
 use crate::bps::Bps;
 
-/// The control ratio as of an epoch close, the input of `mars_control::assert_control_ratio`.
+/// The control ratio as of an epoch close, the input of `mars_access::assert_control_ratio`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct ControlRatio {
@@ -24,7 +24,7 @@ pub struct ControlRatio {
 
 /// Storage key of the last epoch close, a JSON object. Its field `control` is a [`ControlRatio`], or null if
 /// unknown.
-pub const CLOSING_KEY: &str = "closing";
+pub const EPOCH_STATE_KEY: &str = "closing";
 /// Storage key of the [`Params`](super::Params), as JSON.
 pub const PARAMS_KEY: &str = "params";
 /// Storage key of the registered assets, a JSON list of objects that have the fields `asset` and `listed`.
@@ -41,11 +41,11 @@ pub const RECOVERY_ENDED_KEY: &str = "recovery_ended";
 /// Uses a raw query, so that treasury code cannot fail the call or exhaust its gas.
 pub fn query_control_ratio(querier: &QuerierWrapper, treasury: &Addr) -> StdResult<Option<ControlRatio>> {
     #[derive(Deserialize)]
-    struct Closing {
+    struct EpochState {
         control: Option<ControlRatio>,
     }
-    let closing: Option<Closing> = query_stored(querier, treasury, CLOSING_KEY)?;
-    Ok(closing.and_then(|closing| closing.control))
+    let epoch_state: Option<EpochState> = query_stored(querier, treasury, EPOCH_STATE_KEY)?;
+    Ok(epoch_state.and_then(|epoch_state| epoch_state.control))
 }
 
 /// The current support ratio, read directly from storage.

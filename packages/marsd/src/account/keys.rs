@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use clap::{Args, Subcommand};
+use mars_client::io::text;
 use mars_client::keyring::{HdPath, Key, KeyInfo, KeyringError, Words};
-use mars_client::text;
 use serde_json::{Value, json};
 
 use crate::context::Context;

@@ -2,9 +2,10 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::contracts::pools;
 use mars_client::network::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
-use mars_client::{message, pools};
+use mars_client::tx::message;
 use mars_format::figures::{count, length};
 use mars_types::governance::{self, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
@@ -79,7 +80,7 @@ async fn pools_to_check(
     let swap = &network.contract(SWAP)?.address;
     let all = pools::count(chain, swap).await?;
     if all_pools || all <= FEW_POOLS {
-        return Ok((mars_client::list::pools(chain, swap).await?, 0));
+        return Ok((mars_client::contracts::list::pools(chain, swap).await?, 0));
     }
     let shown = pools::shown(chain, network, Some(account)).await?;
     let others = u64::from(all).saturating_sub(length(shown.len()));
@@ -125,7 +126,7 @@ async fn tokens(
 /// The account's votes on active proposals, including those on which it can still vote.
 async fn votes(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Vote>, Failure> {
     let dao = &context.network()?.contract(DAO)?.address;
-    let proposals = mars_client::list::proposals(chain, dao, 1..u64::MAX, usize::MAX).await?;
+    let proposals = mars_client::contracts::list::proposals(chain, dao, 1..u64::MAX, usize::MAX).await?;
     let mut votes = Vec::new();
     for entry in proposals.into_iter().filter(|entry| entry.status == Status::Active) {
         let query = governance::QueryMsg::Vote { proposal: entry.proposal, voter: account.into() };

@@ -1,7 +1,7 @@
 //! The output of `marsd query account`.
 
 use cosmwasm_std::Uint128;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_format::figures::{lp_text, utc};
 use mars_inspect::view::token;
 use mars_types::governance::Choice;

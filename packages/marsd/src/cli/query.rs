@@ -1,7 +1,7 @@
 //! The subcommands of `marsd query`.
 
 use clap::{Args, Subcommand};
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_types::Contract;
 
 use crate::account;

@@ -2,9 +2,9 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Error;
-use mars_client::amount::{Amount, AmountError, find_asset};
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
+use mars_client::network::amount::{Amount, AmountError, find_asset};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_inspect::view::parse_id;
 use mars_types::AssetUnchecked;

@@ -1,6 +1,6 @@
 //! Finds delegators, of which the MarsDAO can create more than the network file lists.
 
-use mars_client::delegator;
+use mars_client::contracts::delegator;
 use mars_types::Contract;
 
 use super::Context;

@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::trade::{self, Comparison, Purpose, Quote, SwapQuote, Way};
 use mars_types::{Asset, AssetAmount};
 use serde_json::json;

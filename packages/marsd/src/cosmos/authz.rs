@@ -1,6 +1,7 @@
 use clap::{Args, Subcommand};
-use mars_client::moment::Moment;
-use mars_client::{Any, Error, authz};
+use mars_client::io::moment::Moment;
+use mars_client::tx::authz;
+use mars_client::{Any, Error};
 use mars_inspect::switches;
 
 use crate::context::Context;

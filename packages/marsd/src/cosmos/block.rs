@@ -1,6 +1,6 @@
 use clap::Args;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::tx;
 use mars_format::figures::utc;
 use serde_json::json;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use clap::Args;
 use mars_client::Error;
 use mars_client::chain::Chain;
-use mars_client::moment::duration;
+use mars_client::io::moment::duration;
 use mars_client::tx::{Progress, hash};
 use mars_format::tx_file::TxFile;
 use mars_format::tx_file::multisig::Multisig;

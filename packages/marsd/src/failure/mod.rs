@@ -88,8 +88,8 @@ impl From<mars_client::checkout::CheckoutError> for Failure {
     }
 }
 
-impl From<mars_client::amount::AmountError> for Failure {
-    fn from(error: mars_client::amount::AmountError) -> Self {
+impl From<mars_client::network::amount::AmountError> for Failure {
+    fn from(error: mars_client::network::amount::AmountError) -> Self {
         Error::from(error).into()
     }
 }

@@ -5,7 +5,7 @@ pub mod page;
 pub mod schedule;
 pub mod table;
 
-use mars_client::airdrop::{Layout, Table};
+use mars_client::contracts::airdrop::{Layout, Table};
 use serde_json::value::RawValue;
 
 use self::table::TableArgs;
@@ -14,13 +14,13 @@ use crate::failure::Failure;
 /// Reads the table of an airdrop or a drop, from the columns that `args` names.
 pub fn table(args: TableArgs, prefix: &str, layout: Layout) -> Result<Table, Failure> {
     let TableArgs { table, address_column, amount_column } = args;
-    let text = mars_client::text::read("table", &table)?;
+    let text = mars_client::io::text::read("table", &table)?;
     Table::parse(&text, prefix, &Layout { address_column, amount_column, ..layout })
         .map_err(|problems| Failure::usage(problems.to_string()))
 }
 
 /// Parses a contract message and keeps its exact text.
 pub fn json_message(text: &str) -> Result<Box<RawValue>, Failure> {
-    mars_client::json::message(text)
+    mars_client::io::json::message(text)
         .map_err(|e| Failure::usage(format!("the message {text:?} is not valid JSON: {e}")))
 }

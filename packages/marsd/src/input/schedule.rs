@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::Args;
-use mars_client::moment::{Moment, seconds};
+use mars_client::io::moment::{Moment, seconds};
 use mars_types::vesting::{Schedule, Start};
 
 use crate::context::Context;

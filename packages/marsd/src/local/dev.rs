@@ -5,8 +5,9 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
-use mars_client::moment::{BlockTime, duration, seconds};
-use mars_client::{Error, Refused, text};
+use mars_client::io::moment::{BlockTime, duration, seconds};
+use mars_client::io::text;
+use mars_client::{Error, Refused};
 use mars_devnet::controls::{DevClient, part, text_of};
 use mars_node::dev::{DebugLine, Trace, Waiting};
 use serde_json::{Value, json};
@@ -176,7 +177,7 @@ fn read(file: &Path) -> Result<Vec<u8>, Failure> {
 }
 
 fn parse(what: &str, text: &str) -> Result<Value, Failure> {
-    mars_client::json::parse(text)
+    mars_client::io::json::parse(text)
         .map_err(|error| Failure::usage(format!("{what} is not valid JSON: {error}")))
 }
 

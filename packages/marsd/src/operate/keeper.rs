@@ -3,8 +3,8 @@ use std::pin::pin;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
-use mars_client::moment;
-use mars_client::wasm::checksum;
+use mars_client::io::moment;
+use mars_client::tx::wasm::checksum;
 use mars_deploy::test_accounts;
 use mars_keeper::config::{EXAMPLE, WatchConfig};
 use mars_keeper::{Config, Finding, Job, Keeper as Running, Keys, Planned, Watcher, example};

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::hyperlane::registry;
+use mars_client::contracts::delegator;
+use mars_client::interchain::hyperlane::registry;
 use mars_client::network::names::HYPERLANE;
 use mars_client::network::{self, Contract};
-use mars_client::{Error, Kind, delegator};
+use mars_client::{Error, Kind};
 use serde::Serialize;
 use serde_json::json;
 

@@ -1,6 +1,6 @@
 //! Which columns of a table a list was built from.
 
-use mars_client::airdrop::{Column, Table};
+use mars_client::contracts::airdrop::{Column, Table};
 use serde_json::{Value, json};
 
 /// `amount` formats the amount of an entry.

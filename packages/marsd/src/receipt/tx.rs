@@ -3,8 +3,8 @@
 use mars_client::chain::Included;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::proto::cosmos::tx::v1beta1::{AuthInfo, TxBody, TxRaw};
-use mars_client::tx::{Estimate, Progress, Replacement};
-use mars_client::{AccountId, Refused, message};
+use mars_client::tx::{Estimate, Progress, Replacement, message};
+use mars_client::{AccountId, Refused};
 use mars_format::figures::grouped;
 use mars_format::refusal::refusal_text;
 use prost::Message;

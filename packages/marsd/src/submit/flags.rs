@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use clap::Args;
 use cosmwasm_std::Decimal;
-use mars_client::moment::duration;
+use mars_client::io::moment::duration;
 use mars_client::network::GasPrice;
 use mars_client::tx::GAS_ADJUSTMENT;
 

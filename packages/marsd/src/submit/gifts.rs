@@ -3,7 +3,7 @@
 use mars_client::Kind;
 use mars_client::coins::Lookup;
 use mars_client::network::names::{DAO, GATEWAY, HYPERLANE, STAKING, SWAP, TREASURY};
-use mars_client::recipient::is_burn_address;
+use mars_client::tx::recipient::is_burn_address;
 use mars_inspect::recipient::{burn_address, is_delegator, lost_in, may_be_contract, passive_account};
 
 use crate::context::Context;
@@ -47,7 +47,7 @@ impl Gift {
     }
 
     /// Checks a recipient on another chain.
-    pub fn abroad(self, address: &str) -> Result<(), Failure> {
+    pub fn on_remote_chain(self, address: &str) -> Result<(), Failure> {
         self.check(is_burn_address(address).then(|| burn_address(address)))
     }
 

@@ -1,8 +1,8 @@
 //! Amounts like `maxUSDM`: all that the sender has, less the fee if nothing else pays it.
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
 use mars_client::coins::Lookup;
+use mars_client::network::amount::Amount;
 use mars_types::AssetUnchecked;
 
 use super::fee::{Fees, Shortage};

@@ -13,14 +13,14 @@ pub mod simulated;
 pub mod terms;
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
 use mars_client::chain::{Chain, Included};
 use mars_client::coins::Lookup;
 use mars_client::keyring::{Backend, KeyInfo};
+use mars_client::network::amount::Amount;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Order;
-use mars_client::tx::{Bidding, FeeChoice, Gas, Replacement, Signer, TxOptions};
-use mars_client::{AccountId, Any, message};
+use mars_client::tx::{Bidding, FeeChoice, Gas, Replacement, Signer, TxOptions, message};
+use mars_client::{AccountId, Any};
 use mars_devnet::controls::impersonated;
 use mars_format::tx_file::{self, TxFile};
 use mars_types::AssetUnchecked;

@@ -3,9 +3,11 @@
 use cosmwasm_std::from_json;
 use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
+use mars_client::contracts::decode;
 use mars_client::network::Network;
 use mars_client::proto::cosmwasm::wasm::v1::MsgExecuteContract;
-use mars_client::{Any, Error, Refused, decode, message};
+use mars_client::tx::message;
+use mars_client::{Any, Error, Refused};
 use mars_inspect::query::lacks;
 use mars_types::{Contract, RefusalCode};
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Money that goes to one of the protocol's contracts, with a message for it.
 
-use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::message;
 use serde::Serialize;
 
 use super::flags::TxArgs;

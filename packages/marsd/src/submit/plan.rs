@@ -3,8 +3,8 @@
 
 use mars_client::chain::Chain;
 use mars_client::coins::Lookup;
-use mars_client::tx::{Signer, TxOptions};
-use mars_client::{AccountId, Any, authz};
+use mars_client::tx::{Signer, TxOptions, authz};
+use mars_client::{AccountId, Any};
 use mars_types::AssetUnchecked;
 
 use super::fee::{Choice, Fees};

@@ -1,6 +1,6 @@
 //! Messages of which the contract says beforehand what would come of them.
 
-use mars_client::message;
+use mars_client::tx::message;
 use mars_types::Simulation;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -1,5 +1,5 @@
 use clap::Args;
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
 use mars_client::trade::{self, Purpose};
 use mars_format::percent::{Percent, SLIPPAGE, slippage};
 

@@ -4,7 +4,7 @@ use std::fs;
 
 use cosmwasm_std::{HexBinary, Uint256};
 use mars_client::AccountId;
-use mars_client::hyperlane::address;
+use mars_client::interchain::hyperlane::address;
 use mars_testing::hyperlane::{Burn, VALIDATORS};
 use mars_types::hyperlane::padded;
 use serde_json::{Value, json};

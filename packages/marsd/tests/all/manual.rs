@@ -1,10 +1,10 @@
 //! Runs the Rust example of `docs/guides/integrate.md`, with the other names that the manual promises.
 
 use cosmwasm_std::Decimal;
-use mars_client::amount::{Amount, find_asset};
 use mars_client::chain::Chain;
 use mars_client::coins::{Coins, Lookup};
 use mars_client::keyring::{Backend, Keyring};
+use mars_client::network::amount::{Amount, find_asset};
 use mars_client::trade::{Order, trade};
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
 

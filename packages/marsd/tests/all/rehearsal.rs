@@ -1,6 +1,6 @@
 //! `marsd query gov rehearse`, and what else a voter is shown of a proposal.
 
-mod night;
+mod nightly;
 
 use std::fs;
 

@@ -3,7 +3,7 @@
 mod cases;
 mod collection;
 mod mars_chain;
-mod night;
+mod nightly;
 mod under_way;
 mod upgrade;
 
@@ -11,8 +11,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use mars_client::older::OLDEST_SUPPORTED;
-use mars_client::wasm::checksum;
+use mars_client::contracts::older::OLDEST_SUPPORTED;
+use mars_client::tx::wasm::checksum;
 use mars_deploy::releases::Released;
 use serde_json::{Value, json};
 
@@ -23,7 +23,7 @@ use crate::protocol::Protocol;
 use crate::start::Running;
 use crate::up::up;
 
-/// Most tests of the other releases are in [`night`].
+/// Most tests of the other releases are in [`nightly`].
 pub const LAST: &str = "0.22.0";
 
 fn stored(path: &str) -> PathBuf {

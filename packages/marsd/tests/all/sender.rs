@@ -3,8 +3,8 @@
 use mars_client::chain::{Chain, Included};
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
-use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, message};
+use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions, message};
+use mars_client::{AccountId, Any};
 use mars_types::AssetUnchecked;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;

@@ -11,7 +11,8 @@ use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::proto::cosmwasm::wasm::v1::{
     MsgInstantiateContract, QueryRawContractStateRequest, QueryRawContractStateResponse,
 };
-use mars_client::{AccountId, Any, message};
+use mars_client::tx::message;
+use mars_client::{AccountId, Any};
 use mars_types::AssetUnchecked;
 use mars_types::governance::LIGHT_EXECUTION_KEY;
 use serde_json::{Value, json};

@@ -14,7 +14,7 @@ export const ONE = 1_000_000n;
 export const CHANNEL = "channel-0";
 /** USDC here, and USDM on orbit. */
 export const usdcHere = voucher({ port_id: "transfer", channel_id: CHANNEL }, "uusdc");
-export const usdmAbroad = voucher({ port_id: "transfer", channel_id: CHANNEL }, "uusdm");
+export const remoteUsdm = voucher({ port_id: "transfer", channel_id: CHANNEL }, "uusdm");
 
 const deployed: Record<string, { address: string }> = chain.contracts;
 export const gateway = deployed["gateway"]?.address ?? assert.fail("the network has no gateway");

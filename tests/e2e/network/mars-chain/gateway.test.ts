@@ -13,7 +13,7 @@ import * as protocol from "../../protocol.ts";
 import { settled } from "../books.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { attribute, hermes } from "../tools.ts";
-import { CHANNEL, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
+import { CHANNEL, ONE, usdcHere, remoteUsdm } from "./accounts.ts";
 import {
   callbackError,
   newcomer,
@@ -52,10 +52,10 @@ describe("the gateway", () => {
 
   /** Checks that the USDM for 10 USDC reaches its owner here when `order` cannot send it home. */
   async function staysWithOwner(order: (amount: bigint) => Promise<string>): Promise<void> {
-    const [abroad, here] = [await user.holdings(), await chain.coins(user.owner, "uusdm")];
+    const [remote, here] = [await user.holdings(), await chain.coins(user.owner, "uusdm")];
     const minted = await usdmFor(10n * ONE);
     await relayed(await order(10n * ONE));
-    assert.deepEqual(await user.holdings(), { ...abroad, usdc: abroad.usdc - 10n * ONE });
+    assert.deepEqual(await user.holdings(), { ...remote, usdc: remote.usdc - 10n * ONE });
     // The keeper may have been faster.
     const failure = (await marsd(["tx", "gateway", "withdraw", user.owner, "--from", "trader"])).stderr;
     assert.equal(await chain.coins(user.owner, "uusdm"), here + minted, failure);
@@ -69,7 +69,7 @@ describe("the gateway", () => {
     );
   });
 
-  test("an account that exists only abroad mints USDM, holds it at home, and sells it back", async (t) => {
+  test("an account that exists only on the other chain mints USDM, holds it at home, and sells it back", async (t) => {
     const minted = await usdmFor(100n * ONE);
     const mint = await relayed(
       await user.order(100n * ONE, "uusdc", (await quote("mint-memo", "100USDC", "--way", "mint")).memo),
@@ -78,7 +78,7 @@ describe("the gateway", () => {
     await supplyAddsUp();
 
     const sale = await relayed(
-      await user.order(minted, usdmAbroad, (await quote("sell-memo", `${minted}uusdm`, "USDC")).memo),
+      await user.order(minted, remoteUsdm, (await quote("sell-memo", `${minted}uusdm`, "USDC")).memo),
     );
     assert.equal(callbackError(sale), "");
     const paid = BigInt(packetIn(sale, "send_packet").amount);
@@ -88,11 +88,11 @@ describe("the gateway", () => {
     t.diagnostic(`gas of the relay: ${mint.gasUsed} to mint, ${sale.gasUsed} to sell`);
   });
 
-  test("it exits from abroad or from here, for the exit fee", async () => {
+  test("it exits from the other chain or from here, for the exit fee", async () => {
     const [{ usdc }, trader] = [await user.holdings(), await visitor("trader")];
     await relayed(await user.order(100n * ONE, "uusdc", user.memo()));
     const { memo } = await quote("sell-memo", "100USDM", "USDC", "--way", "exit");
-    const exit = await relayed(await user.order(100n * ONE, usdmAbroad, memo));
+    const exit = await relayed(await user.order(100n * ONE, remoteUsdm, memo));
     assert.deepEqual(await user.holdings(), { usdc: usdc - 50_000n, usdm: 0n }, callbackError(exit));
 
     const before = await trader.balance("uusdc");
@@ -171,7 +171,7 @@ describe("the gateway", () => {
 
     const action = { sell: { route: [{ pool: 2, ask: { native: usdcHere } }], min_out: "1" } };
     const back = await relayed(
-      await user.order(BigInt(packet.amount), usdmAbroad, user.memo({ action, forward: undefined })),
+      await user.order(BigInt(packet.amount), remoteUsdm, user.memo({ action, forward: undefined })),
     );
     assert.ok((await chain.coins(user.owner, usdcHere)) > 9_900_000n, callbackError(back));
   });

@@ -10,7 +10,7 @@ import * as chain from "../../chain.ts";
 import * as protocol from "../../protocol.ts";
 import { booksHold, settled } from "../books.ts";
 import { orbitAccount } from "../orbit-account.ts";
-import { backing, CHANNEL, execute, gateway, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
+import { backing, CHANNEL, execute, gateway, ONE, usdcHere, remoteUsdm } from "./accounts.ts";
 
 export type Visitor = Awaited<ReturnType<typeof visitor>>;
 
@@ -21,7 +21,7 @@ export async function visitor(who: chain.Role | number) {
   return {
     ...account,
     owner,
-    holdings: async () => ({ usdc: await account.balance("uusdc"), usdm: await account.balance(usdmAbroad) }),
+    holdings: async () => ({ usdc: await account.balance("uusdc"), usdm: await account.balance(remoteUsdm) }),
     /** Returns the sequence of the packet. */
     order: (amount: bigint, denom: string, memo: string, to = gateway) =>
       account.transfer({ channel: CHANNEL, amount, denom, to, memo }),

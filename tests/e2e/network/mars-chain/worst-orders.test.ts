@@ -13,7 +13,7 @@ import * as protocol from "../../protocol.ts";
 import * as rules from "../../rules.ts";
 import { network, until } from "../control.ts";
 import { attribute } from "../tools.ts";
-import { execute, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
+import { execute, ONE, usdcHere, remoteUsdm } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import { callbackError, newcomer, newInvoice, relayed, supplyAddsUp, type Visitor } from "./orders.ts";
 import * as gov from "./proposals.ts";
@@ -151,8 +151,8 @@ test("the worst orders fit into a callback: 20 assets, an epoch to close, and a 
       { pool: 1, ask: asset },
     ];
     await awaitNextEpoch();
-    await fits(t, user, usdmAbroad, { sell: { route, min_out } });
-    await fits(t, user, usdmAbroad, { exit: { asset, min_out } });
+    await fits(t, user, remoteUsdm, { sell: { route, min_out } });
+    await fits(t, user, remoteUsdm, { exit: { asset, min_out } });
     const back = [
       { pool: 1, ask: { cw20: protocol.xms } },
       { pool: 3, ask: { cw20: protocol.usdm } },

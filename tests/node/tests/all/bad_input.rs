@@ -143,13 +143,17 @@ async fn errors_match_wasmd_and_the_node_continues() {
 /// Every server still answers.
 async fn require_alive(addresses: &Addresses) {
     for (request, field, expected) in [
-        (json!({ "door": "rpc", "send": ["GET /health HTTP/1.0\r\n\r\n"] }), "status", 200),
+        (json!({ "transport": "rpc", "send": ["GET /health HTTP/1.0\r\n\r\n"] }), "status", 200),
         (
-            json!({ "door": "rest", "send": ["GET /cosmos/bank/v1beta1/params HTTP/1.0\r\n\r\n"] }),
+            json!({ "transport": "rest", "send": ["GET /cosmos/bank/v1beta1/params HTTP/1.0\r\n\r\n"] }),
             "status",
             200,
         ),
-        (json!({ "door": "grpc", "call": "/cosmos.bank.v1beta1.Query/Params", "message": [] }), "status", 0),
+        (
+            json!({ "transport": "grpc", "call": "/cosmos.bank.v1beta1.Query/Params", "message": [] }),
+            "status",
+            0,
+        ),
     ] {
         let answer = addresses.send(&request).await;
         assert_eq!(answer[field], expected, "{answer}");

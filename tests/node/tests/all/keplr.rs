@@ -98,7 +98,7 @@ async fn all_requests_of_keplr_work() {
     for step in recorded {
         let line = step["request"].as_str().unwrap();
         let (method, path) = line.split_once(' ').unwrap();
-        let address = if step["door"] == "rpc" { &servers.rpc } else { &servers.rest };
+        let address = if step["transport"] == "rpc" { &servers.rpc } else { &servers.rest };
         let method: Method = method.parse().unwrap();
         let request = client.request(method.clone(), format!("http://{address}{path}"));
         let request = match step.get("body") {

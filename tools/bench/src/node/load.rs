@@ -10,7 +10,7 @@ use k256::ecdsa::signature::Signer as _;
 use k256::ecdsa::{Signature, SigningKey};
 use mars_client::chain::Chain;
 use mars_client::keyring::{HdPath, Key, Words};
-use mars_client::message::{self, Instance};
+use mars_client::tx::message::{self, Instance};
 use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
 use mars_node::proto::cosmos::bank::v1beta1::{Input, MsgMultiSend, MsgSend, Output};
 use mars_node::proto::cosmos::base::v1beta1::Coin;

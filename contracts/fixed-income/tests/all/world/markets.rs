@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Storage;
 use mars_fixed_income::market::Market;
-use mars_fixed_income::state::{Holder, Loan, Term, BOOKS, COLLATERAL, HOLDERS, LOANS, SECURED_DEBT, TERMS};
+use mars_fixed_income::state::{Holder, Loan, Term, COLLATERAL, HOLDERS, LOANS, SECURED_DEBT, TERMS, TOTALS};
 use mars_testing::Actor::Minter;
 use mars_types::fixed_income::{Params, LOCKED_UNITS};
 use mars_types::Asset;
@@ -31,9 +31,9 @@ impl World {
             TERMS.save(storage, date, &term).unwrap();
             let holder = Holder { units: units - LOCKED_UNITS.u128(), ..Holder::default() };
             HOLDERS.save(storage, (date, &provider), &holder).unwrap();
-            let mut totals = BOOKS.load(storage).unwrap();
+            let mut totals = TOTALS.load(storage).unwrap();
             totals.held += cash;
-            BOOKS.save(storage, &totals).unwrap();
+            TOTALS.save(storage, &totals).unwrap();
         });
     }
 
@@ -57,9 +57,9 @@ impl World {
             entry.debt += debt;
             entry.locked += collateral;
             COLLATERAL.save(storage, &key, &entry).unwrap();
-            let mut totals = BOOKS.load(storage).unwrap();
+            let mut totals = TOTALS.load(storage).unwrap();
             totals.debt += debt;
-            BOOKS.save(storage, &totals).unwrap();
+            TOTALS.save(storage, &totals).unwrap();
             let mut term = TERMS.may_load(storage, date).unwrap().unwrap();
             term.issued += debt;
             term.debt += debt;

@@ -5,13 +5,14 @@ use mars_types::delegator::{self, BOND, HoldingsResponse};
 use mars_types::token;
 
 use super::SetupPlanner;
-use crate::amount::Amount;
+use crate::Result;
 use crate::deploy::changes::Authority;
 use crate::deploy::coins::{Opening, TokenCoin};
 use crate::deploy::file::BondSpec;
 use crate::deploy::{bond, unless_unsupported};
 use crate::network::Asset;
-use crate::{Result, message};
+use crate::network::amount::Amount;
+use crate::tx::message;
 
 const XMS: &str = "xms";
 

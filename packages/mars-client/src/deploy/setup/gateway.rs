@@ -4,9 +4,10 @@ use mars_types::gateway::{ExecuteMsg, PaymentsResponse};
 use serde_json::Value;
 
 use super::{Resolve, SetupPlanner};
+use crate::Result;
+use crate::contracts::older;
 use crate::deploy::file::Deployment;
 use crate::deploy::substitute;
-use crate::{Result, older};
 
 const GATEWAY: &str = "gateway";
 const PAYMENTS: &str = "payments";

@@ -6,8 +6,8 @@ use mars_types::{AssetUnchecked, membership, staking};
 use serde_json::Value;
 
 use super::SetupPlanner;
-use crate::amount::Amount;
 use crate::deploy::file::CollateralSpec;
+use crate::network::amount::Amount;
 use crate::{Error, Result};
 
 const MEMBERSHIP: &str = "membership";

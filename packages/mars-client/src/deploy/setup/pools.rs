@@ -8,11 +8,13 @@ use cw20::Cw20ExecuteMsg;
 use mars_types::{AssetUnchecked, collector, governance, swap, treasury};
 
 use super::{NO_DEADLINE, Pools, SetupPlanner, decimals_u8, id_of, native};
-use crate::amount::{Amount, decimal_text, find_asset};
+use crate::contracts::{list, pools};
 use crate::deploy::changes::Authority;
 use crate::deploy::file::{PoolSpec, PositionSpec, RouteSpec};
 use crate::network::Asset;
-use crate::{Error, Result, list, message, pools};
+use crate::network::amount::{Amount, decimal_text, find_asset};
+use crate::tx::message;
+use crate::{Error, Result};
 
 const MICRO_USD: Uint128 = Uint128::new(1_000_000);
 

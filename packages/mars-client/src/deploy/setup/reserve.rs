@@ -7,9 +7,10 @@ use mars_types::treasury::{
 };
 
 use super::SetupPlanner;
-use crate::amount::{Amount, find_asset};
+use crate::contracts::older;
 use crate::deploy::file::ReserveLimitsSpec;
-use crate::{Error, Result, older};
+use crate::network::amount::{Amount, find_asset};
+use crate::{Error, Result};
 
 impl SetupPlanner<'_> {
     /// Tops the reserve up to `amount`, but does not replace XMS that it has paid out.

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use mars_client::decode;
-use mars_client::units::unit;
+use mars_client::contracts::decode;
+use mars_client::contracts::units::unit;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};

@@ -1,6 +1,7 @@
 //! Which chain proposals could spend the deposits, checked against all of wasmd's messages.
 
-use mars_client::{Any, chain_gov};
+use mars_client::Any;
+use mars_client::chain::governance;
 use mars_codec::interface::Interface;
 use mars_codec::json::Codec;
 use prost::Message;
@@ -10,7 +11,7 @@ fn spends(name: &str, fields: &Value) -> bool {
     let interface = Interface::recorded().unwrap();
     let (codec, kind) = (Codec::new(interface.pool().clone()), interface.message(name).unwrap());
     let value = codec.read(&kind, fields.to_string().as_bytes()).unwrap().encode_to_vec();
-    chain_gov::spends(&Any { type_url: format!("/{name}"), value })
+    governance::spends(&Any { type_url: format!("/{name}"), value })
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use mars_client::chain::Chain;
-use mars_client::chain_gov::Proposal;
-use mars_client::chain_outlook::{Outlook, decision_time};
+use mars_client::chain::governance::Proposal;
+use mars_client::chain::health_check::{HealthCheck, decision_time};
 use mars_client::network::names::DAO;
 use mars_codec::address;
 use mars_codec::proto::cosmos::gov::v1::VoteOption;
@@ -95,13 +95,17 @@ pub async fn proposals(view: &NetworkView, chain: &Chain) -> Finding {
     let (mut problems, mut notes) = (Vec::new(), Vec::new());
     let open = chain.open_proposals().await?;
     for proposal in &open {
-        let (id, outlook) = (proposal.id, Outlook::of(chain, view.network().ok(), proposal).await);
-        problems
-            .extend(outlook.obstacles.iter().map(|obstacle| format!("if proposal {id} passes, {obstacle}")));
-        notes.extend(
-            outlook.existing.iter().map(|obstacle| format!("; with or without proposal {id}, {obstacle}")),
+        let (id, health_check) = (proposal.id, HealthCheck::of(chain, view.network().ok(), proposal).await);
+        problems.extend(
+            health_check.obstacles.iter().map(|obstacle| format!("if proposal {id} passes, {obstacle}")),
         );
-        notes.extend(outlook.gap.map(|gap| format!("; proposal {id} {gap}")));
+        notes.extend(
+            health_check
+                .existing
+                .iter()
+                .map(|obstacle| format!("; with or without proposal {id}, {obstacle}")),
+        );
+        notes.extend(health_check.gap.map(|gap| format!("; proposal {id} {gap}")));
         let decision: DecisionResponse = ask(view, chain, BOND, &QueryMsg::Decision { proposal: id }).await?;
         let remedy = format!("run marsd tx delegator vote {BOND} {id}");
         match chain.vote(id, &view.network()?.contract(BOND)?.address).await? {

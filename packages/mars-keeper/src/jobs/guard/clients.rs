@@ -2,8 +2,8 @@
 //! USDM.
 
 use mars_client::Result;
-use mars_client::ibc::Client;
-use mars_client::moment::utc;
+use mars_client::interchain::ibc::Client;
+use mars_client::io::moment::utc;
 use mars_types::Asset;
 
 use super::assets::Guarded;

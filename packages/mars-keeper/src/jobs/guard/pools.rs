@@ -1,7 +1,8 @@
 //! Pauses the pools that sell XMS for a failed coin.
 
 use cosmwasm_std::{Addr, Uint128};
-use mars_client::{Result, older, pools};
+use mars_client::Result;
+use mars_client::contracts::{older, pools};
 use mars_types::Asset;
 use mars_types::swap::{ExecuteMsg, PoolResponse, QueryMsg, Switch};
 

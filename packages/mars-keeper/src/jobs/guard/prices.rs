@@ -2,7 +2,8 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_client::{Error, Result, older};
+use mars_client::contracts::older;
+use mars_client::{Error, Result};
 use mars_types::Bps;
 use mars_types::oracle::{FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry};
 use mars_types::treasury::{EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};

@@ -1,7 +1,7 @@
 //! The section `[peg]` of the keeper file, checked against the network's assets.
 
 use cosmwasm_std::Addr;
-use mars_client::amount::{Amount, find_asset};
+use mars_client::network::amount::{Amount, find_asset};
 use mars_client::network::{self, Network};
 use mars_client::{Error, Result};
 use mars_types::Asset;

@@ -57,7 +57,12 @@ impl Rounds {
     async fn after(&mut self, seconds: u64, case: Value) -> Vec<String> {
         self.now += seconds;
         let network = &mock::network(&case).await;
-        let view = View { chain: &Chain::new(network.rpc().unwrap()).unwrap(), network, now: self.now };
+        let view = View {
+            chain: &Chain::new(network.rpc().unwrap()).unwrap(),
+            network,
+            debtors: &Default::default(),
+            now: self.now,
+        };
         let found = self.escrows.alerts(view, &Metrics::new().unwrap(), &|_| {}).await.unwrap();
         self.incidents.update(self.now, Some(&found));
         let due = self.incidents.due(self.now);

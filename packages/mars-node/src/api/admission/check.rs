@@ -28,7 +28,7 @@ pub(crate) struct Check {
 }
 
 impl Check {
-    pub fn admit(&self, uri: &Uri, headers: &HeaderMap) -> Result<(), Refusal> {
+    pub fn admit(&self, uri: &Uri, headers: &HeaderMap) -> Result<(), Rejection> {
         let listed = match &self.origins {
             Origins::All => return Ok(()),
             Origins::Local => None,
@@ -43,28 +43,28 @@ impl Check {
             && !authority.as_ref().is_some_and(Authority::is_loopback)
             && let Some(host) = host
         {
-            return Err(Refusal::Host(host));
+            return Err(Rejection::Host(host));
         }
         let Some(origin) = headers.get(header::ORIGIN).map(text) else {
             return if self.admits_links { Ok(()) } else { require_not_cross_site(headers) };
         };
-        let origin: Origin = origin.parse().map_err(|_| Refusal::OpaqueOrigin(origin))?;
+        let origin: Origin = origin.parse().map_err(|_| Rejection::OpaqueOrigin(origin))?;
         // On loopback, any other name could be a rebound one.
         let own_host = authority.filter(|_| !self.listens_on_loopback).map(|authority| authority.host);
         let is_admitted = origin.authority.is_loopback()
             || origin.is_extension()
             || own_host.as_ref() == Some(&origin.authority.host)
             || listed.is_some_and(|listed| listed.contains(&origin));
-        if is_admitted { Ok(()) } else { Err(Refusal::Origin(origin)) }
+        if is_admitted { Ok(()) } else { Err(Rejection::Origin(origin)) }
     }
 }
 
 /// Images, links and forms with the method GET send no `Origin`.
-fn require_not_cross_site(headers: &HeaderMap) -> Result<(), Refusal> {
+fn require_not_cross_site(headers: &HeaderMap) -> Result<(), Rejection> {
     let is_cross_site = headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site");
     // Chromium marks the prefetch of a page's speculation rules like an address that the user typed.
     let is_prefetch = headers.contains_key("sec-purpose");
-    if is_cross_site || is_prefetch { Err(Refusal::CrossSite) } else { Ok(()) }
+    if is_cross_site || is_prefetch { Err(Rejection::CrossSite) } else { Ok(()) }
 }
 
 fn text(value: &HeaderValue) -> String {
@@ -73,7 +73,7 @@ fn text(value: &HeaderValue) -> String {
 
 /// Why a request is not answered.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Refusal {
+pub(crate) enum Rejection {
     Host(String),
     Origin(Origin),
     /// Such as `null`, which files and sandboxed frames send.
@@ -81,7 +81,7 @@ pub(crate) enum Refusal {
     CrossSite,
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for Rejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Host(host) => write!(
@@ -117,14 +117,14 @@ mod tests {
     const LOCALHOST: (&str, &str) = ("host", "localhost:26657");
     const CROSS_SITE: (&str, &str) = ("sec-fetch-site", "cross-site");
 
-    fn admit(check: &Check, headers: &[(&'static str, &str)]) -> Result<(), Refusal> {
+    fn admit(check: &Check, headers: &[(&'static str, &str)]) -> Result<(), Rejection> {
         let headers =
             headers.iter().map(|(name, value)| (HeaderName::from_static(name), value.parse().unwrap()));
         check.admit(&Uri::from_static("/"), &headers.collect())
     }
 
-    fn foreign(origin: &str) -> Result<(), Refusal> {
-        Err(Refusal::Origin(origin.parse().unwrap()))
+    fn foreign(origin: &str) -> Result<(), Rejection> {
+        Err(Rejection::Origin(origin.parse().unwrap()))
     }
 
     #[test]
@@ -156,7 +156,7 @@ mod tests {
             assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, ("origin", origin)]), foreign(origin));
         }
         for origin in ["null", "", "file://", "http://localhost@news.example"] {
-            let refusal = Refusal::OpaqueOrigin(origin.into());
+            let refusal = Rejection::OpaqueOrigin(origin.into());
             assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, ("origin", origin)]), Err(refusal));
         }
     }
@@ -166,8 +166,8 @@ mod tests {
         for site in ["none", "same-origin", "same-site"] {
             assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, ("sec-fetch-site", site)]), Ok(()));
         }
-        assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, CROSS_SITE]), Err(Refusal::CrossSite));
-        assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, ("sec-purpose", "prefetch")]), Err(Refusal::CrossSite));
+        assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, CROSS_SITE]), Err(Rejection::CrossSite));
+        assert_eq!(admit(&ON_LOOPBACK, &[LOCALHOST, ("sec-purpose", "prefetch")]), Err(Rejection::CrossSite));
         assert_eq!(admit(&Check { admits_links: true, ..ON_LOOPBACK }, &[LOCALHOST, CROSS_SITE]), Ok(()));
     }
 
@@ -180,13 +180,13 @@ mod tests {
         for host in
             ["news.example:26657", "localhost.news.example", "0.0.0.0:1", "[::]:1", "[::ffff:7f00:1]:1"]
         {
-            assert_eq!(admit(&ON_LOOPBACK, &[("host", host)]), Err(Refusal::Host(host.into())));
+            assert_eq!(admit(&ON_LOOPBACK, &[("host", host)]), Err(Rejection::Host(host.into())));
             assert_eq!(admit(&EXPOSED, &[("host", host)]), Ok(()));
         }
         let http2 = Uri::from_static("http://news.example:9090/");
         assert_eq!(
             ON_LOOPBACK.admit(&http2, &HeaderMap::new()),
-            Err(Refusal::Host("news.example:9090".into()))
+            Err(Rejection::Host("news.example:9090".into()))
         );
     }
 
@@ -207,6 +207,6 @@ mod tests {
         for origin in ["http://app.example", "https://app.example:8443", "http://rpc.example"] {
             assert_eq!(from(origin), foreign(origin));
         }
-        assert_eq!(admit(&check, &[LOCALHOST, CROSS_SITE]), Err(Refusal::CrossSite));
+        assert_eq!(admit(&check, &[LOCALHOST, CROSS_SITE]), Err(Rejection::CrossSite));
     }
 }

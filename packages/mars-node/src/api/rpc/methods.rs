@@ -85,7 +85,7 @@ pub enum Failure {
     /// The method is a developer control, and these are disabled.
     Closed(Closed),
     /// A developer control failed.
-    Control(DevError),
+    Access(DevError),
 }
 
 impl From<String> for Failure {
@@ -107,7 +107,7 @@ impl Failure {
             Self::Unknown | Self::Closed(_) => Code::MethodNotFound,
             Self::Params(..) => Code::InvalidParams,
             Self::NoParams | Self::Internal(_) => Code::Internal,
-            Self::Control(_) => Code::Server,
+            Self::Access(_) => Code::Server,
         };
         code.number().into()
     }
@@ -123,7 +123,7 @@ impl Failure {
                 format!("error converting {kind} params to arguments: {text}"),
             ),
             Self::Internal(text) => Response::error(Some(id), Code::Internal, text),
-            Self::Control(error) => Response::node_error(id, error.kind(), error.to_string()),
+            Self::Access(error) => Response::node_error(id, error.kind(), error.to_string()),
             Self::Closed(closed) => Response::error(Some(id), Code::MethodNotFound, closed.to_string()),
         }
     }

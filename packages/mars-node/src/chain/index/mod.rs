@@ -1,8 +1,8 @@
 //! Queries for transactions and blocks by their events, in the query language of CometBFT.
 //!
 //! Queries have different semantics for subscriptions and searches. For a subscription ([`Query::matches`]),
-//! each condition must match any event of the block or transaction. A search ([`Query::matches_tx`],
-//! [`Query::matches_block`]) follows the rules of CometBFT's index, see `search`.
+//! each condition must match any event of the block or transaction. A search ([`Query::for_txs`],
+//! [`Query::for_blocks`]) follows the rules of CometBFT's index, see `search`.
 
 mod search;
 mod syntax;

@@ -9,7 +9,7 @@ use cosmwasm_std::{Addr, Api, Coin, instantiate2_address};
 use cw_multi_test::Executor;
 use cw20::Cw20ExecuteMsg;
 use mars_client::deploy::{Deployment, SourceSpec};
-use mars_client::moment;
+use mars_client::io::moment;
 use mars_testing::Actor::{Feeder, Guardian, Owner};
 use mars_testing::{Contract, Mars, OnBench, Token, hop, message};
 use mars_types::incentives::{Farm, Purpose};

@@ -82,7 +82,7 @@ impl Switch {
 
     fn running_pause(self, mars: &Mars) -> Option<Pause> {
         let state =
-            mars_control::query_switch(&mars.app.wrap(), self.contract(mars), &self.key(mars)).unwrap();
+            mars_access::query_switch(&mars.app.wrap(), self.contract(mars), &self.key(mars)).unwrap();
         state.pause.filter(|_| state.paused(mars.now()))
     }
 

@@ -132,7 +132,7 @@ fn continue_income(mars: &mut Mars) {
 fn continue_route(mars: &mut Mars) {
     mars.pay_coins(Minter, Minter, &mars.usdm.clone(), 11 * ONE).unwrap();
     mars.pay_hyperlane(Minter, 4 * ONE, &hyperlane::ExecuteMsg::Refill { domain: ETHEREUM }).unwrap();
-    mars.send_abroad(Minter, ETHEREUM, 6 * ONE).unwrap();
+    mars.send_to_remote(Minter, ETHEREUM, 6 * ONE).unwrap();
     let deliver = burn(mars).signed_by(&VALIDATORS);
     mars.tell_hyperlane(Keeper, &deliver).unwrap();
     assert_eq!(mars.tell_hyperlane(Keeper, &deliver).unwrap_err().code, RefusalCode::Delivered);

@@ -81,7 +81,7 @@ fn use_route(mars: &mut Mars) {
     mars.open_hyperlane();
     mars.pay_coins(Minter, Minter, &mars.usdm.clone(), 6 * ONE).unwrap();
     for _ in 0..3 {
-        mars.send_abroad(Minter, ETHEREUM, ONE).unwrap();
+        mars.send_to_remote(Minter, ETHEREUM, ONE).unwrap();
     }
     for msg in
         [burn(mars).signed_by(&VALIDATORS), mars.announcement(VALIDATORS[0], "s3://checkpoints/us-east-1")]
@@ -91,7 +91,7 @@ fn use_route(mars: &mut Mars) {
 }
 
 pub fn burn(mars: &Mars) -> Burn {
-    mars.burn_abroad(ETHEREUM, 0, Trader, 7 * ONE)
+    mars.burn_remotely(ETHEREUM, 0, Trader, 7 * ONE)
 }
 
 /// Deposits into genesis, where nobody will launch, and payments into the sale.

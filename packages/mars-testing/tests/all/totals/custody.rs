@@ -16,7 +16,7 @@ fn supply(token: &Recount) -> u128 {
 }
 
 pub fn treasury(recount: &Recount) {
-    use treasury::control::queue;
+    use treasury::limits::queue;
     use treasury::valuation::positions;
 
     let storage = recount.storage();

@@ -1,8 +1,8 @@
 //! Totals of fixed-rate lending, by maturity and by asset.
 
 use fixed_income::state::{
-    BOOKS, CLAIMED_COLLATERAL, COLLATERAL, Collateral, FORECLOSED, HOLDERS, Holder, LOANS, Loan,
-    SECURED_DEBT, TERMS, Term,
+    CLAIMED_COLLATERAL, COLLATERAL, Collateral, FORECLOSED, HOLDERS, Holder, LOANS, Loan, SECURED_DEBT,
+    TERMS, TOTALS, Term,
 };
 use mars_types::fixed_income::LOCKED_UNITS;
 
@@ -34,7 +34,7 @@ fn lenders(recount: &Recount, terms: &Terms) {
 
 fn borrowers(recount: &Recount, terms: &Terms) {
     let loans = packed!(recount, LOANS, |(date, asset, borrower)| (*date, asset, borrower));
-    let books = BOOKS.load(recount.storage()).unwrap();
+    let books = TOTALS.load(recount.storage()).unwrap();
     recount.equals("debt", books.debt, loans.iter().map(|(_, loan)| loan.debt));
     let debts = loans.iter().map(|((date, ..), loan)| (*date, loan.debt));
     recount.each_equals("debt", by_date(terms, |term| term.debt), debts);
@@ -66,7 +66,7 @@ fn proceeds(recount: &Recount, terms: &Terms) {
         foreclosed.iter().map(|((date, asset), entry)| ((date, asset), entry.claimed)),
         claims.iter().map(|((date, asset, _), amount)| ((date, asset), *amount)),
     );
-    let books = BOOKS.load(recount.storage()).unwrap();
+    let books = TOTALS.load(recount.storage()).unwrap();
     let usdm = terms.iter().map(|(_, term)| term.cash + term.paid - term.claimed);
     recount.equals("USDM", books.held, usdm.chain([books.reserve]));
 }

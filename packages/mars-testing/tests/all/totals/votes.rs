@@ -54,9 +54,9 @@ pub fn staking(recount: &Recount) {
 }
 
 pub fn vesting(recount: &Recount) {
-    use vesting::state::{ACCOUNTS, BOOKS, PLANS, VOTERS};
+    use vesting::state::{ACCOUNTS, PLANS, TOTALS, VOTERS};
 
-    let books = BOOKS.load(recount.storage()).unwrap();
+    let books = TOTALS.load(recount.storage()).unwrap();
     let votes = packed!(recount, VOTERS.voters, |account| account);
     let voters = votes.iter().map(|(account, votes)| Voter {
         account,

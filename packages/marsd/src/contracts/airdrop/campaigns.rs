@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use mars_client::airdrop::{Entry, Published, Summary};
 use mars_client::chain::Chain;
-use mars_client::list;
+use mars_client::contracts::airdrop::{Entry, Published, Summary};
+use mars_client::contracts::list;
+use mars_client::io::text::quoted;
 use mars_client::network::names::AIRDROP;
-use mars_client::text::quoted;
 use mars_types::airdrop::CampaignResponse;
 
 use crate::context::Context;

@@ -1,6 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::AIRDROP;
 use mars_types::airdrop::{CampaignsResponse, ClaimedResponse, QueryMsg};
 

@@ -1,6 +1,6 @@
-use mars_client::airdrop::Summary;
 use mars_client::chain::Included;
-use mars_client::json::json_of;
+use mars_client::contracts::airdrop::Summary;
+use mars_client::io::json::json_of;
 use mars_format::figures::{decimal, utc};
 use mars_inspect::view::token;
 use mars_types::airdrop::{CampaignResponse, ClaimReceipt};

@@ -1,8 +1,8 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::io::json::json_of;
 use mars_client::network::names::BRIDGE;
 use mars_types::bridge::{LanesResponse, OwedEntry, OwedResponse, QueryMsg};
 

@@ -1,6 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::COLLECTOR;
 use mars_format::figures::utc;
 use mars_types::collector::{QueryMsg, RoutesResponse};

@@ -1,7 +1,7 @@
 use clap::{Args, Subcommand};
-use mars_client::amount::Amount;
-use mars_client::json::json_of;
-use mars_client::moment::seconds;
+use mars_client::io::json::json_of;
+use mars_client::io::moment::seconds;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::COLLECTOR;
 use mars_types::Bps;
 use mars_types::collector::{ConvertReceipt, DistributeReceipt, ExecuteMsg, Params, QueryMsg, Switch};

@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::delegator::{all, ballots};
-use mars_client::list::PAGE;
+use mars_client::contracts::delegator::{all, ballots};
+use mars_client::contracts::list::PAGE;
 use mars_types::delegator::{ConfigResponse, DecisionResponse, DecisionsResponse, QueryMsg};
 
 use super::show::{State, decisions, details, overview};

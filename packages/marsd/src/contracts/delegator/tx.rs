@@ -2,7 +2,7 @@ use clap::{Args, Subcommand};
 use cosmwasm_std::Uint128;
 use cw_ownable::Action;
 use mars_client::chain::Included;
-use mars_client::message;
+use mars_client::tx::message;
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, QueryMsg};
 use mars_types::events::{GivenBack, VenueDecided, VenueStaked, VenueUnstaked, VenueVoted};
 

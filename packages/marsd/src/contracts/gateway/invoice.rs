@@ -5,7 +5,7 @@ use cosmwasm_std::{HexBinary, Uint128};
 use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::checkout::Details;
-use mars_client::invoice::SignedInvoice;
+use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::network::Asset;
 use mars_client::network::names::{GATEWAY, PAYMENTS};
 use mars_client::trade::{Purpose, Quote, compare_gateway_payments, payment_action, trusted};

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use clap::Args;
-use mars_client::amount::Amount;
 use mars_client::chain::Chain;
-use mars_client::ibc::TRANSFER_PORT;
-use mars_client::moment::{Moment, seconds};
+use mars_client::interchain::ibc::TRANSFER_PORT;
+use mars_client::io::moment::{Moment, seconds};
 use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::trade::order_action;
 use mars_format::figures::utc;
 use mars_format::percent::{Percent, SLIPPAGE, slippage};
@@ -94,7 +94,7 @@ impl OrderArgs {
             memo: self.forward_memo.clone(),
         };
         forward.check().map_err(|error| Failure::usage(error.to_string()))?;
-        self.gift.abroad(receiver)?;
+        self.gift.on_remote_chain(receiver)?;
         check_owner(context.network()?, owner, receiver)?;
         // An IBC coin can arrive over only one channel. USDM can arrive over any.
         let inbound = way_home(chain, &quoted.pays.asset).await;

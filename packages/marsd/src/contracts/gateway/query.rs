@@ -1,9 +1,9 @@
 //! Quotes orders for the gateway and writes their memos.
 
 use clap::{Args, Subcommand};
-use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::GATEWAY;
 use mars_types::gateway::{OutboxResponse, QueryMsg};
 

@@ -2,11 +2,11 @@
 
 use clap::{Args, ValueEnum};
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::GATEWAY;
-use mars_client::older;
 use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, trusted};
 use mars_format::percent::Percent;
 

@@ -1,10 +1,10 @@
 //! Shows orders for the gateway, and refunds.
 
 use mars_client::chain::Included;
-use mars_client::message;
 use mars_client::network::names::GATEWAY;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Offer;
+use mars_client::tx::message;
 use mars_format::escape::escape_json;
 use mars_format::figures::{amount_text, utc};
 use mars_inspect::describe;

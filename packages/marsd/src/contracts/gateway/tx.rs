@@ -1,6 +1,7 @@
 use clap::{Args, Subcommand};
+use mars_client::Error;
 use mars_client::network::names::GATEWAY;
-use mars_client::{Error, message};
+use mars_client::tx::message;
 use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
 use mars_types::{events, outbox};
 

@@ -3,10 +3,12 @@
 use std::path::Path;
 
 use cosmwasm_std::CosmosMsg;
+use mars_client::Error;
 use mars_client::chain::Chain;
+use mars_client::contracts::older;
 use mars_client::network::names::{DAO, FIXED_INCOME, ORACLE};
 use mars_client::proposal::{Action, Proposal, Simulated};
-use mars_client::{Error, message, older};
+use mars_client::tx::message;
 use mars_inspect::describe::{self, Description, conflicts, risks};
 use mars_inspect::governance::hurdles::{self, Hurdles};
 use mars_inspect::governance::simulation::simulate;

@@ -3,8 +3,8 @@ use std::path::{Path, PathBuf};
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::{PAGE, proposals};
+use mars_client::contracts::list::{PAGE, proposals};
+use mars_client::io::json::json_of;
 use mars_client::network::names::DAO;
 use mars_format::figures::utc;
 use mars_format::tx_file;
@@ -161,7 +161,8 @@ impl Gov {
 
 async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outcome {
     let standing = Standing::query(context, chain, proposal).await?;
-    let (descriptions, outlook) = (describe::proposal(context, &standing).await?, standing.explain(context)?);
+    let (descriptions, explanation) =
+        (describe::proposal(context, &standing).await?, standing.explain(context)?);
     let Standing { proposal: answer, circulating, timelock } = standing;
     let weight: WeightResponse =
         ask(context, chain, DAO, &QueryMsg::Weight { messages: answer.messages.clone() }).await?;
@@ -219,7 +220,7 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         warnings.iter().map(|warning| format!("\nwarning: {warning}")).collect::<Vec<_>>().concat();
     let advice = if is_upcoming { format!("\n{}", rehearse::advice(proposal)) } else { String::new() };
     let text = format!(
-        "{}\n{outlook}{advice}\n\n{description}\n\nmessages\n{actions}{legend}{warnings}",
+        "{}\n{explanation}{advice}\n\n{description}\n\nmessages\n{actions}{legend}{warnings}",
         fields(rows)
     );
     Ok(Output::new(json, text))

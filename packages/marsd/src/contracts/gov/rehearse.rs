@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::Args;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::proposal::Proposal;
 use mars_deploy::releases::VERSION;
 use mars_inspect::InspectError;

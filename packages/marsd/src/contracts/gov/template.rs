@@ -1,10 +1,11 @@
 //! Templates of proposal files.
 
 use clap::ValueEnum;
-use mars_client::decode::Form;
+use mars_client::Error;
+use mars_client::contracts::decode::Form;
+use mars_client::contracts::{guardian, older};
 use mars_client::network::names::{COLLECTOR, DAO, TREASURY};
 use mars_client::proposal::{Action, Proposal, TEMPLATES, Units, current_params};
-use mars_client::{Error, guardian, older};
 use mars_inspect::describe::parameters::Parameter;
 use mars_inspect::describe::settings::at;
 use mars_inspect::describe::values::leaves;

@@ -1,6 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::hyperlane;
+use mars_client::interchain::hyperlane;
 use mars_client::network::names::HYPERLANE;
 
 use super::quote::Destination;

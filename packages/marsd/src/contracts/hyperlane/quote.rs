@@ -3,8 +3,8 @@
 use clap::Args;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::hyperlane::{Hyperlane, Quote, address, solana};
-use mars_client::recipient::is_burn_address;
+use mars_client::interchain::hyperlane::{Hyperlane, Quote, address, solana};
+use mars_client::tx::recipient::is_burn_address;
 use mars_types::hyperlane::RouteResponse;
 use mars_types::{Refusal, RefusalCode};
 
@@ -49,7 +49,7 @@ impl Destination {
         route: &RouteResponse,
         amount: Uint128,
     ) -> Result<Quote, Failure> {
-        self.gift.abroad(&self.address)?;
+        self.gift.on_remote_chain(&self.address)?;
         let quote = contract.quote_gift(chain, route, &self.address, amount).await?;
         let quote = quote.map_err(|refusal| explained(route, refusal))?;
         if route.terms.address_bytes != address::EVM_BYTES {

@@ -1,8 +1,8 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
-use mars_client::hyperlane::transfers::Transfer;
-use mars_client::hyperlane::{Hyperlane, Quote, address, solana};
-use mars_client::json::json_of;
+use mars_client::interchain::hyperlane::transfers::Transfer;
+use mars_client::interchain::hyperlane::{Hyperlane, Quote, address, solana};
+use mars_client::io::json::json_of;
 use mars_inspect::view::token;
 use mars_types::TokenBucket;
 use mars_types::hyperlane::{RouteResponse, RouteTerms};

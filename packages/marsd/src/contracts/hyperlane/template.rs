@@ -3,12 +3,12 @@
 use std::num::NonZeroU32;
 
 use mars_client::chain::Chain;
-use mars_client::decode::Form;
-use mars_client::guardian;
-use mars_client::hyperlane::registry::is_registered;
-use mars_client::hyperlane::{Hyperlane, terms, usdm_denom};
+use mars_client::contracts::decode::Form;
+use mars_client::contracts::guardian;
+use mars_client::interchain::hyperlane::registry::is_registered;
+use mars_client::interchain::hyperlane::{Hyperlane, terms, usdm_denom};
 use mars_client::network::names::{DAO, HYPERLANE};
-use mars_client::wasm::checksum;
+use mars_client::tx::wasm::checksum;
 use mars_deploy::built_in::CONTRACTS;
 use mars_inspect::describe::settings::at;
 use mars_types::Contract;

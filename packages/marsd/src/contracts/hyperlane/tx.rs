@@ -1,6 +1,6 @@
 use clap::{Args, Subcommand};
 use mars_client::chain::Included;
-use mars_client::hyperlane;
+use mars_client::interchain::hyperlane;
 use mars_client::network::names::HYPERLANE;
 use mars_types::events::RouteRefilled;
 use mars_types::hyperlane::{ExecuteMsg, Switch};

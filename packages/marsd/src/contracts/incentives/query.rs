@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::io::json::json_of;
 use mars_client::network::names::INCENTIVES;
 use mars_types::incentives::{
     DaysResponse, PoolStaker, PoolsResponse, QueryMsg, StakerResponse, StakersResponse,

@@ -1,8 +1,8 @@
 use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::{INCENTIVES, SWAP};
 use mars_types::incentives::{
     Cw20HookMsg, DayResponse, DaysResponse, ExecuteMsg, Farm, HarvestReceipt, MAX_DAYS, Params, Purpose,

@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::{drops, tokens};
+use mars_client::contracts::list::{drops, tokens};
+use mars_client::io::json::json_of;
 use mars_client::network::names::MEMBERSHIP;
 use mars_format::figures::{decimal, utc};
 use mars_types::membership::{

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::decimal_text;
-use mars_client::decode::Form;
-use mars_client::drop_list::DropList;
+use mars_client::contracts::decode::Form;
+use mars_client::contracts::drop_list::DropList;
+use mars_client::network::amount::decimal_text;
 use mars_client::network::names::MEMBERSHIP;
 use mars_client::proposal::{Action, Proposal};
 use mars_format::figures::{count, decimal, length};

@@ -3,11 +3,12 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use cosmwasm_std::{HexBinary, Timestamp, Uint128};
 use cw20::Expiration;
+use mars_client::Error;
 use mars_client::chain::Included;
-use mars_client::drop_list::DropList;
-use mars_client::moment::Moment;
+use mars_client::contracts::drop_list::DropList;
+use mars_client::io::moment::Moment;
 use mars_client::network::names::MEMBERSHIP;
-use mars_client::{Error, message};
+use mars_client::tx::message;
 use mars_types::events;
 use mars_types::membership::{Boosts, Cw20HookMsg, DropResponse, ExecuteMsg, List, Price, QueryMsg, Switch};
 

@@ -1,5 +1,5 @@
 use clap::{Args, Subcommand, ValueEnum};
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
 use mars_format::percent::{Percent, slippage};
 use mars_types::fixed_income::Switch;
 

@@ -1,9 +1,11 @@
 //! The contract books a loss only when a loan is liquidated. Until then, notes trade as if all debts were good.
 
 use cosmwasm_std::Uint128;
+use mars_client::contracts::debts::Debtors;
+use mars_client::contracts::list;
+use mars_client::contracts::value::Prices;
 use mars_client::network::names::FIXED_INCOME;
-use mars_client::value::Prices;
-use mars_client::{debts, list, warnings};
+use mars_client::trade::warnings;
 use mars_format::percent::Percent;
 use mars_inspect::view::token;
 use mars_types::AssetAmount;
@@ -52,7 +54,8 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
 /// What liquidating a maturity's loans would write off. Warns of collateral that has no price.
 async fn bad_debt_of(context: &Context, maturity: &DateResponse) -> Result<Uint128, Failure> {
     let (chain, network) = (context.chain()?, context.network()?);
-    let loans = debts::loans(&chain, &network.contract(FIXED_INCOME)?.address, maturity.date).await?;
+    let loans =
+        Debtors::default().loans(&chain, &network.contract(FIXED_INCOME)?.address, maturity.date).await?;
     let assets: Vec<_> = loans.iter().map(|it| it.asset.clone()).collect();
     let prices = Prices::query(&chain, network, &assets).await?;
     if let Some(asset) = assets.iter().find(|asset| prices.get(asset).is_none()) {

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
+use mars_client::contracts::debts::Debtors;
 use mars_client::network::names::FIXED_INCOME;
-use mars_client::{debts, message};
+use mars_client::tx::message;
 use mars_format::refusal::refusal_text;
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
@@ -89,7 +90,7 @@ async fn in_kind(
         .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
     let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
     let mut notes = BTreeSet::new();
-    for loan in debts::loans(chain, contract, date).await? {
+    for loan in Debtors::default().loans(chain, contract, date).await? {
         let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
         let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
         let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;

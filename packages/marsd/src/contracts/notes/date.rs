@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
 
 /// `2027-06-01`, or a Unix timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Forecloses one loan.
 
 use mars_client::coins::Lookup;
+use mars_client::contracts::{older, pauses};
 use mars_client::network::names::FIXED_INCOME;
-use mars_client::{older, pauses};
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::{AssetUnchecked, events};
 

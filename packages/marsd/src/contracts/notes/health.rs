@@ -2,8 +2,8 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::contracts::value::{LoanHealth, Prices, Risk, Status};
 use mars_client::network::names::FIXED_INCOME;
-use mars_client::value::{LoanHealth, Prices, Risk, Status};
 use mars_format::figures::{decimal, price_status, usd};
 use mars_types::Asset;
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params, QueryMsg};

@@ -1,10 +1,10 @@
 //! Liquidates a loan, or bids in its auction.
 
 use cosmwasm_std::Uint128;
-use mars_client::json::json_of;
+use mars_client::contracts::value::Prices;
+use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
-use mars_client::value::Prices;
-use mars_client::warnings::{liquidation_floor, liquidation_loss};
+use mars_client::trade::warnings::{liquidation_floor, liquidation_loss};
 use mars_format::figures::usd;
 use mars_format::percent::Percent;
 use mars_inspect::view::token;

@@ -1,7 +1,7 @@
 //! Adds liquidity to a maturity's pool, with a limit on the sender's own notes that go with it.
 
 use cosmwasm_std::Uint128;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::Purpose;
 use mars_types::events;

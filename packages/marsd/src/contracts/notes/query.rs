@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list;
+use mars_client::contracts::list;
+use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::trusted;
 use mars_types::fixed_income::{

@@ -1,10 +1,10 @@
 //! Repays a loan, limiting the cost to the simulated amount plus a small margin.
 
 use cosmwasm_std::Uint128;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
-use mars_client::trade::Purpose;
-use mars_client::{message, warnings};
+use mars_client::trade::{Purpose, warnings};
+use mars_client::tx::message;
 use mars_inspect::view::token;
 use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};

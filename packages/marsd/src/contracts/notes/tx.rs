@@ -1,11 +1,11 @@
 //! Fixed-rate lending, borrowing and liquidity. Commands simulate a trade before sending it.
 
 use cosmwasm_std::Uint128;
-use mars_client::json::json_of;
-use mars_client::message;
+use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::{Purpose, trusted};
+use mars_client::tx::message;
 use mars_format::figures::day;
 use mars_types::fixed_income::{
     AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LoanResponse, QueryMsg,

@@ -1,6 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::ORACLE;
 use mars_format::figures::{count, grouped, length, percent, span, utc};
 use mars_inspect::oracle::reports::{Ignored, reports, sources, why_no_price};

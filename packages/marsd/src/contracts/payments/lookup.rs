@@ -2,7 +2,7 @@
 
 use mars_client::chain::Chain;
 use mars_client::checkout::DETAILS_MARK;
-use mars_client::invoice::SignedInvoice;
+use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::network::names::PAYMENTS;
 use mars_types::payments::{InvoiceResponse, QueryMsg};
 

@@ -2,11 +2,11 @@
 
 use clap::Args;
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
 use mars_client::chain::{Chain, Included};
+use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::checkout::{Details, Funding, Payment};
-use mars_client::invoice::SignedInvoice;
 use mars_client::keyring::Backend;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::{PAYMENTS, TREASURY};
 use mars_client::trade::{Purpose, Quote, compare_payments, with_margin};
 use mars_format::percent::{Percent, SLIPPAGE, slippage};

@@ -1,8 +1,8 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::invoice::SignedInvoice;
-use mars_client::json::json_of;
-use mars_client::list::{self, PAGE};
+use mars_client::checkout::invoice::SignedInvoice;
+use mars_client::contracts::list::{self, PAGE};
+use mars_client::io::json::json_of;
 use mars_client::network::names::PAYMENTS;
 use mars_inspect::view::token;
 use mars_types::payments::{MerchantsResponse, PaymentResponse, PaymentsResponse, QueryMsg};

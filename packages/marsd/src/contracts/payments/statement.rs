@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use clap::Args;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::PAYMENTS;
 use mars_client::statement::{self, Format, Period, Request, Status, Zone};
 use mars_format::figures::utc;

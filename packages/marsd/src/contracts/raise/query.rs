@@ -2,8 +2,8 @@
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::io::json::json_of;
 use mars_client::network::names::{GENESIS, SALE};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::{DepositResponse, DepositsResponse};

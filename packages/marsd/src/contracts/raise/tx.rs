@@ -3,10 +3,10 @@
 use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Addr;
 use mars_client::chain::Included;
-use mars_client::json::json_of;
-use mars_client::moment::Moment;
+use mars_client::contracts::{older, pauses};
+use mars_client::io::json::json_of;
+use mars_client::io::moment::Moment;
 use mars_client::network::names::{GENESIS, SALE};
-use mars_client::{older, pauses};
 use mars_types::launch::LaunchReceipt;
 use mars_types::{Asset, genesis, sale};
 use serde_json::json;

@@ -1,7 +1,7 @@
 use clap::{Args, Subcommand};
 use mars_client::chain::Included;
-use mars_client::json::json_of;
-use mars_client::moment::seconds;
+use mars_client::io::json::json_of;
+use mars_client::io::moment::seconds;
 use mars_client::network::names::STAKING;
 use mars_types::events;
 use mars_types::staking::{Cw20HookMsg, Emission, ExecuteMsg, Params, QueryMsg, StakerResponse, Switch};
@@ -191,7 +191,7 @@ async fn claim(context: &Context, restake: bool, tx: &TxArgs) -> Outcome {
     let expected = Some(Output::new(json_of(&response)?, staker(context, &response)?));
     let staking = &context.network()?.contract(STAKING)?.address;
     let msg = ExecuteMsg::Claim { restake };
-    let message = mars_client::message::execute(sender.as_ref(), staking, &msg, vec![])?;
+    let message = mars_client::tx::message::execute(sender.as_ref(), staking, &msg, vec![])?;
     let draft = Draft { messages: vec![message], expected, receipt: Box::new(claimed) };
     submit(context, chain, tx, draft).await
 }

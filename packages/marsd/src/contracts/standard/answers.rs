@@ -1,6 +1,6 @@
 //! Responses that several contracts share: simulations, invariants, pauses.
 
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_format::refusal::refusal_text;
 use mars_inspect::switches::{name as switch_name, stops, until};
 use mars_types::pause::{PauseEntry, PausesResponse};

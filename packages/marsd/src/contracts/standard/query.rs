@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use cw_ownable::Ownership;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_types::pause::PausesResponse;
 use serde_json::{Value, json};
 
@@ -32,7 +32,8 @@ impl ContractQuery {
                 Ok(config(context, contract, answer))
             }
             Self::Pauses => {
-                let entries = mars_client::pauses::query(chain, context.network()?, contract).await?;
+                let entries =
+                    mars_client::contracts::pauses::query(chain, context.network()?, contract).await?;
                 pauses(context, contract, &PausesResponse { pauses: entries })
             }
             Self::Ownership => {
@@ -40,9 +41,9 @@ impl ContractQuery {
                     ask(context, chain, contract, &json!({"ownership": {}})).await?;
                 Ok(fields_of(json_of(&answer)?))
             }
-            Self::Invariants => {
-                invariants(&mars_client::invariants::query(chain, context.network()?, contract).await?)
-            }
+            Self::Invariants => invariants(
+                &mars_client::contracts::invariants::query(chain, context.network()?, contract).await?,
+            ),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 use cw_ownable::Action;
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
 use mars_client::network::names::STAKING;
 use mars_types::{GuardianUnchecked, staking};
 use serde_json::json;

@@ -1,5 +1,5 @@
 use clap::{Args, Subcommand};
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
 use mars_types::Bps;
 use mars_types::swap::{Fee, Switch};
 

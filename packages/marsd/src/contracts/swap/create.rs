@@ -1,9 +1,9 @@
 //! Creates a pool, and pays the fee for that.
 
 use cw20::{Cw20ExecuteMsg, Expiration};
-use mars_client::message;
 use mars_client::network::names::SWAP;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::message;
 use mars_types::swap::{ConfigResponse, ExecuteMsg, QueryMsg};
 use mars_types::{Asset, AssetAmount, RefusalCode};
 

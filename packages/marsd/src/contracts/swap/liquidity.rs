@@ -3,10 +3,10 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::deploy::provide_messages;
-use mars_client::json::json_of;
-use mars_client::message;
+use mars_client::io::json::json_of;
 use mars_client::network::names::SWAP;
 use mars_client::trade::{Limits, Prices, Purpose, deposit_loss, withdrawal_loss};
+use mars_client::tx::message;
 use mars_types::AssetUnchecked;
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg, PoolResponse, ProvideReceipt, QueryMsg, WithdrawReceipt};
 

@@ -2,11 +2,11 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Error;
-use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::SWAP;
-use mars_client::route::Goal;
+use mars_client::trade::route::Goal;
 use mars_client::trade::{SwapQuote, quote_swap, trusted};
 use mars_format::subject::Subject;
 use mars_types::swap::{PoolResponse, QueryMsg};

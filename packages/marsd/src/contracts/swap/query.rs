@@ -1,11 +1,11 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::{PAGE, pools};
+use mars_client::contracts::list::{PAGE, pools};
+use mars_client::contracts::pools::pool_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::SWAP;
-use mars_client::pools::pool_of;
-use mars_client::route::Goal;
 use mars_client::trade::SwapQuote;
+use mars_client::trade::route::Goal;
 use mars_types::AssetUnchecked;
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::swap::{ObserveResponse, PoolResponse, QueryMsg, Switch};

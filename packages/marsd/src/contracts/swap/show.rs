@@ -1,6 +1,6 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_format::figures::{decimal, lp_text, span, utc};
 use mars_format::percent::Percent;
 use mars_types::events;

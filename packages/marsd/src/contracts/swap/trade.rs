@@ -1,6 +1,6 @@
 //! Sells and buys assets.
 
-use mars_client::route::Goal;
+use mars_client::trade::route::Goal;
 use mars_client::trade::{Limits, Purpose, Quote, SwapQuote, WARN_LOSS};
 use mars_types::AssetUnchecked;
 use mars_types::swap::SwapReceipt;

@@ -1,7 +1,8 @@
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
+use mars_client::Any;
+use mars_client::contracts::older;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::SWAP;
-use mars_client::{Any, older};
 use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params, Switch};
 use mars_types::{Bps, Refusal, Simulation};
 

@@ -1,9 +1,9 @@
 //! Converts between the tokens and the coins of USDM and XMS on request.
 
 use mars_client::coins::Pair;
-use mars_client::message;
 use mars_client::network::Asset;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::message;
 use mars_types::events;
 use mars_types::token::{CoinsResponse, ExecuteMsg, QueryMsg};
 

@@ -1,10 +1,10 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use cw20::{AllAllowancesResponse, AllowanceInfo, AllowanceResponse};
-use mars_client::amount::Amount;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::io::json::json_of;
+use mars_client::network::amount::Amount;
 use mars_format::figures::expiration;
 use mars_types::token::{CoinsResponse, QueryMsg};
 use serde::Deserialize;

@@ -1,9 +1,9 @@
 use clap::{Args, Subcommand};
 use cosmwasm_std::{Timestamp, Uint128};
 use cw20::{Cw20ExecuteMsg, Expiration};
-use mars_client::amount::Amount;
-use mars_client::message;
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
+use mars_client::network::amount::Amount;
+use mars_client::tx::message;
 
 use crate::context::Context;
 use crate::context::assets::token_of;

@@ -2,7 +2,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Uint128;
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
 use mars_format::percent::Percent;
 use mars_types::Bps;
 use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};

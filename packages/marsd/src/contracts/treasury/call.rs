@@ -1,8 +1,8 @@
 //! Calls of the treasury, simulated first.
 
-use mars_client::json::json_of;
-use mars_client::message;
+use mars_client::io::json::json_of;
 use mars_client::network::names::TREASURY;
+use mars_client::tx::message;
 use mars_types::Simulation;
 use mars_types::treasury::{ExecuteMsg, QueryMsg};
 use serde::Serialize;

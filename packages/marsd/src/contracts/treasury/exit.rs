@@ -1,7 +1,7 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::TREASURY;
 use mars_client::trade::{Deal, Order, Purpose, Quote, Shortfall, floors};
 use mars_types::Simulation;

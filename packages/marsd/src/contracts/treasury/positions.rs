@@ -1,9 +1,9 @@
 //! The treasury's own liquidity.
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
 use mars_client::chain::Included;
-use mars_client::moment::Moment;
+use mars_client::io::moment::Moment;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::SWAP;
 use mars_format::figures::{lp_text, usd};
 use mars_inspect::view::token;

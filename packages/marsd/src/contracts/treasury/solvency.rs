@@ -2,8 +2,8 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::contracts::value::{Holding, Reserves, Status};
 use mars_client::network::names::TREASURY;
-use mars_client::value::{Holding, Reserves, Status};
 use mars_format::figures::{decimal, percent, price_status, span, usd, utc};
 use mars_inspect::treasury::backing::{coverage, partial_sum, total};
 use mars_inspect::treasury::reserve_limits;

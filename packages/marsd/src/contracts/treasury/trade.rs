@@ -1,12 +1,13 @@
 //! Mints and redeems USDM.
 
 use cosmwasm_std::Uint128;
-use mars_client::amount::Amount;
-use mars_client::json::json_of;
+use mars_client::Any;
+use mars_client::io::json::json_of;
 use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::TREASURY;
 use mars_client::trade::{self, Deal, PoolLoss, Purpose, Quote, trusted};
-use mars_client::{Any, message};
+use mars_client::tx::message;
 use mars_inspect::view::token;
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{AssetAmount, Refusal, RefusalCode, Simulation};

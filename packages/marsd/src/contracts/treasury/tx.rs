@@ -1,9 +1,10 @@
 use std::path::Path;
 
-use mars_client::amount::Amount;
+use mars_client::io::{json, text};
+use mars_client::network::amount::Amount;
 use mars_client::network::names::{SWAP, TREASURY};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::{json, message, text};
+use mars_client::tx::message;
 use mars_types::Bps;
 use mars_types::swap::{PoolResponse, QueryMsg as PoolQuery};
 use mars_types::treasury::{AssetCap, Cw20HookMsg, ExecuteMsg, LowerLimits, Params, SwitchUnchecked};
@@ -155,7 +156,8 @@ fn params(file: &Path) -> Result<Params, Failure> {
     let invalid =
         |why: &dyn std::fmt::Display| Failure::usage(format!("parameter file {}: {why}", file.display()));
     let written: serde_json::Value = json::parse(&text).map_err(|error| invalid(&error))?;
-    let params: Params = mars_client::decode::strictly(written).map_err(|error| invalid(&error))?;
+    let params: Params =
+        mars_client::contracts::decode::strictly(written).map_err(|error| invalid(&error))?;
     params.check().map_err(|error| invalid(&error))?;
     Ok(params)
 }

@@ -2,8 +2,8 @@
 
 use mars_client::chain::Chain;
 use mars_client::network::names::{ORACLE, TREASURY};
+use mars_client::trade::warnings::redemption_lags;
 use mars_client::trade::{Deal, appraise};
-use mars_client::warnings::redemption_lags;
 use mars_format::figures::{count, decimal};
 use mars_inspect::view::token;
 use mars_types::oracle::{self, MarketResponse};

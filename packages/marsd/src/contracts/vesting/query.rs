@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::json::json_of;
-use mars_client::list::PAGE;
+use mars_client::contracts::list::PAGE;
+use mars_client::io::json::json_of;
 use mars_client::network::names::VESTING;
 use mars_inspect::view::token;
 use mars_types::vesting::{

@@ -1,5 +1,5 @@
 use clap::{Args, Subcommand};
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::names::VESTING;
 use mars_types::events;
 use mars_types::vesting::{

@@ -1,6 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::message;
+use mars_client::tx::message;
 use serde_json::json;
 
 use super::show::table;

@@ -1,5 +1,5 @@
 use clap::{Args, Subcommand};
-use mars_client::message;
+use mars_client::tx::message;
 use mars_types::token::ExecuteMsg;
 
 use crate::context::Context;

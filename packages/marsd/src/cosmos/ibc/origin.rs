@@ -1,7 +1,7 @@
 //! Where coins of other chains come from.
 
 use mars_client::chain::Chain;
-use mars_client::ibc::{Client, Denom, TRANSFER_PORT};
+use mars_client::interchain::ibc::{Client, Denom, TRANSFER_PORT};
 
 use crate::failure::Failure;
 

@@ -34,11 +34,11 @@ pub fn check_chain(network: &Network, chain_id: &str, receiver: &str) -> Result<
 /// differently, so no key has both addresses.
 pub fn check_owner(network: &Network, owner: &str, receiver: &str) -> Result<(), Failure> {
     let mut chains = network.mars.chains.iter().filter(|other| has_ethereum_keys(other));
-    let abroad = bech32(receiver)
+    let remote = bech32(receiver)
         .filter(|address| chains.any(|other| other.bech32_prefix == address.prefix()))
         .map(|address| address.to_bytes())
         .or_else(|| ethereum(receiver));
-    if !has_ethereum_keys(network) && bech32(owner).is_some_and(|owner| Some(owner.to_bytes()) == abroad) {
+    if !has_ethereum_keys(network) && bech32(owner).is_some_and(|owner| Some(owner.to_bytes()) == remote) {
         return Err(Failure::usage(format!(
             "no key can sign for both {owner} and the Ethereum-style address {receiver}; \
              copy each from your wallet instead of changing the prefix"

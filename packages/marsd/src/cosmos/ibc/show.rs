@@ -1,6 +1,6 @@
 //! Shows IBC transfers, clients, channels and denoms.
 
-use mars_client::ibc::{Channel, Client, Denom};
+use mars_client::interchain::ibc::{Channel, Client, Denom};
 use mars_format::figures::{count, length, span, utc};
 use mars_types::AssetUnchecked;
 use mars_types::bridge::TransferReceipt;

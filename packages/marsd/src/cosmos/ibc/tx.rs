@@ -2,9 +2,9 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use cosmwasm_std::Uint128;
-use mars_client::ibc::{MsgTransfer, TRANSFER_PORT};
-use mars_client::json::json_of;
-use mars_client::moment::seconds;
+use mars_client::interchain::ibc::{MsgTransfer, TRANSFER_PORT};
+use mars_client::io::json::json_of;
+use mars_client::io::moment::seconds;
 use mars_client::network::names::BRIDGE;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_format::figures::utc;
@@ -63,7 +63,7 @@ impl Ibc {
 
 impl Transfer {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
-        self.gift.abroad(&self.to)?;
+        self.gift.on_remote_chain(&self.to)?;
         let amount = context.amount(amount)?;
         match amount.asset.cw20_address() {
             Some(token) if !self.leaves_as_coin(context, token).await? => {

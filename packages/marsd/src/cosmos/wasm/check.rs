@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use cosmwasm_vm::internals::compile_module;
-use mars_client::wasm;
+use mars_client::tx::wasm;
 use serde::Serialize;
 use serde_json::json;
 
@@ -78,7 +78,7 @@ impl Check {
         for file in &self.files {
             let code = wasm::read(file)?;
             let name = file.display().to_string();
-            let checksum = hex::encode(mars_client::wasm::checksum(&code));
+            let checksum = hex::encode(mars_client::tx::wasm::checksum(&code));
             match compile(&code) {
                 Ok(report) => {
                     json.push(

@@ -4,7 +4,8 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use clap::{Args, Subcommand};
 use mars_client::chain::Chain;
-use mars_client::{AccountId, Error, wasm};
+use mars_client::tx::wasm;
+use mars_client::{AccountId, Error};
 use serde_json::{Value, json};
 
 use super::show::{code_json, readable};

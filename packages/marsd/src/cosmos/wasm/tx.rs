@@ -1,8 +1,8 @@
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, Subcommand};
-use mars_client::message::{self, Instance};
-use mars_client::wasm;
+use mars_client::tx::message::{self, Instance};
+use mars_client::tx::wasm;
 use serde_json::value::RawValue;
 
 use super::show::{new_contract, stored_code};

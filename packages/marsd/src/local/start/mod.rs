@@ -7,8 +7,8 @@ use std::time::Duration;
 use std::{fs, io};
 
 use clap::{Args, ValueEnum};
-use mars_client::moment::{duration, interval};
-use mars_client::{json, text};
+use mars_client::io::moment::{duration, interval};
+use mars_client::io::{json, text};
 use mars_deploy::test_accounts;
 use mars_devnet::announcement::Announcement;
 use mars_devnet::ready_file::ReadyFile;

@@ -42,7 +42,7 @@ impl Up {
             ports: self.ports.clone(),
             no_faucet: false,
             faucet_credit: None,
-            faucet_cooldown: mars_client::moment::duration(FAUCET_COOLDOWN).map_err(Failure::internal)?,
+            faucet_cooldown: mars_client::io::moment::duration(FAUCET_COOLDOWN).map_err(Failure::internal)?,
             ready_file: None,
             log: self.log.clone(),
         })

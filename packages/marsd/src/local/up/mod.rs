@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use mars_client::deploy::{Deployment, Event};
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::GAS_ADJUSTMENT;

@@ -1,9 +1,9 @@
 //! `marsd chain add-coin`: lists the voucher that a channel issues for a coin of another chain.
 
 use mars_client::Error;
-use mars_client::amount::find_asset;
 use mars_client::coins::Coins;
-use mars_client::ibc::TRANSFER_PORT;
+use mars_client::interchain::ibc::TRANSFER_PORT;
+use mars_client::network::amount::find_asset;
 use mars_client::network::{Asset, Network};
 use mars_codec::coin::is_denom;
 use mars_deploy::mars_chain::network::fee_token;

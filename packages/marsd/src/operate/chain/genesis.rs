@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use mars_client::network::Network;
-use mars_client::wasm::checksum;
+use mars_client::tx::wasm::checksum;
 use mars_deploy::mars_chain::file::ChainFile;
 use mars_deploy::mars_chain::gentx::{self, Gentx};
 use mars_deploy::mars_chain::{XMS, genesis, network, settings};

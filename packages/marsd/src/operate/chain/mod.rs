@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use cosmwasm_std::Decimal;
-use mars_client::atomic_file;
+use mars_client::io::atomic_file;
 use serde::Serialize;
 
 use crate::context::{Context, Globals};

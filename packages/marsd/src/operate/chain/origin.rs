@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use mars_client::json;
+use mars_client::io::json;
 use mars_client::network::{Asset, Mars, Network};
 use serde::Deserialize;
 use serde_json::Map;

@@ -7,7 +7,7 @@ mod logos;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use mars_client::json::json_of;
+use mars_client::io::json::json_of;
 use mars_client::network::{Asset, Network};
 use mars_deploy::mars_chain::{USDM, XMS};
 use serde_json::{Map, Value, json};

@@ -7,11 +7,12 @@ use std::thread;
 use clap::Args;
 use mars_client::chain::{Chain, Status};
 use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan, Upload, is_for_tests};
-use mars_client::json::json_of;
+use mars_client::io::atomic_file;
+use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::{FeeChoice, Signer};
-use mars_client::{AccountId, Error, atomic_file};
+use mars_client::{AccountId, Error};
 use mars_deploy::test_accounts;
 use mars_format::figures::utc;
 

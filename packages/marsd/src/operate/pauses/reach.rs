@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use mars_client::contracts::guardian;
 use mars_client::tx::simulate_for_contract;
-use mars_client::{Any, Error, guardian};
+use mars_client::{Any, Error};
 use mars_inspect::switches::Switch;
 
 use crate::context::Context;

@@ -3,7 +3,7 @@
 use std::fs;
 
 use mars_client::AccountId;
-use mars_client::hyperlane::address;
+use mars_client::interchain::hyperlane::address;
 use mars_testing::hyperlane::{Burn, Validator};
 use mars_types::hyperlane::padded;
 use serde_json::{Value, json};

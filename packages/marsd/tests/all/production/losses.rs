@@ -135,8 +135,8 @@ pub fn burn_addresses_and_unknown_contracts_need_a_gift(mars: &Protocol) {
     ] {
         needs_its_flag(mars, &format!("tx {line} --from minter"), "the burn address");
     }
-    let abroad = format!("tx ibc transfer 0x{:0>40} 5USDC --channel channel-0 --from minter", "dEaD");
-    assert_eq!(refused(mars, &abroad, "the burn address"), "--gift");
+    let remote = format!("tx ibc transfer 0x{:0>40} 5USDC --channel channel-0 --from minter", "dEaD");
+    assert_eq!(refused(mars, &remote, "the burn address"), "--gift");
 
     let (file, contract) =
         (mars.path("network.json"), mars.network().contract("airdrop").unwrap().address.clone());

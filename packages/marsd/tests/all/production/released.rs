@@ -105,7 +105,7 @@ fn a_failed_coin_buys_no_xms(mars: &Protocol) {
     assert_says(mars, "tx sale finish --from trader --dry-run", "warning: the treasury has paused USDC");
 }
 
-mod night {
+mod nightly {
     use super::*;
 
     #[test]

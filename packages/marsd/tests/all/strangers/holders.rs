@@ -1,8 +1,9 @@
 //! Invariants that read more holders or claims than one query has gas for.
 
 use cosmwasm_std::to_json_binary;
+use mars_client::AccountId;
 use mars_client::chain::Chain;
-use mars_client::{AccountId, invariants};
+use mars_client::contracts::invariants;
 use serde_json::json;
 use tokio::runtime::Runtime;
 

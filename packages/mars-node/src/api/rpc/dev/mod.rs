@@ -32,7 +32,7 @@ const MAX_WAIT: Duration = Duration::from_secs(30);
 
 impl From<DevError> for Failure {
     fn from(error: DevError) -> Self {
-        Self::Control(error)
+        Self::Access(error)
     }
 }
 

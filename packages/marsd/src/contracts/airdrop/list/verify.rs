@@ -2,11 +2,11 @@
 
 use cosmwasm_std::HexBinary;
 use mars_client::Error;
-use mars_client::airdrop::{Entry, Summary};
 use mars_client::chain::Chain;
+use mars_client::contracts::airdrop::{Entry, Summary};
+use mars_client::io::text::quoted;
 use mars_client::network::names::DAO;
 use mars_client::proposal::{Simulated, dry_run};
-use mars_client::text::quoted;
 use mars_format::figures::utc;
 use mars_format::refusal::refusal_text;
 use mars_inspect::governance::open::{is_open, open_proposals};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use mars_client::Error;
 use mars_client::chain::Chain;
-use mars_client::ibc::{ConnectionEnd, TRANSFER_PORT};
+use mars_client::interchain::ibc::{ConnectionEnd, TRANSFER_PORT};
 use mars_client::network::Asset;
 use serde_json::{Value, json};
 

@@ -1,0 +1,207 @@
+//! Checks that the chain from which a voucher came still holds the coins.
+//!
+//! At every moment, the voucher's supply here is at most the channel's escrow there, and at most that chain's escrow
+//! counter. Transfers under way only add to the margin, because coins are locked before vouchers are minted, and
+//! vouchers are burned before coins are released. So both chains are read as of the same moment. The light client's
+//! height and time play no part, since a forged header would set them. `tests/vectors/escrows.json` has the cases.
+
+mod figures;
+mod moment;
+mod source;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use cosmwasm_std::Uint256;
+use futures_util::future::join_all;
+use mars_types::{Asset, fixed_income, treasury};
+
+pub use self::figures::Figures;
+pub use self::moment::MAX_LAG;
+use self::source::Source;
+use crate::chain::Chain;
+use crate::io::{http, text};
+use crate::network::{self, Network};
+use crate::{Error, Result};
+
+/// The time for a comparison with one node.
+pub const PATIENCE: Duration = Duration::from_secs(15);
+
+/// Why there is no verdict.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum Unchecked {
+    #[error("it did not come over a channel from the transfer module of a CometBFT chain")]
+    Unsupported,
+    #[error("the network file lists no node of {} under mars.chains", text::quoted(.0))]
+    Unlisted(String),
+    #[error("it runs chain {}, not {}", text::quoted(.found), text::quoted(.expected))]
+    WrongChain { found: String, expected: String },
+    #[error("it is {0} s behind this chain's node, limit {MAX_LAG} s")]
+    Behind(u64),
+    #[error("it is {0} s ahead of this chain's node, limit {MAX_LAG} s")]
+    Ahead(u64),
+    #[error("no result within {} s", PATIENCE.as_secs())]
+    Slow,
+    #[error("this chain's node: {}", cause(.0))]
+    Here(Error),
+    #[error("{}", cause(.0))]
+    There(Error),
+    /// The reason of each listed node.
+    #[error("{}", .0.iter().map(|(node, why)| format!("{node}: {why}")).collect::<Vec<_>>().join("; "))]
+    Nodes(Vec<(String, Unchecked)>),
+}
+
+/// An error on one short line, because a stranger's node may have worded it.
+fn cause(error: &Error) -> String {
+    let cause = match error {
+        Error::Unreachable { reason, .. } => format!("no response: {reason}"),
+        Error::Protocol { reason, .. } => format!("unexpected response: {reason}"),
+        other => other.to_string(),
+    };
+    text::shortened(&cause).replace(char::is_control, " ")
+}
+
+/// What the listed nodes say about a voucher.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The worst that any node reports, so that no node can hide a shortfall.
+    pub figures: Figures,
+    /// That node, without any API key.
+    pub node: String,
+    /// How many nodes find no shortfall.
+    pub satisfied_nodes: usize,
+    /// How many gave no usable answer.
+    pub failed_nodes: usize,
+    /// What each of the others finds missing, by its place among the listed nodes.
+    pub shortfalls: BTreeMap<usize, Uint256>,
+    source: Source,
+    /// The escrow's address on the other chain.
+    account: String,
+}
+
+impl Verdict {
+    /// The figures in a line, in the voucher's display unit.
+    pub fn describe(&self, voucher: &network::Asset) -> String {
+        let Self { figures, node, failed_nodes, shortfalls, source, account, .. } = self;
+        let amount = |value: Uint256| figures::shown(value, voucher);
+        let mut text = format!(
+            "{} here, {} in escrow for {} of {} at {account}, escrow counter {}",
+            amount(figures.supply),
+            amount(figures.escrow),
+            source.channel,
+            source.chain_id,
+            figures.counter.map_or("not available".into(), amount)
+        );
+        let worst = figures.shortfall();
+        if !worst.is_zero() {
+            text = format!("short by {} according to {node}: {text}", amount(worst));
+        }
+        // Transfers under way make the nodes' figures differ a little.
+        let differing = Vec::from_iter(
+            shortfalls.values().copied().filter(|found| *found < worst - (worst >> 1)).map(amount),
+        );
+        text += &format!(
+            "; {} of {} nodes agree",
+            shortfalls.len() - differing.len(),
+            shortfalls.len() + failed_nodes
+        );
+        if !differing.is_empty() {
+            text += &format!("; the others find it short by {}", differing.join(" and "));
+        }
+        if *failed_nodes > 0 {
+            text += &format!("; no verdict from {failed_nodes} of them");
+        }
+        if source.denom.starts_with("ibc/") {
+            text += "; it is a voucher there too, whose own escrow is not compared";
+        }
+        text
+    }
+}
+
+/// The vouchers that the protocol accepts or still holds, as backing or as collateral.
+pub async fn vouchers(chain: &Chain, network: &Network) -> Result<Vec<network::Asset>> {
+    let treasury::AssetsResponse { assets } =
+        chain.smart(&network.contract("treasury")?.address, &treasury::QueryMsg::Assets {}).await?;
+    let backing = assets.into_iter().filter(|entry| entry.listed || !entry.held.is_zero());
+    let mut used: Vec<Asset> = backing.map(|entry| entry.asset).collect();
+    if let Ok(lending) = network.contract("fixed-income") {
+        let fixed_income::CollateralResponse { collateral } =
+            chain.smart(&lending.address, &fixed_income::QueryMsg::Collateral {}).await?;
+        let pledged = collateral.into_iter().filter(|entry| entry.open || !entry.locked.is_zero());
+        used.extend(pledged.map(|entry| entry.asset));
+    }
+    let mut vouchers: Vec<network::Asset> = vec![];
+    for asset in used {
+        if let Asset::Native(denom) = asset
+            && denom.starts_with("ibc/")
+            && vouchers.iter().all(|known| known.base != denom)
+        {
+            let listed = network.native_asset(&denom).cloned();
+            vouchers.push(listed.unwrap_or_else(|| network::Asset::native(&denom, &denom, 0)));
+        }
+    }
+    Ok(vouchers)
+}
+
+/// Compares a voucher's supply with what each listed node of its source chain reports.
+pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Verdict, Unchecked> {
+    let source = Source::of(chain, voucher).await.map_err(Unchecked::Here)?.ok_or(Unchecked::Unsupported)?;
+    let listed = network.mars.chains.iter().find(|other| other.chain_id == source.chain_id);
+    let Some(issuer) = listed.filter(|issuer| issuer.rpc().is_some()) else {
+        return Err(Unchecked::Unlisted(source.chain_id));
+    };
+    let account = source.escrow_account(&issuer.bech32_prefix).map_err(Unchecked::There)?.to_string();
+    let (mut nodes, mut seen) = (issuer.rpcs(), BTreeSet::new());
+    // A node that is listed twice is no second opinion.
+    nodes.retain(|node| seen.insert(node.trim_end_matches('/')));
+    let comparisons = nodes
+        .iter()
+        .map(|node| tokio::time::timeout(PATIENCE, compare(chain, voucher, &source, node, &account)));
+    let (mut found, mut failures, mut shortfalls) = (vec![], vec![], BTreeMap::new());
+    for (place, (node, result)) in nodes.iter().zip(join_all(comparisons).await).enumerate() {
+        match result.unwrap_or(Err(Unchecked::Slow)) {
+            Ok(figures) => {
+                shortfalls.insert(place, figures.shortfall());
+                found.push((http::redact(node), figures));
+            }
+            Err(why) => failures.push((http::redact(node), why)),
+        }
+    }
+    let satisfied_nodes = found.iter().filter(|(_, figures)| figures.shortfall().is_zero()).count();
+    let failed_nodes = failures.len();
+    let worst = found.into_iter().rev().max_by_key(|(_, figures)| figures.shortfall());
+    let (node, figures) = worst.ok_or(Unchecked::Nodes(failures))?;
+    Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, shortfalls, source, account })
+}
+
+async fn compare(
+    here: &Chain,
+    voucher: &str,
+    source: &Source,
+    node: &str,
+    account: &str,
+) -> Result<Figures, Unchecked> {
+    let there = connect(node.into()).await.map_err(Unchecked::There)?;
+    let (here, there) = moment::align(here, &there, &source.chain_id).await?;
+    let (supply, escrow, counter) = tokio::join!(
+        figures::supply(&here, voucher),
+        figures::escrow(&there, account, &source.denom),
+        figures::counter(&there, &source.denom)
+    );
+    let (supply, escrow) = (supply.map_err(Unchecked::Here)?, escrow.map_err(Unchecked::There)?);
+    // A short escrow is a verdict even without the counter.
+    let counter =
+        if escrow < supply { counter.unwrap_or(None) } else { counter.map_err(Unchecked::There)? };
+    Ok(Figures { supply, escrow, counter })
+}
+
+/// On another thread, because loading the system's certificates would hold up the caller's other work.
+async fn connect(node: String) -> Result<Chain> {
+    let client = tokio::task::spawn_blocking(move || Chain::new(&node)).await;
+    // The client's error would quote the address with its key.
+    client
+        .map_err(|error| Error::Internal(error.to_string()))?
+        .map_err(|_| Error::Config("expected an address like https://rpc.example.org".into()))
+}

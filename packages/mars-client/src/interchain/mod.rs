@@ -1,0 +1,5 @@
+//! Other chains: IBC transfers, their escrows, and Hyperlane routes.
+
+pub mod escrow;
+pub mod hyperlane;
+pub mod ibc;
