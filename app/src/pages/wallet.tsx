@@ -15,7 +15,7 @@ import { t } from "../i18n";
 import { formatDollars } from "../money/amount";
 import { sellLink, tradesRemotely } from "../money/located";
 import { spendable } from "../portfolio/holdings";
-import { useRemoteBalances, useBalances } from "../portfolio/use-balances";
+import { useBalances, useRemoteBalances } from "../portfolio/use-balances";
 import { useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
 import { lazy } from "../ui/lazy";

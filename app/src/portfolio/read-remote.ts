@@ -17,7 +17,12 @@ async function addressAt(home: App, { link, network }: App, account: Account): P
   return link.wallet.state === "connected" ? link.wallet.account.address : undefined;
 }
 
-async function readChain(home: App, account: Account, first: Foreign, assets: Foreign[]): Promise<RemoteBalances> {
+async function readChain(
+  home: App,
+  account: Account,
+  first: Foreign,
+  assets: Foreign[],
+): Promise<RemoteBalances> {
   const there = appOf(home, first.chain.file);
   const address = await addressAt(home, there, account);
   if (address === undefined) return { first, amounts: [], gap: "no address" };

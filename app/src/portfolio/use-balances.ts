@@ -20,7 +20,11 @@ export function useBalances(address: string | undefined): Answered<AssetAmount[]
 }
 
 /** `complete`: no chain is missing from `amounts`. */
-export function useRemoteBalances(): { chains: Answered<RemoteBalances[]>; amounts: AssetAmount[]; complete: boolean } {
+export function useRemoteBalances(): {
+  chains: Answered<RemoteBalances[]>;
+  amounts: AssetAmount[];
+  complete: boolean;
+} {
   const app = useApp();
   const account = useAccount();
   const offered = tradesRemotely(app.network);

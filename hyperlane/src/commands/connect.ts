@@ -5,7 +5,7 @@ import { Failure } from "../errors.ts";
 import { connectEvm } from "../evm.ts";
 import { connectSolana, type SolanaRpc } from "../solana/rpc.ts";
 import { SolanaToken } from "../solana/token.ts";
-import { type RemoteChain, onEvm, onSolana } from "./remote.ts";
+import { onEvm, onSolana, type RemoteChain } from "./remote.ts";
 
 export type ConnectOptions = { network: string; rpc: string };
 

@@ -12,7 +12,13 @@ export function useHasUnlisted(address: string): boolean {
 }
 
 /** Says which of an account's money may be missing from its total. */
-export const Uncounted = ({ chains, hasUnlisted }: { chains: Answered<RemoteBalances[]>; hasUnlisted: boolean }) => (
+export const Uncounted = ({
+  chains,
+  hasUnlisted,
+}: {
+  chains: Answered<RemoteBalances[]>;
+  hasUnlisted: boolean;
+}) => (
   <>
     {chains.error !== undefined && (
       <p className="note warn">{t("Your balances on other chains could not be loaded.")}</p>

@@ -13,7 +13,7 @@ import * as protocol from "../../protocol.ts";
 import { settled } from "../books.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { attribute, hermes } from "../tools.ts";
-import { CHANNEL, ONE, usdcHere, remoteUsdm } from "./accounts.ts";
+import { CHANNEL, ONE, remoteUsdm, usdcHere } from "./accounts.ts";
 import {
   callbackError,
   newcomer,

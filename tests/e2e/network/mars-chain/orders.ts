@@ -10,7 +10,7 @@ import * as chain from "../../chain.ts";
 import * as protocol from "../../protocol.ts";
 import { booksHold, settled } from "../books.ts";
 import { orbitAccount } from "../orbit-account.ts";
-import { backing, CHANNEL, execute, gateway, ONE, usdcHere, remoteUsdm } from "./accounts.ts";
+import { backing, CHANNEL, execute, gateway, ONE, remoteUsdm, usdcHere } from "./accounts.ts";
 
 export type Visitor = Awaited<ReturnType<typeof visitor>>;
 

@@ -13,7 +13,7 @@ import * as protocol from "../../protocol.ts";
 import * as rules from "../../rules.ts";
 import { network, until } from "../control.ts";
 import { attribute } from "../tools.ts";
-import { execute, ONE, usdcHere, remoteUsdm } from "./accounts.ts";
+import { execute, ONE, remoteUsdm, usdcHere } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import { callbackError, newcomer, newInvoice, relayed, supplyAddsUp, type Visitor } from "./orders.ts";
 import * as gov from "./proposals.ts";
