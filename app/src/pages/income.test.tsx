@@ -108,7 +108,9 @@ test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) 
     return textOf(<Notes />, { answers, now: NOW, path: `/notes?way=${way}` });
   };
   expect(page("20000")).toContain("owe 224.39 USDM more than their collateral would fetch");
-  expect(page("24000")).not.toContain("Insolvent");
+  // Collateral that is worth exactly the debt leaves nothing for the liquidator's bonus of 2.5%.
+  expect(page("24000")).toContain("owe 29.26 USDM more");
+  expect(page("24600")).not.toContain("Insolvent");
 });
 
 /** A lender's page with two late loans against BTC. */
