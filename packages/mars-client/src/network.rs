@@ -12,8 +12,8 @@ use cosmwasm_std::{Decimal, Uint128};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Number, Value};
 
+use self::amount::{AmountError, find_unit};
 use crate::io::{atomic_file, decimal, json};
-use crate::network::amount::{AmountError, find_unit};
 use crate::{Error, Result};
 
 /// A network file.

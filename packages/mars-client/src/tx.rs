@@ -5,7 +5,7 @@
 
 pub mod authz;
 mod bidding;
-pub(crate) mod gas;
+mod gas;
 pub mod message;
 pub mod recipient;
 pub mod wasm;
@@ -30,12 +30,12 @@ use tokio::sync::Mutex;
 
 pub(crate) use self::bidding::Bidder;
 pub use self::bidding::{Bidding, Replacement};
+use self::gas::multiply;
 use crate::chain::{Chain, Event, Included, Simulation, Validity};
 use crate::error::Refused;
 use crate::io::atomic_file;
 use crate::keyring::{Key, PublicKey};
 use crate::network::GasPrice;
-use crate::tx::gas::multiply;
 use crate::{Error, Result};
 
 /// Factor for simulated gas, because the state can change before execution.

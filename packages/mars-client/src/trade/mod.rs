@@ -28,13 +28,13 @@ pub use self::offer::{Coverage, Deal, Offer};
 pub use self::order::Order;
 pub use self::payment::{compare_payments, with_margin};
 pub use self::pools::{SwapQuote, deposit_loss, points, quote_swap, withdrawal_loss};
+use self::route::Goal;
 pub use self::slippage::{Shortfall, floors};
 pub use self::value::{Quote, Warning, rank};
 use crate::chain::Chain;
 pub use crate::contracts::value::Prices;
 use crate::network::amount::Amount;
 use crate::network::{self, Network};
-use crate::trade::route::Goal;
 use crate::{Error, Result};
 
 /// A way to turn one asset into another.
