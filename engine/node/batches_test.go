@@ -29,7 +29,7 @@ func TestEveryBatchOfTheRelayerFits(t *testing.T) {
 		"mars-local-1", "mars", "1", "2", "injective-1", "inj", "3", "4").Output())
 	setting := func(name string) float64 { return numberAfter(t, hermes, name+" = ") }
 	limit := func(file, name string) float64 {
-		return numberAfter(t, must(os.ReadFile("../../packages/marsd/"+file)), name)
+		return numberAfter(t, must(os.ReadFile("../../packages/"+file)), name)
 	}
 
 	c := launch(t, ours)
@@ -53,10 +53,10 @@ func TestEveryBatchOfTheRelayerFits(t *testing.T) {
 	size := setting("max_tx_size")
 	batch := setting("max_msg_num")*float64(dearest) + size*float64(authtypes.DefaultTxSizeCostPerByte)
 	t.Logf("a batch can need %.0f gas", batch)
-	require.LessOrEqual(t, batch, limit("assets/launch/configure-node", "wasm.simulation_gas_limit "))
+	require.LessOrEqual(t, batch, limit("marsd/assets/launch/configure-node", "wasm.simulation_gas_limit "))
 	require.LessOrEqual(t, batch, setting("default_gas"), "Hermes takes this for a batch that it cannot simulate yet")
 	require.LessOrEqual(t, setting("default_gas")*setting("gas_multiplier"), setting("max_gas"))
-	require.LessOrEqual(t, setting("max_gas"), limit("src/operate/mars_chain/rules.rs", "MAX_BLOCK_GAS: u64 = ")/2,
+	require.LessOrEqual(t, setting("max_gas"), limit("mars-deploy/src/mars_chain/rules.rs", "MAX_BLOCK_GAS: u64 = ")/2,
 		"urgent payers can take half of a block")
 
 	// No message weighs more for its size than an update.
@@ -64,7 +64,7 @@ func TestEveryBatchOfTheRelayerFits(t *testing.T) {
 	require.GreaterOrEqual(t, updates, 1.0)
 	require.LessOrEqual(t, updates*float64(c.weight(update)), min(batch, consensus.MaxWeight))
 	// A broadcast is Base64 in JSON.
-	require.LessOrEqual(t, size*4/3+1024, 1024*limit("assets/launch/nginx.conf", "client_max_body_size "))
+	require.LessOrEqual(t, size*4/3+1024, 1024*limit("marsd/assets/launch/nginx.conf", "client_max_body_size "))
 }
 
 func numberAfter(t *testing.T, text []byte, prefix string) float64 {
