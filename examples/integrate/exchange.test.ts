@@ -153,23 +153,30 @@ test("two requests at once pay once", () =>
     assert.rejects(Promise.all([withdraw(wallet, request("2")), withdraw(wallet, request("2"))]), /EEXIST/),
   ));
 
-/** A wallet that stops between storing a transaction and broadcasting it. */
-function crashing(): Wallet {
+/** A wallet whose random gas is given. With `crashes`, it stops between storing a transaction and broadcasting it. */
+function drawing(extraGas: number, { crashes = false } = {}): Wallet {
   const sender = new Sender(mars, exchange.signer, to);
   sender.send = (calls, options) =>
     exchange.send(calls, {
       ...options,
+      extraGas,
       async onSigned(pending) {
         await options?.onSigned?.(pending);
-        throw new Error("crash");
+        if (crashes) throw new Error("crash");
       },
     });
   return { ...wallet, sender };
 }
 
 test("a withdrawal survives a crash, and is not mistaken for an equal one", async () => {
-  await finds([], () => assert.rejects(withdraw(crashing(), request("3")), /crash/));
-  await finds([], () => assert.rejects(withdraw(wallet, request("4")), /EEXIST/));
+  await finds([], () => assert.rejects(withdraw(drawing(0, { crashes: true }), request("3")), /crash/));
+  await finds([], () => assert.rejects(withdraw(drawing(0), request("4")), /EEXIST/));
   await finds([-1_000_000n], () => withdraw(wallet, request("3")));
   await finds([-1_000_000n], () => withdraw(wallet, request("4")));
+});
+
+test("a withdrawal whose place an equal one took is not reported as paid", async () => {
+  await assert.rejects(withdraw(drawing(0, { crashes: true }), request("5")), /crash/);
+  const { hash } = await withdraw(drawing(1), request("6"));
+  await finds([], () => assert.rejects(withdraw(wallet, request("5")), { lookalike: hash }));
 });

@@ -52,8 +52,6 @@ export async function withdraw(wallet: Wallet, withdrawal: Withdrawal): Promise<
   if (!existsSync(file)) {
     return sender.send(await prepare(wallet, withdrawal), {
       memo: withdrawal.memo,
-      // Equal withdrawals then have one hash, so `store` holds the second back until the first is paid.
-      extraGas: 0,
       // If this throws, nothing is broadcast.
       onSigned: (pending) => store(folder, { withdrawal, pending }),
     });

@@ -32,6 +32,13 @@ pub fn bad_debt(loans: impl IntoIterator<Item = (Uint128, Option<Uint128>)>, bon
     gaps.fold(Uint128::zero(), Uint128::saturating_add)
 }
 
+/// The fewest of the `issued` notes that can be left to share the [`bad_debt`] of these loans. A borrower who repays early
+/// buys notes back, so every sound loan can leave before the loss is booked.
+pub fn notes_at_risk(issued: Uint128, loans: &[(Uint128, Option<Uint128>)], bonus: Bps) -> Uint128 {
+    let sound = loans.iter().filter(|loan| bad_debt([**loan], bonus).is_zero());
+    sound.fold(issued, |left, (debt, _)| left.saturating_sub(*debt))
+}
+
 /// The basis points that a maturity's `notes` can lose if the loss reserve is too small for its bad debt. All maturities
 /// share the reserve, so the bad debt `elsewhere` may be covered first.
 pub fn uncovered_loss(
@@ -109,6 +116,14 @@ mod tests {
             let loss = uncovered_loss(bad_debt, elsewhere, reserve, Uint128::new(1_000));
             assert_eq!(case["refused"], loss.is_some(), "{case}");
         }
+    }
+
+    #[test]
+    fn only_notes_that_no_sound_loan_can_buy_back_share_a_loss() {
+        let loans = [(130, Some(10)), (120, Some(150)), (40, None), (100, Some(101))]
+            .map(|(debt, value)| (Uint128::new(debt), value.map(Uint128::new)));
+        // The last loan cannot pay its liquidator's bonus, and 7 notes were repaid at face value.
+        assert_eq!(notes_at_risk(Uint128::new(397), &loans, Bps(250)), Uint128::new(237));
     }
 
     #[test]

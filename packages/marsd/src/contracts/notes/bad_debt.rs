@@ -9,7 +9,7 @@ use mars_client::trade::warnings;
 use mars_format::percent::Percent;
 use mars_inspect::view::token;
 use mars_types::AssetAmount;
-use mars_types::fixed_income::{DateResponse, QueryMsg, ReserveResponse};
+use mars_types::fixed_income::{QueryMsg, ReserveResponse};
 
 use crate::context::{Context, ask};
 use crate::contracts::price;
@@ -23,7 +23,9 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
     let all = list::dates(&chain, &context.network()?.contract(FIXED_INCOME)?.address).await?.dates;
     // The first provider opens the maturity.
     let Some(own) = all.iter().find(|it| it.date == date) else { return Ok(()) };
-    let bad_debt = bad_debt_of(context, own).await?;
+    let loans = valued_loans(context, date).await?;
+    let notes = warnings::notes_at_risk(own.issued, &loans, own.terms.least);
+    let bad_debt = warnings::bad_debt(loans, own.terms.least);
     if bad_debt.is_zero() {
         return Ok(());
     }
@@ -32,7 +34,8 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
     // Losses that are booked, and wait for the reserve, come first too.
     let mut elsewhere = lost;
     for other in all.iter().filter(|it| it.date != date && !it.debt.is_zero()) {
-        elsewhere = elsewhere.saturating_add(bad_debt_of(context, other).await?);
+        let loans = valued_loans(context, other.date).await?;
+        elsewhere = elsewhere.saturating_add(warnings::bad_debt(loans, other.terms.least));
     }
     let mut facts = format!(
         "insolvent loans of this maturity owe {} more than their collateral would fetch, and the loss reserve holds {}",
@@ -43,19 +46,18 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
         facts +=
             &format!(", from which other maturities may first take {}", token(context, "usdm", elsewhere)?);
     }
-    let Some(loss) = warnings::uncovered_loss(bad_debt, elsewhere, reserve, own.issued) else {
+    let Some(loss) = warnings::uncovered_loss(bad_debt, elsewhere, reserve, notes) else {
         context.warn(format!("{facts}; you would share whatever it does not cover"));
         return Ok(());
     };
-    let message = format!("{facts}, so its notes can lose {}", points(Some(loss)));
+    let message = format!("{facts}, so its notes can lose up to {}", points(Some(loss)));
     price::require_consent(context, loss, max_loss, message, "choose another maturity")
 }
 
-/// What liquidating a maturity's loans would write off. Warns of collateral that has no price.
-async fn bad_debt_of(context: &Context, maturity: &DateResponse) -> Result<Uint128, Failure> {
+/// The debt of each of a maturity's loans, and the value of its collateral. Warns of collateral that has no price.
+async fn valued_loans(context: &Context, date: u64) -> Result<Vec<(Uint128, Option<Uint128>)>, Failure> {
     let (chain, network) = (context.chain()?, context.network()?);
-    let loans =
-        Debtors::default().loans(&chain, &network.contract(FIXED_INCOME)?.address, maturity.date).await?;
+    let loans = Debtors::default().loans(&chain, &network.contract(FIXED_INCOME)?.address, date).await?;
     let assets: Vec<_> = loans.iter().map(|it| it.asset.clone()).collect();
     let prices = Prices::query(&chain, network, &assets).await?;
     if let Some(asset) = assets.iter().find(|asset| prices.get(asset).is_none()) {
@@ -65,5 +67,5 @@ async fn bad_debt_of(context: &Context, maturity: &DateResponse) -> Result<Uint1
     let valued = loans
         .into_iter()
         .map(|it| (it.loan.debt, prices.value(&AssetAmount { asset: it.asset, amount: it.loan.collateral })));
-    Ok(warnings::bad_debt(valued, maturity.terms.least))
+    Ok(valued.collect())
 }

@@ -89,7 +89,8 @@ async fn draft_redemption(
     let receipt = match simulation.result() {
         Ok(receipt) => receipt,
         Err(refusal) => {
-            if let Some(min_out) = trade.blind_minimum(context, &amount, "xms", requested).await? {
+            // A minimum does not protect what is queued.
+            if !queue && let Some(min_out) = trade.blind_minimum(context, &amount, "xms", requested).await? {
                 return Ok(Draft {
                     messages: vec![redeem(min_out)?],
                     expected: None,
@@ -139,7 +140,8 @@ impl Trade {
     }
 
     /// With a fixed gas limit and a `requested` minimum, a trade that the treasury refuses now is left to its block. It
-    /// has no quote, so its minimum must keep it within the limit at the oracle's prices.
+    /// has no quote, so its minimum must keep it within the limit. The `wanted` token counts at the oracle's lowest price,
+    /// which follows the pool while the feeders are silent.
     async fn blind_minimum(
         &self,
         context: &Context,
@@ -152,7 +154,7 @@ impl Trade {
         let (wanted, limits) = (trade::token(context.network()?, wanted)?, self.loss.limits(Purpose::Trade));
         let prices = price::prices(context, &[pays.asset.clone(), wanted.clone()], &limits).await?;
         // Like a value in µUSD, USDM and XMS have six decimals.
-        let fair = || prices.value(&pays)?.checked_div_floor(prices.get(&wanted)?.usd).ok();
+        let fair = || prices.value(&pays)?.checked_div_floor(prices.get(&wanted)?.low).ok();
         let least =
             limits.pool_floor(PoolLoss { distance: Some(0), impact: None }, fair().unwrap_or_default());
         Ok(Some(price::raise_minimum(context, own, least, &wanted.into())))

@@ -72,6 +72,22 @@ pub fn maturities_share_the_loss_reserve(mars: &Protocol) {
     needs_its_flag(mars, &lend, "other maturities may first take");
 }
 
+/// An early repayment leaves the same bad debt to fewer notes.
+pub fn a_sound_loan_does_not_dilute_the_loss_that_a_lender_accepts(mars: &Protocol) {
+    let maturity = mars.run("query notes maturities")["can_open"][1].to_string();
+    mars.run(&format!("tx notes provide {maturity} 400000USDM --from minter"));
+    mars.run("dev set-balance minter 1000MARS,100BTC");
+    mars.run(&format!("tx notes borrow {maturity} 125000USDM --collateral 3.2BTC --from trader"));
+    mars.run(&format!("tx notes borrow {maturity} 120000USDM --collateral 100BTC --from minter"));
+    fix_price(mars, "sats", "3000");
+    let lend = format!("tx notes lend {maturity} 1000USDM --from minter");
+    let accepted = refused(mars, &lend, "can lose up to 13.");
+    mars.run(&format!("tx notes repay {maturity} BTC --from minter"));
+    // The repayment's fee went to the loss reserve.
+    refused(mars, &lend, "can lose up to 12.");
+    mars.run(&format!("{lend} {accepted}"));
+}
+
 pub fn every_trade_has_the_price_limit(mars: &Protocol) {
     mars.run("tx treasury exit 100000USDM --from minter");
     mars.run("tx swap provide 2 10000USDM,10000USDC --from minter");
@@ -118,11 +134,24 @@ pub fn a_redemption_has_the_price_limit_even_with_the_queue(mars: &Protocol) {
     let beyond_budget =
         "tx treasury redeem 2000000USDM --min-out 1XMS --gas 900000 --generate-only --from minter";
     assert_says(mars, beyond_budget, "raises your minimum");
+    let queued = "tx treasury redeem 1000USDM --queue --min-out 1000000XMS --gas 900000 --from minter";
+    assert_eq!(mars.home.error(6, &queued.split(' ').collect::<Vec<_>>())["code"], "min_out");
     let line = "tx treasury redeem 2000000USDM --queue --min-out 1XMS --from minter";
     let flag = refused(mars, line, "more than the maximum of 5 %");
     let receipt = mars.run(&format!("{line} {flag}"))["receipt"].clone();
     assert!(units(&receipt["xms"]) > 0, "{receipt}");
     mars.run("tx treasury exit 1000USDM --from minter");
+}
+
+pub fn a_redemption_with_fixed_gas_follows_the_pool_while_the_feeders_are_silent(mars: &Protocol) {
+    mars.run("tx swap sell 800000XMS USDC --max-loss 20 --from deployer");
+    mars.run("dev mine 2 --step 1h");
+    let said =
+        mars.text("tx treasury redeem 1000USDM --min-out 1XMS --gas 900000 --generate-only --from minter");
+    let minimum = said.split_once("raises your minimum to ").unwrap().1.split_once(" XMS").unwrap().0;
+    let minimum: f64 = minimum.replace(',', "").parse().unwrap();
+    // The feeders' last price of $0.25 would allow 3,781 XMS.
+    assert!(minimum > 4_500.0, "{said}");
 }
 
 pub fn burn_addresses_and_unknown_contracts_need_a_gift(mars: &Protocol) {
