@@ -111,8 +111,7 @@ pub fn migrate_all(mars: &Protocol, release: &str) {
         fs::write(mars.path("upgrade.toml"), proposal.to_toml().unwrap()).unwrap();
         mars.enact("upgrade.toml");
     };
-    let network = mars.network();
-    let has_route = network.contract("hyperlane").is_ok();
+    let has_route = mars.network().contract("hyperlane").is_ok();
     if has_route {
         fs::copy(stored(release).join("hyperlane/deployment.toml"), mars.path("deploy/hyperlane.toml"))
             .unwrap();
@@ -121,8 +120,12 @@ pub fn migrate_all(mars: &Protocol, release: &str) {
         mars.run(&format!("deploy deploy/{file}.toml --proposal upgrade.toml"));
         enact(Proposal::load(&mars.path("upgrade.toml")).unwrap());
     }
-    // No deployment file has the delegators that the DAO creates.
-    if network.contract("delegator-name").is_ok() {
+    migrate_delegator(mars);
+}
+
+/// No deployment file has the delegators that the DAO creates.
+pub fn migrate_delegator(mars: &Protocol) {
+    if mars.network().contract("delegator-name").is_ok() {
         let code = &mars.home.network()["mars"]["codes"]["delegator"]["code_id"];
         mars.template("migrate");
         let text = fs::read_to_string(mars.path("migrate.toml")).unwrap();

@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 use crate::protocol::{DAY, Protocol};
 use crate::releases::open;
 use crate::releases::upgrade::{
-    LATE, Limits, assert_limits_check, assert_nothing_is_left, upgrade_production, use_deployment_of,
+    LATE, Limits, assert_limits_check, assert_nothing_is_left, migrate_delegator, upgrade_production,
+    use_deployment_of,
 };
 
 #[test]
@@ -100,6 +101,7 @@ fn upgrade(release: &str) {
     mars.run("tx unpause-all --from guardian");
     mars.run("dev mine 2 --step 1h");
     mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
+    migrate_delegator(&mars);
     mars.run("network update");
     let checks = mars.text("doctor");
     assert!(checks.contains("backing can move into pool 1, pool 2"), "{checks}");
