@@ -53,6 +53,36 @@ fn names_are_resolved_and_tokens_are_sent_with_a_message() {
 }
 
 #[test]
+fn an_asset_can_be_named_by_its_symbol() {
+    let call = |contract: &str, msg: &str| {
+        messages(&format!(
+            "title = ''\ndescription = ''\nmessages = [{{ execute = {{ contract = '{contract}', msg = {{ {msg} }} }} }}]"
+        ))
+    };
+    let spend = |asset: &str| {
+        call("treasury", &format!("spend = {{ asset = {asset}, amount = '5USDC', recipient = 'USDC' }}"))
+    };
+    let CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) = &spend("'USDC'").unwrap()[0] else {
+        panic!("a call")
+    };
+    let expected = json!({"spend": {"asset": {"native": "uusdc"}, "amount": "5000000", "recipient": "USDC"}});
+    assert_eq!(serde_json::from_slice::<Value>(msg).unwrap(), expected);
+    for (asset, cause) in
+        [("'usdC'", "spend.asset: asset \"usdC\" is not known"), ("'BTC'", "not an amount of BTC")]
+    {
+        let refusal = spend(asset).unwrap_err().to_string();
+        assert!(refusal.contains(cause), "{refusal}");
+    }
+    let swap = |ask: &str| {
+        call(
+            "swap",
+            &format!("swap = {{ route = [{{ pool = 2, ask = {ask} }}], min_out = '5USDM', deadline = 1 }}"),
+        )
+    };
+    assert_eq!(swap("'USDM'").unwrap(), swap("{ cw20 = '${usdm}' }").unwrap());
+}
+
+#[test]
 fn templates_have_valid_messages() {
     let messages_of = |kind: &str| -> Vec<(String, Binary)> {
         let (_, text) = TEMPLATES.iter().find(|(of, _)| *of == kind).unwrap();

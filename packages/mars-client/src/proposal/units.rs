@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use mars_types::{AssetUnchecked, Contract, delegator};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::Names;
 use super::quantity::Quantity;
@@ -14,7 +14,7 @@ use crate::contracts::decode::schema::{Number, Schema};
 use crate::contracts::listed_assets::is_lp_token;
 use crate::contracts::units::{asset_beside, unit};
 use crate::network::Asset;
-use crate::network::amount::find_unit;
+use crate::network::amount::{find_asset, find_unit};
 use crate::{Error, Result};
 
 /// The field in which serde keeps a TOML date that has no quotes.
@@ -38,7 +38,11 @@ impl<'a> Units<'a> {
 
     /// A message for the contract with this name or address, as the contract reads it.
     pub(super) fn read(&self, name: &str, form: Form, message: &Value) -> Result<Value> {
-        self.convert(name, form, message, &|path, quantity, number, value| {
+        let mut message = message.clone();
+        if let Some(contract) = self.contract(name) {
+            self.identify_assets(&Schema::new(&form.schema(contract)), "", &mut message)?;
+        }
+        self.convert(name, form, &message, &|path, quantity, number, value| {
             let Some(text) = value.get(TOML_DATE).unwrap_or(value).as_str().map(str::trim) else {
                 return Ok(None);
             };
@@ -53,6 +57,30 @@ impl<'a> Units<'a> {
             let integer = digits.parse::<u64>().ok().filter(|_| number == Number::Integer);
             Ok(Some(integer.map_or(digits.into(), Value::from)))
         })
+    }
+
+    /// Replaces a name like `"USDC"` by the asset's id, wherever the schema expects one.
+    fn identify_assets(&self, schema: &Schema<'_>, path: &str, value: &mut Value) -> Result<()> {
+        let visit = |schema: Option<Schema<'_>>, step: &str, value: &mut Value| {
+            schema.map_or(Ok(()), |schema| self.identify_assets(&schema, &format!("{path}.{step}"), value))
+        };
+        match value {
+            Value::String(name) if schema.field_names().into_iter().eq(["cw20", "native"]) => {
+                let asset = find_asset(name.trim(), self.assets).map_err(|error| {
+                    Error::InvalidField(format!("{}: {error}", path.trim_start_matches('.')))
+                })?;
+                *value = json!(AssetUnchecked::from(asset));
+                Ok(())
+            }
+            Value::Object(fields) => {
+                fields.iter_mut().try_for_each(|(name, field)| visit(schema.field(name), name, field))
+            }
+            Value::Array(list) => list
+                .iter_mut()
+                .enumerate()
+                .try_for_each(|(index, entry)| visit(schema.entry(index), &index.to_string(), entry)),
+            _ => Ok(()),
+        }
     }
 
     /// A message for that contract, as an author would write it.
