@@ -12,9 +12,11 @@ mod facts;
 pub mod messages;
 mod omitted;
 pub mod parameters;
+pub mod payouts;
 pub mod risks;
 mod routes;
 pub mod settings;
+mod spending;
 #[cfg(test)]
 mod tests;
 pub mod text;

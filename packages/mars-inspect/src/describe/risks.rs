@@ -1,9 +1,10 @@
-//! Warns when a proposal weakens the protection of the backing, the reserve or the stakers.
+//! Warns when a proposal weakens the protection of the backing, the reserve or the stakers, or spends unsafely.
 
 use cosmwasm_std::CosmosMsg;
 use mars_client::chain::Chain;
 use mars_client::proposal::backing_settings::Backing;
 
+use super::spending;
 use crate::NetworkView;
 use crate::governance::quorums::{self, QUORUMS_DIFFER};
 
@@ -19,6 +20,7 @@ pub async fn warnings(view: &NetworkView, chain: &Chain, messages: &[CosmosMsg])
             warnings.push(format!("the effect on the quorums cannot be checked: {}", failure.text()));
         }
     }
+    warnings.extend(spending::warnings(view, chain, messages).await);
     let backing = match Backing::of(chain, network).await {
         Ok(backing) => backing,
         Err(error) => {
