@@ -39,6 +39,7 @@ pub fn with_coins(pair: Pair<'_>, sender: &str, mut has_tokens: bool, messages: 
             Some((form, amount)) => {
                 if has_tokens && !has_allowance {
                     funded.push(pair.lock(sender, None)?);
+                    has_tokens = false;
                 }
                 funded.extend(paid_with_coins(pair, sender, message, form, amount)?);
                 has_allowance |= form == Form::Allowance;
@@ -269,6 +270,13 @@ mod tests {
             let as_coins = with_coins(USDM, "ada", !holding.tokens.is_zero(), &steps("messages")).unwrap();
             assert_eq!(as_coins, steps("keeping_coins"), "{case}");
         }
+    }
+
+    #[test]
+    fn many_bank_sends_need_one_conversion() {
+        let sends = vec![bank_send("ada", "bo", vec![USDM.coin(TOP_UP)]); 3];
+        let funded = with_coins(USDM, "ada", true, &sends).unwrap();
+        assert_eq!((funded.len(), run(&funded, 2 * WHOLE, WHOLE)), (4, Some((0, 0))));
     }
 
     #[test]
