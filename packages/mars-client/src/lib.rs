@@ -5,7 +5,7 @@
 //!
 //! | Layer | Modules |
 //! |---|---|
-//! | Input and files | [`io`], [`network`], [`keyring`] |
+//! | Input and files | [`io`], [`table`], [`network`], [`keyring`] |
 //! | A Cosmos chain | [`chain`] queries it, [`tx`] signs and sends, and [`interchain`] reaches other chains |
 //! | The protocol's state | [`contracts`], and [`coins`] for the two forms of USDM and XMS |
 //! | What users do | [`trade`], [`checkout`], [`statement`], [`proposal`], [`deploy`] |
@@ -22,6 +22,7 @@ pub mod keyring;
 pub mod network;
 pub mod proposal;
 pub mod statement;
+pub mod table;
 pub mod trade;
 pub mod tx;
 #[cfg(test)]

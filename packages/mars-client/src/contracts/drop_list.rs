@@ -8,8 +8,9 @@ use mars_merkle::list::{Entry as Leaf, ListTree};
 use mars_types::membership::MAX_LIMIT_PER_ACCOUNT;
 use serde::{Deserialize, Serialize};
 
-use crate::contracts::airdrop::{Entry, WHOLE, write_json};
+use crate::contracts::airdrop::write_json;
 use crate::io::{json, text};
+use crate::table::{Entry, WHOLE};
 use crate::{Error, Result};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,6 +6,9 @@ use std::path::Path;
 
 use crate::{Error, Result};
 
+/// The first bytes of .xlsx, .ods and .numbers files, and of .xls files.
+const ARCHIVES: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
+
 /// Bytes that are not text in a supported encoding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("line {line} is not UTF-8 text; save the file as UTF-8")]
@@ -29,6 +32,10 @@ pub fn read(what: &str, path: &Path) -> Result<String> {
         io::ErrorKind::NotFound => Error::Config(format!("{} does not exist", describe_file(what, path))),
         _ => file_error(what, path, &error),
     })?;
+    if ARCHIVES.iter().any(|signature| bytes.starts_with(signature)) {
+        let why = "this is a workbook or another archive, not text; save a spreadsheet as CSV UTF-8";
+        return Err(file_error(what, path, &why));
+    }
     decode(&bytes).map_err(|error| file_error(what, path, &error))
 }
 

@@ -20,6 +20,8 @@ pub enum Tx {
     /// Send coins
     #[command(subcommand)]
     Bank(bank::tx::Bank),
+    /// Pay every account in a spreadsheet, in one transaction
+    Payroll(token::payroll::Pay),
     /// Store, instantiate, execute and migrate contracts
     #[command(subcommand)]
     Wasm(wasm::tx::Wasm),
@@ -122,6 +124,7 @@ impl Tx {
         match self {
             Self::Trade(trade) => trade.run(context).await,
             Self::Bank(bank) => bank.run(context).await,
+            Self::Payroll(pay) => pay.run(context).await,
             Self::Wasm(wasm) => wasm.run(context).await,
             Self::Token(token) => token.run(context).await,
             Self::Oracle(oracle) => oracle.run(context).await,

@@ -5,15 +5,15 @@ pub mod page;
 pub mod schedule;
 pub mod table;
 
-use mars_client::contracts::airdrop::{Layout, Table};
+use mars_client::table::{Layout, Table};
 use serde_json::value::RawValue;
 
-use self::table::TableArgs;
+use self::table::{ColumnArgs, TableArgs};
 use crate::failure::Failure;
 
 /// Reads the table of an airdrop or a drop, from the columns that `args` names.
 pub fn table(args: TableArgs, prefix: &str, layout: Layout) -> Result<Table, Failure> {
-    let TableArgs { table, address_column, amount_column } = args;
+    let TableArgs { table, columns: ColumnArgs { address_column, amount_column } } = args;
     let text = mars_client::io::text::read("table", &table)?;
     Table::parse(&text, prefix, &Layout { address_column, amount_column, ..layout })
         .map_err(|problems| Failure::usage(problems.to_string()))

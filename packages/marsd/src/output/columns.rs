@@ -1,6 +1,6 @@
 //! Which columns of a table a list was built from.
 
-use mars_client::contracts::airdrop::{Column, Table};
+use mars_client::table::{Column, Table};
 use serde_json::{Value, json};
 
 /// `amount` formats the amount of an entry.
@@ -13,10 +13,13 @@ pub fn rows(table: &Table, amount: impl Fn(u128) -> String) -> [(&'static str, S
 }
 
 pub fn json(table: &Table) -> Value {
-    let column = |column: &Column| json!({"number": column.index.saturating_add(1), "name": column.name});
     json!({
         "address": column(&table.address_column),
         "amount": table.amount_column.as_ref().map(column),
         "unit": table.unit.to_string(),
     })
+}
+
+pub fn column(column: &Column) -> Value {
+    json!({"number": column.index.saturating_add(1), "name": column.name})
 }

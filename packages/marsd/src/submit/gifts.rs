@@ -9,7 +9,7 @@ use mars_inspect::recipient::{burn_address, is_delegator, lost_in, may_be_contra
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::flags::TxFlags;
-use crate::submit::terms::Gift;
+use crate::submit::terms::{Gift, Gifts};
 
 /// Like [`lost_in`], but only warns of a delegator, which takes transfers on purpose.
 pub fn refused_payee(context: &Context, address: &str) -> Option<String> {
@@ -59,20 +59,30 @@ impl Gift {
         recipient: &str,
         amounts: &str,
     ) -> Result<(), Failure> {
+        self.transfer_with(context, flags.lookup(), recipient, amounts).await
+    }
+
+    async fn transfer_with(
+        self,
+        context: &Context,
+        lookup: Lookup,
+        recipient: &str,
+        amounts: &str,
+    ) -> Result<(), Failure> {
         if !self.gift {
             assert_not_lost(context, recipient, amounts, "--gift")?;
         }
-        self.unlisted_contract(context, flags, recipient).await
+        self.unlisted_contract(context, lookup, recipient).await
     }
 
     /// Refuses a contract that the network file does not list, because nothing says that it credits the sender.
     pub async fn unlisted_contract(
         self,
         context: &Context,
-        flags: &TxFlags,
+        lookup: Lookup,
         recipient: &str,
     ) -> Result<(), Failure> {
-        let is_offline = flags.lookup() == Lookup::Nothing;
+        let is_offline = lookup == Lookup::Nothing;
         if self.gift || is_offline || !may_be_contract(recipient) || context.name(recipient) != recipient {
             return Ok(());
         }
@@ -99,6 +109,29 @@ impl Gift {
             }),
             _ => Ok(()),
         }
+    }
+}
+
+impl Gifts {
+    /// Checks one of several plain transfers. `place` says which.
+    pub async fn transfer(
+        &self,
+        context: &Context,
+        lookup: Lookup,
+        place: &str,
+        recipient: &str,
+        amounts: &str,
+    ) -> Result<(), Failure> {
+        let accepted: Vec<String> =
+            self.gift.iter().map(|account| context.address(account)).collect::<Result<_, _>>()?;
+        let gift = Gift { gift: accepted.iter().any(|address| address == recipient) };
+        gift.transfer_with(context, lookup, recipient, amounts).await.map_err(|failure| match failure {
+            Failure::Guarded { message, hint } => Failure::Guarded {
+                message: format!("{place}: {message}"),
+                hint: format!("{hint} {}", context.name(recipient)),
+            },
+            other => other,
+        })
     }
 }
 

@@ -7,6 +7,7 @@ pub mod gifts;
 pub mod max;
 mod outdated;
 pub mod payment;
+pub mod payroll;
 mod plan;
 pub mod replacements;
 pub mod simulated;

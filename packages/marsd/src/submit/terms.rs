@@ -32,7 +32,7 @@ pub struct Terms {
 }
 
 /// Limit on a trade's loss.
-#[derive(Debug, Args)]
+#[derive(Debug, Default, PartialEq, Args)]
 pub struct LossArgs {
     /// Maximum loss against the oracle's prices or by price impact, in percent and before slippage [default: 5]
     #[arg(long, value_name = "PERCENT")]
@@ -71,4 +71,12 @@ pub struct Gift {
     /// Accept a recipient where funds are lost: a burn address, or a contract that may credit nobody
     #[arg(long)]
     pub gift: bool,
+}
+
+/// Like [`Gift`], for many recipients. Accepting one of them leaves the others checked.
+#[derive(Debug, Default, PartialEq, Args)]
+pub struct Gifts {
+    /// Accept this recipient, although it is a burn address or a contract that may credit nobody; repeatable
+    #[arg(long, value_name = "ACCOUNT")]
+    pub gift: Vec<String>,
 }

@@ -23,6 +23,7 @@ mod lists;
 mod manual;
 mod messages;
 mod network;
+mod payroll;
 mod production;
 mod protocol;
 mod proxy;

@@ -3,6 +3,7 @@
 pub mod bad_days;
 pub mod failed_coin;
 mod losses;
+mod payroll;
 mod queue;
 mod released;
 mod reserve;

@@ -1,23 +1,12 @@
-//! Airdrop lists: parsed from spreadsheet exports, and published as files that contain each recipient's
-//! proof.
+//! Airdrop lists, published as files that contain each recipient's proof.
 
-mod numbers;
 mod published;
-mod table;
 
-pub use numbers::Mark;
 pub use published::{Claim, PART, Published, Summary};
-pub use table::{Column, Layout, ListProblems, Table, Unit, WHOLE};
 
 pub(crate) use published::write as write_json;
 
-/// One account of a list.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Entry {
-    pub account: String,
-    /// Amount in uxms.
-    pub amount: u128,
-}
+pub use crate::table::Entry;
 
 #[cfg(test)]
 mod tests {
@@ -27,6 +16,7 @@ mod tests {
     use cosmrs::AccountId;
 
     use super::*;
+    use crate::table::{Layout, Table};
 
     /// Nanoseconds of computing by this thread, whatever else the machine does.
     fn computed() -> u64 {

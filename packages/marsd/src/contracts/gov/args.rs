@@ -1,11 +1,14 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use mars_format::percent::{Percent, slippage};
 use mars_types::governance::Choice;
 
 use super::choice::Chosen;
 use crate::contracts::staking::tx::Delegate;
 use crate::submit::flags::TxArgs;
+use crate::submit::payroll::PayrollArgs;
+use crate::submit::terms::LossArgs;
 
 pub const EXAMPLE: &str = r#"Example, on the practice chain of marsd up. Its votes last only 12 seconds, so paste these together:
   marsd tx staking stake 100000000XMS --from voter
@@ -35,9 +38,12 @@ pub enum Gov {
         /// ibc/HASH. For fees: the coin to pay, like USDC. For stage-2: the asset to add, like BTC. For guardian: its
         /// successor. For hyperlane: this network's permanent domain. For hyperlane-route: the chain whose route changes.
         /// For delegator-vote: the id of the proposal to vote on. For drop-list: allowlist files, like
-        /// drop-1.json,drop-2.json. For drop-reward: drop ids, like 3,4
+        /// drop-1.json,drop-2.json. For drop-reward: drop ids, like 3,4. For payroll: a CSV file of addresses and
+        /// amounts. For sell-xms: the least that the sale must bring, like 30000USDM
         #[arg(value_name = "CONTRACT|COIN|ADDRESS")]
         about: Option<String>,
+        #[command(flatten)]
+        funds: Box<FundsArgs>,
     },
     /// Simulate a proposal as the DAO, and submit it
     #[command(alias = "submit-proposal")]
@@ -90,10 +96,14 @@ pub enum Kind {
     Vote,
     /// Cast the treasury's vote in chain governance
     ChainVote,
-    /// Spend XMS from the treasury's reserve
+    /// Pay from the treasury's redemption reserve, or from USDM's backing
     Spend,
     /// Send coins or tokens that the DAO holds
     Send,
+    /// Pay every account in a spreadsheet from the DAO's funds
+    Payroll,
+    /// Sell the DAO's XMS for a minimum of USDM
+    SellXms,
     /// Add the DAO's stablecoins to the treasury's surplus
     Surplus,
     /// Pay the treasury's fee income to stakers, through the collector
@@ -155,6 +165,28 @@ pub enum Kind {
     Hyperlane,
     /// Open or change a route to such a chain
     HyperlaneRoute,
+}
+
+/// The options of the templates that pay and sell.
+#[derive(Debug, Default, PartialEq, Args)]
+#[command(next_help_heading = "For payroll and sell-xms")]
+pub struct FundsArgs {
+    #[command(flatten)]
+    pub payroll: PayrollArgs,
+    /// Begin the payroll with a sale of XMS that brings all its USDM
+    #[arg(long)]
+    pub sell_xms: bool,
+    #[command(flatten)]
+    pub sale: SaleArgs,
+}
+
+#[derive(Debug, Default, PartialEq, Args)]
+pub struct SaleArgs {
+    /// How far the price of XMS may fall until the proposal is executed, in percent [default: 5]
+    #[arg(long, value_name = "PERCENT", value_parser = slippage)]
+    pub slippage: Option<Percent>,
+    #[command(flatten)]
+    pub loss: LossArgs,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]

@@ -2,9 +2,11 @@
 
 pub mod args;
 pub mod choice;
+mod payroll;
 mod propose;
 pub mod query;
 mod rehearse;
+mod sale;
 pub mod schedule;
 pub mod show;
 pub mod template;

@@ -6,9 +6,12 @@ use cosmwasm_std::CosmosMsg;
 use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::contracts::older;
+use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::{DAO, FIXED_INCOME, ORACLE};
 use mars_client::proposal::{Action, Proposal, Simulated};
 use mars_client::tx::message;
+use mars_inspect::describe::payouts::{Payout, Summary};
 use mars_inspect::describe::{self, Description, conflicts, risks};
 use mars_inspect::governance::hurdles::{self, Hurdles};
 use mars_inspect::governance::simulation::simulate;
@@ -41,12 +44,12 @@ impl Propose {
         let dao = context.network()?.contract(DAO)?.address.clone();
         self.require_room(&file, older::max_messages(&chain, &dao).await?)?;
         let (messages, timelock) = messages_of(context, &chain, &file, &self.file).await?;
-        for action in &file.messages {
-            if let Action::Send { to, amount, msg: None } = action {
-                let to = context.address(to)?;
-                if !self.allow_failing && lost_in_proposal(context, &to).is_some() {
-                    assert_not_lost(context, &to, amount, "--allow-failing")?;
-                }
+        let payouts = Payout::all(context, &messages);
+        for Payout { account, asset, amount } in payouts.iter().filter(|_| !self.allow_failing) {
+            if lost_in_proposal(context, account).is_some() {
+                let asset = context.listed(asset).cloned().unwrap_or_else(|| Asset::unnamed(asset));
+                let amount = Amount { value: *amount, asset }.to_string();
+                assert_not_lost(context, &account.to_ascii_lowercase(), &amount, "--allow-failing")?;
             }
         }
         warn_of_partial_upgrade(context, &file).await?;
@@ -64,8 +67,11 @@ impl Propose {
         }
         let (hurdles, sender) = (hurdles?, self.tx.sender(context)?);
         let power = hurdles::power(context, &chain, sender.as_ref()).await.ok();
-        let expected = expected(descriptions, &hurdles, &hurdles.text(context, power)?, &dry_run.text);
-        let expected = expected.with_field("warnings", warnings.into());
+        let payouts = Summary::of(Some(&chain), &payouts).await?;
+        let facts = format!("{}{}", payouts.text(context), hurdles.text(context, power)?);
+        let expected = expected(descriptions, &hurdles, &facts, &dry_run.text)
+            .with_field("payments", json!(payouts))
+            .with_field("warnings", warnings.into());
         if !self.tx.flags.dry_run {
             context.say(expected.text());
         }
@@ -173,12 +179,12 @@ async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(
     Ok(())
 }
 
-/// The messages in plain text, what the proposal needs, and the result of the simulation.
-fn expected(descriptions: Vec<Description>, hurdles: &Hurdles, needs: &str, dry_run: &str) -> Output {
+/// The messages in plain text, what the proposal pays and needs, and the result of the simulation.
+fn expected(descriptions: Vec<Description>, hurdles: &Hurdles, facts: &str, dry_run: &str) -> Output {
     let Hurdles { weight, quorum, timelock, .. } = hurdles;
     let legend = describe::legend(&descriptions);
     let actions = numbered(descriptions, weight);
     let json = json!({"would_do": actions, "heavy": weight.heavy, "heavy_messages": weight.heavy_messages,
         "beyond_veto": weight.beyond_veto, "quorum": quorum, "timelock": timelock, "simulation": dry_run});
-    Output::new(json, format!("{}{legend}\n{needs}\nsimulation: {dry_run}", in_lines(&actions)))
+    Output::new(json, format!("{}{legend}\n{facts}\nsimulation: {dry_run}", in_lines(&actions)))
 }

@@ -14,20 +14,41 @@ use mars_types::AssetUnchecked;
 use mars_types::collector::{QueryMsg, RoutesResponse};
 use serde_json::{Value, json};
 
-use super::args::Kind;
+use super::args::{FundsArgs, Kind, SaleArgs};
 use super::propose::names;
+use super::{payroll, sale};
 use crate::context::{Context, ask};
 use crate::contracts::{hyperlane, membership};
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::cosmos::ibc::show::client;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
+use crate::submit::payroll::PayrollArgs;
 
 /// Prints a template. The one for parameters can be filled with the current parameters of a contract, the one for
 /// a foreign asset with a coin of another chain, the one for fees with the asset to pay, and the one for the
 /// guardian with its successor.
-pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> Outcome {
+pub async fn template(context: &Context, kind: Kind, about: Option<String>, funds: &FundsArgs) -> Outcome {
+    let sells = matches!(kind, Kind::SellXms) || funds.sell_xms;
+    if !matches!(kind, Kind::Payroll) && (funds.sell_xms || funds.payroll != PayrollArgs::default()) {
+        return Err(Failure::usage(
+            "--sell-xms and the options of a table are only for the template payroll",
+        ));
+    }
+    if !sells && funds.sale != SaleArgs::default() {
+        return Err(Failure::usage(
+            "--slippage and --max-loss are only for the template sell-xms, or with --sell-xms",
+        ));
+    }
     match (kind, about) {
+        (Kind::Payroll, Some(file)) => payroll::template(context, file.as_ref(), funds).await,
+        (Kind::Payroll, None) => Err(Failure::usage(
+            "name the table of addresses and amounts, like: template payroll june.csv --asset USDM",
+        )),
+        (Kind::SellXms, Some(minimum)) => sale::template(context, &minimum, &funds.sale).await,
+        (Kind::SellXms, None) => {
+            Err(Failure::usage("name the least that the sale must bring, like: template sell-xms 30000USDM"))
+        }
         // Without a network, the template has the contracts that fit into any DAO's proposal.
         (Kind::Guardian, None) => for_guarded_contracts(context).await.or_else(|_| blank(kind)),
         (Kind::HyperlaneRoute, chain) => {
@@ -54,7 +75,7 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> O
             hyperlane::template::creation(context, blank(kind)?.text(), &domain).await
         }
         _ => Err(Failure::usage(
-            "an argument is only allowed for the templates params, guardian, stage-2, foreign-asset, fees, drop-list, drop-reward, delegator-vote, hyperlane and hyperlane-route, like: template params treasury",
+            "an argument is only allowed for the templates params, payroll, sell-xms, guardian, stage-2, foreign-asset, fees, drop-list, drop-reward, delegator-vote, hyperlane and hyperlane-route, like: template params treasury",
         )),
     }
 }
@@ -225,9 +246,12 @@ mod tests {
 
     #[test]
     fn every_kind_has_a_template() {
-        for kind in Kind::value_variants() {
+        // These are made from a table and from today's price.
+        let has_blank = |kind: &&Kind| !matches!(kind, Kind::Payroll | Kind::SellXms);
+        let kinds = || Kind::value_variants().iter().filter(has_blank);
+        for kind in kinds() {
             assert!(blank(*kind).is_ok(), "{kind:?}");
         }
-        assert_eq!(Kind::value_variants().len(), TEMPLATES.len());
+        assert_eq!(kinds().count(), TEMPLATES.len());
     }
 }

@@ -23,7 +23,7 @@ use crate::submit::flags::TxArgs;
 impl Gov {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
-            Self::Template { kind, about } => template::template(context, kind, about).await,
+            Self::Template { kind, about, funds } => template::template(context, kind, about, &funds).await,
             Self::Propose(args) => args.run(context).await,
             Self::Vote(VoteArgs { proposal, choice, wait, sources, tx }) => {
                 on_proposal(context, proposal, &tx, async |proposal| {

@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use mars_client::contracts::airdrop::{Layout, Mark, Unit, WHOLE};
 use mars_client::contracts::drop_list::DropList;
 use mars_client::network::names::MEMBERSHIP;
+use mars_client::table::{Layout, Mark, Unit, WHOLE};
 use mars_format::figures::{count, length};
 use serde_json::json;
 

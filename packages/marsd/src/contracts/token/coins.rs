@@ -25,7 +25,7 @@ impl Coins {
                 };
                 let recipient = recipient.map(|account| gift.coin_holder(context, &account)).transpose()?;
                 if let Some(recipient) = &recipient {
-                    gift.unlisted_contract(context, &tx.flags, recipient).await?;
+                    gift.unlisted_contract(context, tx.flags.lookup(), recipient).await?;
                 }
                 let (token, msg) = (pair(context, &asset)?.token, ExecuteMsg::ToCoins { amount, recipient });
                 call(context, &tx, token, &msg, vec![], Box::new(show_moved::<events::ToCoins>)).await

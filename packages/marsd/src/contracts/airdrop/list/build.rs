@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use mars_client::contracts::airdrop::{Layout, Published, Summary};
+use mars_client::contracts::airdrop::{Published, Summary};
 use mars_client::io::atomic_file;
 use mars_client::io::text::quoted;
 use mars_client::network::amount::decimal_text;
 use mars_client::network::names::AIRDROP;
 use mars_client::proposal::{Action, Proposal};
+use mars_client::table::Layout;
 use mars_client::tx::recipient::is_burn_address;
 use mars_format::figures::count;
 use mars_types::airdrop::MAX_LABEL;

@@ -7,7 +7,7 @@ mod verify;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use mars_client::contracts::airdrop::{Mark, Unit};
+use mars_client::table::{Mark, Unit};
 
 use crate::context::Context;
 use crate::failure::Outcome;

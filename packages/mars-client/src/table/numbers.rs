@@ -1,4 +1,4 @@
-//! Parses XMS amounts in regional number formats: `1234.5`, `1.234,50`, `1 234,5`, `1'234.50`.
+//! Parses amounts in regional number formats: `1234.5`, `1.234,50`, `1 234,5`, `1'234.50`.
 
 use std::str::FromStr;
 
@@ -56,6 +56,21 @@ pub fn split(cell: &str) -> (&str, &str) {
     let rest =
         cell.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',' || SPACERS.contains(&c));
     (cell.strip_suffix(rest).unwrap_or(cell).trim_matches(SPACERS), rest)
+}
+
+/// Like [`split`], for a cell that may also have text before its number, like `$5`.
+pub fn parts(cell: &str) -> (&str, &str, &str) {
+    let (before, rest) = cell.split_at(cell.find(|c: char| c.is_ascii_digit()).unwrap_or(cell.len()));
+    let (number, after) = split(rest);
+    (before.trim_matches(SPACERS), number, after)
+}
+
+/// Rejects a number that an exponent follows, because spreadsheets round it for that.
+pub fn check_exponent(after: &str) -> Result<(), String> {
+    match after.strip_prefix(['e', 'E']).is_some_and(|exponent| exponent.parse::<i32>().is_ok()) {
+        true => Err("may have been rounded; save it with all its digits, without an exponent".into()),
+        false => Ok(()),
+    }
 }
 
 pub fn hint(number: &str) -> Hint {

@@ -4,10 +4,10 @@ use std::fmt;
 use std::str::FromStr;
 
 use super::cells::{is_in, words};
-use super::grid::Grid;
+use super::grid::{Grid, Row};
+use super::numbers::{self, Mark};
 use super::problems::Problem;
 use super::{Column, Layout};
-use crate::contracts::airdrop::numbers::{self, Mark};
 use crate::io::text::quoted;
 
 /// Each also counts with a `u` in front.
@@ -15,7 +15,7 @@ const ASSETS: &str =
     "xms mars usdm usdc usdt busd dai usd eur gbp chf btc eth bnb atom osmo juno luna tia inj";
 const MEASURES: &str = "$ € £ ¥ % percent percentage pct bps dollars cents sats wei gwei micro microxms milli base raw atomic units k m 000 000s 1e6 e6 thousand thousands million millions";
 /// Words that announce a unit.
-const LABELS: &str = "denom denomination unit units currency token symbol ticker asset coin decimals";
+pub const LABELS: &str = "denom denomination unit units currency token symbol ticker asset coin decimals";
 
 /// The unit of a table's amounts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,12 +57,7 @@ impl Unit {
             return Err("the amount is missing".into());
         }
         let (number, suffix) = numbers::split(cell);
-        if suffix.strip_prefix(['e', 'E']).is_some_and(|exponent| exponent.parse::<i32>().is_ok()) {
-            return Err(format!(
-                "{} may have been rounded; save it with all its digits, without an exponent",
-                quoted(cell)
-            ));
-        }
+        numbers::check_exponent(suffix).map_err(|why| format!("{} {why}", quoted(cell)))?;
         if !suffix.is_empty() && suffix.parse() != Ok(self) {
             let advice =
                 if self == Self::Xms && suffix.parse() == Ok(Self::Uxms) { "; see --unit" } else { "" };
@@ -77,7 +72,7 @@ pub fn is_unit(word: &str) -> bool {
     is_asset(word) || is_in(word, MEASURES)
 }
 
-fn is_asset(word: &str) -> bool {
+pub fn is_asset(word: &str) -> bool {
     is_in(word, ASSETS)
         || word.strip_prefix('u').is_some_and(|asset| is_in(asset, ASSETS))
         || ["ibc/", "factory/", "cw20:"].iter().any(|kind| word.starts_with(kind))
@@ -102,14 +97,8 @@ pub fn check(grid: &Grid, amount: &Column, layout: &Layout) -> Result<(), Proble
         agree(&word, layout.unit).map_err(|why| (grid.first_line(), format!("{amount} {why}")))?;
     }
     for title in &grid.titles {
-        let mut before = "";
-        for word in &words(&title.cells.join(" ")) {
-            let is_announced = is_in(before, "denom decimals")
-                || (is_unit(word) && (before == "in" || is_in(before, LABELS)));
-            if is_announced || word == "uxms" {
-                agree(word, layout.unit).map_err(|why| (title.line, format!("this line {why}")))?;
-            }
-            before = word;
+        for word in in_title(title, |word| word == "uxms") {
+            agree(&word, layout.unit).map_err(|why| (title.line, format!("this line {why}")))?;
         }
     }
     (0..grid.width())
@@ -117,12 +106,31 @@ pub fn check(grid: &Grid, amount: &Column, layout: &Layout) -> Result<(), Proble
         .try_for_each(|index| check_column(grid, index, layout.unit))
 }
 
+/// The words of a title that are announced as a unit, like "in cents", or that are one wherever they stand.
+pub fn in_title(title: &Row, is_plainly_unit: impl Fn(&str) -> bool) -> Vec<String> {
+    let (mut found, mut before) = (vec![], String::new());
+    for word in words(&title.cells.join(" ")) {
+        let is_announced = is_in(&before, "denom decimals")
+            || (is_unit(&word) && (before == "in" || is_in(&before, LABELS)));
+        if is_announced || is_plainly_unit(&word) {
+            found.push(word.clone());
+        }
+        before = word;
+    }
+    found
+}
+
+/// Whether the name of a column says that it holds units.
+pub fn is_label(name: &str) -> bool {
+    words(name).last().is_some_and(|word| is_in(word, LABELS))
+}
+
 /// If a column holds units, they must all be the same, and the right one.
 fn check_column(grid: &Grid, index: usize, unit: Option<Unit>) -> Result<(), Problem> {
     let column = Column { index, name: grid.name(index).into() };
     let cells =
         || grid.rows.iter().map(|row| (row.line, row.cell(index))).filter(|(_, cell)| !cell.is_empty());
-    let has_units = words(&column.name).last().is_some_and(|word| is_in(word, LABELS))
+    let has_units = is_label(&column.name)
         || cells().any(|(_, cell)| cell.eq_ignore_ascii_case("uxms"))
         || (column.name.is_empty() && cells().any(|(_, cell)| is_asset(cell)))
         || cells().all(|(_, cell)| is_asset(cell));

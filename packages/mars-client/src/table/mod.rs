@@ -1,30 +1,43 @@
 //! Reads accounts and amounts from CSV or JSON. A table that can be read in two ways is rejected.
+//!
+//! A [`Table`] is the list of an airdrop or a drop, and [`Payments`] is a payroll in any assets.
 
 mod cells;
 mod columns;
 mod delimited;
 mod grid;
 mod json;
+mod numbers;
+mod payments;
 mod problems;
 #[cfg(test)]
 mod tests;
 mod units;
 
 pub use columns::Column;
+pub use numbers::Mark;
+pub use payments::{Payment, PaymentLayout, Payments};
 pub use problems::ListProblems;
 pub use units::Unit;
 
-use crate::contracts::airdrop::Entry;
-use crate::contracts::airdrop::numbers::{self, Hint, Mark};
 use crate::io::text::{quoted, unix_lines};
 use crate::network::amount::decimal_text;
 use columns::Columns;
 use grid::{Format, Grid, Row};
+use numbers::Hint;
 use problems::Problem;
 
 /// One XMS, or one token of a drop, as the amount of an [`Entry`].
 pub const WHOLE: u128 = 1_000_000;
 const SUPPLY: u128 = mars_types::token::XMS_SUPPLY.u128();
+
+/// One account of a list.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Entry {
+    pub account: String,
+    /// Amount in uxms.
+    pub amount: u128,
+}
 
 /// How to read a table. What is not set must be clear from the table itself.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -58,11 +71,9 @@ impl Table {
     /// If the columns, the unit or the decimal mark are unclear. Otherwise, every row that does not fit the
     /// header, lacks a valid address or amount, or repeats an address.
     pub fn parse(text: &str, prefix: &str, layout: &Layout) -> Result<Self, ListProblems> {
-        let text = unix_lines(text.trim_start_matches('\u{feff}'));
-        let is_json = text.trim_start().starts_with(['[', '{']);
-        let grid = if is_json { json::read(&text, prefix) } else { delimited::read(&text, prefix) }?;
+        let grid = read_grid(text, prefix)?;
         let columns = Columns::of(&grid, prefix);
-        let address_column = columns.address(layout)?;
+        let address_column = columns.address(layout.address_column.as_deref())?;
         let amount_column = columns.amount(layout, &address_column)?;
         let unit = layout.unit.unwrap_or(Unit::Xms);
         let amounts = match &amount_column {
@@ -86,6 +97,12 @@ impl Table {
         };
         Ok(Self { entries: entries(&grid, entry)?, address_column, amount_column, unit })
     }
+}
+
+fn read_grid(text: &str, prefix: &str) -> Result<Grid, Problem> {
+    let text = unix_lines(text.trim_start_matches('\u{feff}'));
+    let is_json = text.trim_start().starts_with(['[', '{']);
+    if is_json { json::read(&text, prefix) } else { delimited::read(&text, prefix) }
 }
 
 /// Reads every row with `entry`, and checks the list as a whole.
@@ -125,7 +142,7 @@ fn common_mark(grid: &Grid, column: &Column) -> Result<Mark, Problem> {
     let mut known: Option<(Mark, usize)> = None;
     let mut either = None;
     for row in &grid.rows {
-        let (number, _) = numbers::split(row.cell(column.index));
+        let (_, number, _) = numbers::parts(row.cell(column.index));
         let hint = match grid.format {
             Format::Json if number.contains(',') => Hint::Either,
             Format::Json => Hint::None,

@@ -3,7 +3,7 @@ use cosmrs::AccountId;
 use super::*;
 
 /// Replaces `@1`, `@2` and `@3` by addresses.
-fn filled(text: &str) -> String {
+pub(super) fn filled(text: &str) -> String {
     (1..=3).fold(text.into(), |text: String, number| {
         text.replace(&format!("@{number}"), AccountId::new("mars", &[number; 20]).unwrap().as_ref())
     })

@@ -5,8 +5,7 @@ use std::fmt;
 use super::cells::{ADDRESS_WORDS, has_prefix, is_in, mentions, resembles_number, words};
 use super::grid::{Format, Grid, Row};
 use super::problems::Problem;
-use super::{Layout, Unit, units};
-use crate::contracts::airdrop::numbers;
+use super::{Layout, Unit, numbers, units};
 use crate::io::text::quoted;
 
 /// Header words that identify the amount column.
@@ -16,7 +15,13 @@ const AMOUNT_WORDS: &str =
 const FILLERS: &str = "in of to token coin coins claim mint send total";
 /// Words for numbers that describe an account.
 const OTHER_WORDS: &str = "# no nr id index row rank place date time timestamp year height block score points weight share shares stake staked held holdings owned";
-const NOTE_WORDS: &str = "note notes comment comments memo remark remarks reason description name";
+pub const NOTE_WORDS: &str = "note notes comment comments memo remark remarks reason description name";
+/// Further names of the amount in a payroll.
+const PAY_WORDS: &str =
+    "pay payment salary wage wages net due total betrag montant importe monto importo valor bedrag";
+/// Further words for numbers that describe a payee.
+const STAFF_WORDS: &str =
+    "employee emp staff personnel number num code ref reference invoice phone month period hours";
 /// Maximum number of columns listed in an error.
 const MAX_NAMED: usize = 12;
 
@@ -63,11 +68,11 @@ impl<'a> Columns<'a> {
         Self { grid, prefix, all, needed: last.map_or(0, |last| last.saturating_add(1)) }
     }
 
-    pub fn address(&self, layout: &Layout) -> Result<Column, Problem> {
+    pub fn address(&self, choice: Option<&str>) -> Result<Column, Problem> {
         let Some(first) = self.grid.rows.first() else {
             return Err(self.problem("there is no account in the list".into()));
         };
-        if let Some(choice) = &layout.address_column {
+        if let Some(choice) = choice {
             return self.chosen(choice);
         }
         let mut found = self.select(|content| content.addresses);
@@ -119,9 +124,7 @@ impl<'a> Columns<'a> {
                 );
             }
             ([only], _) if is_doubtful(&only.name) || (self.grid.header.is_some() && is_row_number(only)) => {
-                let problem =
-                    format!("{only} may not be the amount column; if it is, confirm with --amount-column");
-                return Err(self.problem(problem));
+                return Err(self.doubtful(only));
             }
             ([only], _) => *only,
             (_, [only]) if names_the_amount(&only.name) => *only,
@@ -131,15 +134,41 @@ impl<'a> Columns<'a> {
         Ok(Some(column.clone()))
     }
 
+    /// The amounts of a payroll. A header must name them, because the only numbers may be hours or employee numbers.
+    pub fn pay(&self, choice: Option<&str>, address: &Column) -> Result<Column, Problem> {
+        if let Some(choice) = choice {
+            return self.chosen(choice);
+        }
+        let found = self.select(|Content { column, numbers, .. }| {
+            column != address && (names_the_pay(&column.name) || *numbers)
+        });
+        let is_likely = |column: &&Column| {
+            names_the_pay(&column.name) || (self.has_amounts(column) && !describes_the_payee(column))
+        };
+        let likely: Vec<&Column> = found.iter().copied().filter(is_likely).collect();
+        let column = match (found.as_slice(), likely.as_slice()) {
+            ([], _) => return Err(self.problem("no column has amounts".into())),
+            ([only], _) if self.grid.header.is_none() => *only,
+            (_, [only]) if names_the_pay(&only.name) => *only,
+            ([only], _) => return Err(self.doubtful(only)),
+            _ => return Err(self.ambiguous(&found, "amount")),
+        };
+        self.check_spill(column)?;
+        Ok(column.clone())
+    }
+
     /// Whether neither the name of a column nor its cells rule it out as the amount.
     fn could_be_paid(&self, column: &Column) -> bool {
-        let Column { index, name } = column;
-        let is_amount = |row: &Row| {
-            let (number, suffix) = numbers::split(row.cell(*index));
-            !number.is_empty() && (suffix.is_empty() || units::is_unit(suffix))
-        };
+        let name = &column.name;
         let describes = is_row_number(column) || mentions(name, OTHER_WORDS) || mentions(name, NOTE_WORDS);
-        mentions(name, AMOUNT_WORDS) || (!describes && self.grid.rows.iter().any(is_amount))
+        mentions(name, AMOUNT_WORDS) || (!describes && self.has_amounts(column))
+    }
+
+    fn has_amounts(&self, column: &Column) -> bool {
+        self.grid.rows.iter().any(|row| {
+            let (before, number, after) = numbers::parts(row.cell(column.index));
+            !number.is_empty() && [before, after].iter().all(|text| text.is_empty() || units::is_unit(text))
+        })
     }
 
     /// Rejects a row whose cells may have moved to other columns.
@@ -215,6 +244,10 @@ impl<'a> Columns<'a> {
         self.problem(format!("{} may be the {role}; choose with --{role}-column", listed(candidates)))
     }
 
+    fn doubtful(&self, column: &Column) -> Problem {
+        self.problem(format!("{column} may not be the amount column; if it is, confirm with --amount-column"))
+    }
+
     fn problem(&self, text: String) -> Problem {
         (self.grid.first_line(), text)
     }
@@ -229,6 +262,24 @@ fn is_row_number(column: &Column) -> bool {
 fn names_the_amount(name: &str) -> bool {
     let is_plain = |word: &String| is_in(word, AMOUNT_WORDS) || is_in(word, FILLERS) || units::is_unit(word);
     mentions(name, AMOUNT_WORDS) && words(name).iter().all(is_plain)
+}
+
+/// Like [`names_the_amount`], and also `Net pay` or just `USDM`.
+fn names_the_pay(name: &str) -> bool {
+    let is_pay = |word: &String| is_in(word, AMOUNT_WORDS) || is_in(word, PAY_WORDS) || units::is_asset(word);
+    let is_plain = |word: &String| is_pay(word) || is_in(word, FILLERS) || units::is_unit(word);
+    let words = words(name);
+    words.iter().any(is_pay) && words.iter().all(is_plain)
+}
+
+/// Whether a column of numbers is surely not the pay, like `Employee no.`, but unlike `This month`.
+fn describes_the_payee(column: &Column) -> bool {
+    let describes =
+        |word: &String| [OTHER_WORDS, NOTE_WORDS, STAFF_WORDS].iter().any(|known| is_in(word, known));
+    match words(&column.name).as_slice() {
+        [] => is_row_number(column),
+        words => words.iter().all(describes) || words.last().is_some_and(|word| is_in(word, "id date")),
+    }
 }
 
 /// Whether the name of the only column of numbers suggests something else. An unknown word does not, because

@@ -1,0 +1,154 @@
+//! Finds the asset of each payment.
+//!
+//! An option, the header, a column of assets or the amount's own cell must name it, and nothing may contradict
+//! that. There is no default, and no currency is converted.
+
+use std::collections::BTreeMap;
+
+use crate::io::text::quoted;
+use crate::network::Asset;
+use crate::network::amount::{AmountError, find_unit};
+use crate::table::cells::{is_in, mentions, words};
+use crate::table::columns::NOTE_WORDS;
+use crate::table::grid::{Grid, Row};
+use crate::table::problems::Problem;
+use crate::table::{Column, units};
+
+/// These fit whole units of an asset with USD in its symbol.
+const DOLLARS: &str = "$ us$ usd dollar dollars";
+/// Money that a spreadsheet may count in, and words that scale it.
+const FOREIGN: &str = "€ £ ¥ euro euros pounds yen aed ars aud brl cad cny czk dkk hkd huf idr ils inr jpy krw mxn ngn nok nzd php pln rmb rub sek sgd thb twd uah vnd zar 000s thousands millions cents";
+/// Units that are also ordinary words, as in "Mars DAO" and "base pay".
+const AMBIGUOUS: &str = "mars base";
+
+/// An asset, counted in units of 10^`exponent` base units.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Denomination<'a> {
+    pub asset: &'a Asset,
+    pub exponent: u32,
+}
+
+/// A unit that is written somewhere.
+#[derive(Clone)]
+struct Mention {
+    text: String,
+    place: String,
+    /// False for a title or a note, which may be about something else and so can only contradict.
+    decides: bool,
+}
+
+pub struct Assets<'a> {
+    known: &'a [Asset],
+    /// What applies to all rows.
+    common: Vec<Mention>,
+    /// The other columns, and whether they are columns of units.
+    columns: Vec<(Column, bool)>,
+}
+
+impl<'a> Assets<'a> {
+    pub fn of(
+        grid: &Grid,
+        amounts: &Column,
+        known: &'a [Asset],
+        chosen: Option<&str>,
+    ) -> Result<Self, Problem> {
+        let mut assets = Self { known, common: vec![], columns: vec![] };
+        let mention = |text: &str, place: String, decides| Mention { text: text.into(), place, decides };
+        let is_in_header = |word: &String| word != "base" && (units::is_unit(word) || assets.is_money(word));
+        let mut common: Vec<Mention> =
+            chosen.iter().map(|unit| mention(unit.trim(), "--asset".into(), true)).collect();
+        let mut named: Vec<String> = words(&amounts.name).into_iter().filter(is_in_header).collect();
+        named.sort_unstable();
+        named.dedup();
+        common.extend(named.iter().map(|word| mention(word, amounts.to_string(), true)));
+
+        let is_in_title = |word: &str| assets.is_money(word) && !is_in(word, AMBIGUOUS);
+        let titles = grid
+            .titles
+            .iter()
+            .flat_map(|title| units::in_title(title, is_in_title).into_iter().map(|word| (word, title.line)));
+        let titles: BTreeMap<String, usize> = titles.collect();
+        common.extend(titles.iter().map(|(word, line)| mention(word, format!("line {line}"), false)));
+        // A mistake here would otherwise be reported for every row.
+        assets.agree(&common).map_err(|problem| (grid.first_line(), problem))?;
+
+        let others = (0..grid.width()).filter(|index| *index != amounts.index);
+        let columns = others.filter_map(|index| {
+            let name = grid.name(index);
+            let cells = || grid.rows.iter().map(|row| row.cell(index)).filter(|cell| !cell.is_empty());
+            let is_note = mentions(name, NOTE_WORDS) && !mentions(name, units::LABELS);
+            let has_units = units::is_label(name)
+                || cells().all(|cell| assets.is_money(cell))
+                || (!is_note && cells().any(|cell| assets.find(cell).is_some() && !is_in(cell, AMBIGUOUS)));
+            // A payee may be called Dai or Luna.
+            (has_units || !mentions(name, "name")).then(|| (Column { index, name: name.into() }, has_units))
+        });
+        (assets.columns, assets.common) = (columns.collect(), common);
+        Ok(assets)
+    }
+
+    /// The unit of a row whose amount has these texts around its number. `default` applies if nothing names one.
+    pub fn of_row(
+        &self,
+        row: &Row,
+        around: [&str; 2],
+        default: Option<Denomination<'a>>,
+    ) -> Result<Denomination<'a>, String> {
+        let mut all = self.common.clone();
+        let in_cell = around.into_iter().filter(|text| !text.is_empty());
+        all.extend(in_cell.map(|text| Mention {
+            text: text.into(),
+            place: "the amount".into(),
+            decides: true,
+        }));
+        for (column, has_units) in &self.columns {
+            let cell = row.cell(column.index);
+            if !cell.is_empty() && (*has_units || (self.is_money(cell) && !is_in(cell, AMBIGUOUS))) {
+                all.push(Mention { text: cell.into(), place: column.to_string(), decides: *has_units });
+            }
+        }
+        let unit = self.agree(&all)?.or(default);
+        unit.ok_or_else(|| {
+            "the asset is not named; add a column of assets, or an option like --asset USDM".into()
+        })
+    }
+
+    /// The unit that these name, if none of them contradicts it.
+    fn agree(&self, all: &[Mention]) -> Result<Option<Denomination<'a>>, String> {
+        let says = |mention: &Mention| format!("{} says {}", mention.place, quoted(&mention.text));
+        let (dollars, others): (Vec<&Mention>, Vec<&Mention>) =
+            all.iter().partition(|it| is_in(&it.text, DOLLARS));
+        let mut first: Option<(Denomination<'a>, &Mention)> = None;
+        for mention in &others {
+            let unit = self.find(&mention.text).ok_or_else(|| {
+                format!(
+                    "{}, which is not an asset of this network; amounts are never converted",
+                    says(mention)
+                )
+            })?;
+            let (expected, source) = *first.get_or_insert((unit, mention));
+            if unit != expected {
+                return Err(format!("{}, but {}", says(mention), says(source)));
+            }
+        }
+        let Some((unit, source)) = first else { return Ok(None) };
+        let is_dollars = unit.asset.symbol.contains("USD") && unit.exponent == unit.asset.decimals();
+        if let Some(mention) = dollars.first().filter(|_| !is_dollars) {
+            return Err(format!("{}, but {}; amounts are never converted", says(mention), says(source)));
+        }
+        Ok(others.iter().any(|mention| mention.decides).then_some(unit))
+    }
+
+    /// A unit of a known asset, in any case.
+    fn find(&self, name: &str) -> Option<Denomination<'a>> {
+        let found = match find_unit(name, self.known) {
+            Err(AmountError::Unknown { suggestion: Some(name), .. }) => find_unit(&name, self.known),
+            found => found,
+        };
+        found.ok().map(|(asset, exponent)| Denomination { asset, exponent })
+    }
+
+    fn is_money(&self, word: &str) -> bool {
+        units::is_asset(word) || is_in(word, DOLLARS) || is_in(word, FOREIGN) || self.find(word).is_some()
+    }
+}
