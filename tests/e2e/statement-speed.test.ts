@@ -1,4 +1,4 @@
-// Measures a statement of 1,000 payments against one of 10,000. It runs only when named.
+// Measures statements of shops and of accounts against ones with ten times the rows. It runs only when named.
 
 import assert from "node:assert/strict";
 import { ECDH, generateKeyPairSync, sign } from "node:crypto";
@@ -8,6 +8,7 @@ import { invoiceText, readStatement, statementFile } from "mars-sdk";
 
 import * as chain from "./chain.ts";
 import { output, result } from "./marsd.ts";
+import { accountWith, timedStatement } from "./long-statement.ts";
 import * as protocol from "./protocol.ts";
 import { withUsdm } from "./stage.ts";
 
@@ -80,5 +81,16 @@ test("ten times the payments take about ten times as long", async (t) => {
       `${name}: ${short.toFixed()} ms and ${long.toFixed()} ms, ${(long / short).toFixed(1)} times as long`,
     );
     assert(long < 15 * short, `${name} took ${long} ms against ${short} ms`);
+  }
+});
+
+test("an account's statement of 100,000 rows takes at most 12 times as long as one of 10,000", async (t) => {
+  const [small, large] = [await accountWith(10_000), await accountWith(100_000)];
+  for (const format of [["--csv"], ["--output", "json"], []]) {
+    const [short, long] = [await timedStatement(small, format), await timedStatement(large, format)];
+    const figures = [short, long].map(({ seconds, megabytes }) => `${seconds.toFixed(1)} s in ${megabytes} MB`);
+    t.diagnostic(`${format.join(" ") || "text"}: ${figures.join(" and ")}`);
+    assert(long.seconds <= 12 * short.seconds && long.megabytes < 500, figures.join(" and "));
+    assert.match(long.progress, /reading/);
   }
 });

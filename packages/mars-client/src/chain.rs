@@ -7,10 +7,12 @@ mod delivery;
 mod fee_market;
 pub mod governance;
 pub mod health_check;
+pub(crate) mod history;
 mod lookup;
 mod pace;
 pub(crate) mod response;
 pub mod rpc;
+pub mod search;
 pub mod storage;
 mod transport;
 mod unpaid;
@@ -112,6 +114,8 @@ pub(crate) struct Simulation {
 pub struct Included {
     pub txhash: String,
     pub height: u64,
+    /// Its position in the block.
+    pub index: usize,
     pub codespace: String,
     pub code: u32,
     /// The chain's message, empty on success.

@@ -18,8 +18,12 @@ pub fn decimal(value: Uint128, decimals: u32) -> String {
 
 /// A block time, in seconds since 1970, like `2026-11-24 22:33:00 UTC`.
 pub fn utc(seconds: u64) -> String {
-    let moment = mars_codec::time::rfc3339(i128::from(seconds) * 1_000_000_000);
-    format!("{} UTC", moment.trim_end_matches('Z').replace('T', " "))
+    format!("{} UTC", rfc3339(seconds).trim_end_matches('Z').replace('T', " "))
+}
+
+/// The same for programs: `2027-06-01T12:00:00Z`.
+pub fn rfc3339(seconds: u64) -> String {
+    mars_codec::time::rfc3339(i128::from(seconds) * 1_000_000_000)
 }
 
 /// Formats a duration in its two largest units: `2 days`, `1 hour 30 minutes`.

@@ -8,6 +8,7 @@ pub mod doctor;
 mod error;
 pub mod governance;
 pub mod oracle;
+pub mod payments;
 pub mod query;
 pub mod recipient;
 pub mod switches;

@@ -1,71 +1,31 @@
-//! Reads payments from events, and finds those that may reach nobody.
+//! Lists a proposal's payments, and finds those that may reach nobody.
 
-use cosmwasm_std::{Coin, Uint128};
-use mars_client::chain::Chain;
-use mars_inspect::describe::values::{amount, word};
+use mars_client::chain::{self, Chain};
+use mars_client::statement::Payment;
 use mars_inspect::recipient::lost_in_proposal;
-use mars_inspect::{InspectError, NetworkView};
+use mars_inspect::{InspectError, NetworkView, payments};
 use mars_node::Event;
-use mars_types::AssetUnchecked;
-use serde::Serialize;
 
 use crate::download::{self, Download};
 use crate::execution::Sent;
 use crate::replica::Replica;
 use crate::report::{Finding, Report};
 
-#[derive(Serialize)]
-pub struct Payment {
-    /// None if it is minted.
-    pub from: Option<String>,
-    /// None if it is burned.
-    pub to: Option<String>,
-    pub asset: AssetUnchecked,
-    pub amount: Uint128,
-}
-
 pub fn attribute<'a>(event: &'a Event, key: &str) -> Option<&'a str> {
     event.attributes.iter().find(|attribute| attribute.key == key).map(|attribute| attribute.value.as_str())
 }
 
-impl Payment {
-    pub fn all(events: &[Event]) -> impl Iterator<Item = Self> {
-        events.iter().filter_map(Self::in_event).flatten()
-    }
-
-    fn in_event(event: &Event) -> Option<Vec<Self>> {
-        let (text, amounts) = (|key| attribute(event, key).map(String::from), attribute(event, "amount")?);
-        let (from, to) = match event.kind.as_str() {
-            "transfer" => (text("sender"), text("recipient")),
-            "burn" => (text("burner"), None),
-            "wasm" if text("from").or(text("to")).is_some() => {
-                let asset = AssetUnchecked::Cw20(text("_contract_address")?);
-                return Some(vec![Self {
-                    from: text("from"),
-                    to: text("to"),
-                    asset,
-                    amount: amounts.parse().ok()?,
-                }]);
-            }
-            _ => return None,
-        };
-        let payment = |Coin { denom, amount }| Self {
-            from: from.clone(),
-            to: to.clone(),
-            asset: AssetUnchecked::Native(denom),
-            amount,
-        };
-        Some(amounts.split(',').filter_map(|coin| coin.parse().ok()).map(payment).collect())
-    }
-
-    pub fn text(&self, view: &NetworkView) -> String {
-        let sum = amount(view, &self.asset, self.amount);
-        match [&self.from, &self.to].map(|party| party.as_deref().map(|address| word(view, address))) {
-            [Some(from), Some(to)] => format!("{from} pays {sum} to {to}"),
-            [Some(from), None] => format!("{from} burns {sum}"),
-            [None, to] => format!("{sum} is minted for {}", to.unwrap_or_default()),
-        }
-    }
+/// The payments in events of the copy.
+pub fn paid_in(view: &NetworkView, events: &[Event]) -> Vec<Payment> {
+    let convert = |event: &Event| {
+        let pairs = event
+            .attributes
+            .iter()
+            .map(|it| chain::Attribute { key: it.key.clone(), value: it.value.clone() });
+        chain::Event { kind: event.kind.clone(), attributes: pairs.collect() }
+    };
+    let events: Vec<chain::Event> = events.iter().map(convert).collect();
+    view.coins().map(|coins| Payment::all(&events, coins)).unwrap_or_default()
 }
 
 /// Lists the payments of each message. Warns of those that are lost, and of addresses that nobody has ever used.
@@ -80,17 +40,17 @@ pub async fn check(
     for Sent { events, .. } in sent {
         let was_called =
             |address| events.iter().any(|event| attribute(event, "_contract_address") == Some(address));
-        let payments: Vec<Payment> = Payment::all(events).collect();
-        for payment in &payments {
+        let paid = paid_in(view, events);
+        for payment in &paid {
             let Some(payee) = payment.to.as_deref() else { continue };
             addresses
                 .extend(mars_node::address::decode_account(view.prefix(), payee).ok().map(|_| payee.into()));
             if let Some(contract) = lost_in_proposal(view, payee).filter(|_| !was_called(payee)) {
                 let text = format!("it is lost, because {contract} credits nobody for a plain transfer");
-                report.warnings.push(Finding::new(payment.text(view), text));
+                report.warnings.push(Finding::new(payments::text(view, payment), text));
             }
         }
-        report.payments.extend(payments);
+        report.payments.extend(paid);
     }
     for address in addresses {
         // That includes a contract that the proposal creates.

@@ -20,7 +20,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::market::Market;
-use crate::payments::Payment;
+use crate::payments::paid_in;
 use crate::reading::{Kind, Reading, Worth};
 use crate::replica::{Replica, execute};
 use crate::requests::subject;
@@ -217,13 +217,14 @@ impl Probes<'_> {
         let reading = act(self, 1).map(|events| {
             let (mut worth, mut texts) =
                 (Worth { given: self.value(asset, amount), ..Worth::default() }, vec![]);
-            for payment in Payment::all(&events).filter(|payment| payment.to.as_ref() == Some(&user)) {
-                let value = self.value(&payment.asset, payment.amount.u128());
+            let paid = paid_in(&self.replica.view, &events);
+            for payment in paid.iter().filter(|payment| payment.to.as_ref() == Some(&user)) {
+                let value = self.value(&payment.asset, payment.units().u128());
                 worth.received = worth.received.saturating_add(value);
                 if payment.asset != xms {
                     worth.backing = worth.backing.saturating_add(value);
                 }
-                texts.push(self.replica.view.show_amount(&payment.asset, payment.amount));
+                texts.push(self.replica.view.show_amount(&payment.asset, payment.units()));
             }
             match texts.is_empty() {
                 true => Reading { text: "nothing".into(), kind: Kind::Refused },

@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Addr, Decimal};
+use mars_client::statement::Payment;
 use mars_deploy::releases::VERSION;
 use mars_format::figures::{count, length, utc};
 use mars_inspect::NetworkView;
 use mars_inspect::describe::quoted;
 use mars_inspect::describe::text::{indented, one_line};
 use serde::Serialize;
-
-use crate::payments::Payment;
 
 #[derive(Default, Serialize)]
 pub struct Report {
@@ -135,7 +134,10 @@ impl Report {
         [
             ("Harm", self.warnings.iter().map(|finding| format!("warning: {}", finding.line())).collect()),
             ("Not rehearsed", lines(&self.not_rehearsed)),
-            ("Payments", self.payments.iter().map(|payment| payment.text(view)).collect()),
+            (
+                "Payments",
+                self.payments.iter().map(|payment| mars_inspect::payments::text(view, payment)).collect(),
+            ),
             ("Changes, without → with the proposal", lines(&self.changes)),
             ("Messages", self.would_do.clone()),
             ("Assumed", assumed),

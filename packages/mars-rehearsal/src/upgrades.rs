@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::download::Download;
 use crate::execution::Sent;
-use crate::payments::{Payment, attribute};
+use crate::payments::{attribute, paid_in};
 use crate::replica::Replica;
 use crate::report::{Finding, Report};
 use crate::requests::{self, Request};
@@ -139,7 +139,7 @@ impl Upgrade<'_> {
             Trial::Query(query) => replica.traced_query(self.address, query, recorder.clone()),
             Trial::Message(request) => request
                 .send(replica, self.address, Some(recorder.clone()))
-                .map(|events| json!({"pays": Payment::all(&events).collect::<Vec<_>>()})),
+                .map(|events| json!({"pays": paid_in(&replica.view, &events)})),
         };
         side.read.extend(records::read_in(&recorder.steps(), self.address));
         Ok(response.map_err(|failure| failure.text_in(&replica.view)))

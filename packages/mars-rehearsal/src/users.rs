@@ -14,7 +14,7 @@ use mars_types::{AssetUnchecked, Contract, RefusalCode};
 
 use crate::download::Download;
 use crate::mentions::Mentions;
-use crate::payments::Payment;
+use crate::payments::paid_in;
 use crate::probes::Served;
 use crate::reading::is_collapse;
 use crate::records;
@@ -268,9 +268,10 @@ fn attempt(
     replica.revert(state)?;
     Ok(request.send(replica, contract, None).map(|events| {
         let mut totals = BTreeMap::<Flow, Uint128>::new();
-        for Payment { from, to, asset, amount } in Payment::all(&events) {
-            let is_from_sender = from.as_ref() == Some(&request.sender);
-            let total = totals.entry(Flow { asset, to, is_from_sender }).or_default();
+        for payment in paid_in(&replica.view, &events) {
+            let (amount, is_from_sender) = (payment.units(), payment.from.as_ref() == Some(&request.sender));
+            let total =
+                totals.entry(Flow { asset: payment.asset, to: payment.to, is_from_sender }).or_default();
             *total = total.saturating_add(amount);
         }
         Paid(totals)

@@ -15,5 +15,7 @@ await import("./mars-chain/governance.test.ts");
 await import("../proposals.test.ts");
 await import("./mars-chain/validators.test.ts");
 await import("./mars-chain/worst-orders.test.ts");
+// Last, so that it accounts for all of the above.
+await import("./mars-chain/statement.test.ts");
 
 after(disconnect);

@@ -9,7 +9,7 @@ use tokio::time::timeout;
 
 use super::unpaid::last_block;
 use super::{Chain, Included};
-use crate::chain::response::{BlockTxs, TxResponse, TxResults, TxSearch};
+use crate::chain::response::{BlockTxs, TxBytes, TxResponse, TxResults, TxSearch};
 use crate::chain::transport::{Call, Verdict};
 use crate::{Error, Result, tx};
 
@@ -43,12 +43,6 @@ impl Chain {
         Err(Error::Unconfirmed { txhash: tx::hash(&unpaid.tx), reason, last_block: last_block(&unpaid.tx) })
     }
 
-    /// The first page of the transactions whose events match a query. It needs a node with an index.
-    pub(crate) async fn tx_search(&self, query: &str) -> Result<Vec<Included>> {
-        let TxSearch { txs } = self.call("tx_search", json!({"query": query, "prove": false})).await?;
-        Ok(txs.into_iter().map(|found| self.included(found)).collect())
-    }
-
     /// The events of one kind in the latest 30 transactions that match a query, from one contract or from any. They
     /// are only hints: a node that is slow or has no index gives none.
     pub(crate) async fn latest_events(
@@ -61,7 +55,7 @@ impl Chain {
         let call = Call { repeat_if_lost: false, ..Call::new("tx_search", params) };
         // Not the call's budget, whose end would count against a node that answers everything else.
         let search = timeout(HINT_TIMEOUT, self.shared.transport.call(&call, |_| Verdict::Accept));
-        let Ok(Ok(Ok(TxSearch { txs }))) = search.await else { return vec![] };
+        let Ok(Ok(Ok(TxSearch { txs, .. }))) = search.await else { return vec![] };
         let events = txs.into_iter().flat_map(|found| self.included(found).events);
         events
             .filter(|event| event.kind == kind)
@@ -122,29 +116,35 @@ impl Chain {
 
     /// Finds a `wanted` transaction in a block: the one that used its sequence, or else the first.
     pub(super) async fn in_block(&self, height: u64, wanted: Wanted<'_>) -> Result<Option<Included>> {
-        let BlockTxs { block } = self.call_at("block", Some(height)).await?;
-        if block.header.height != height {
-            return Err(self.protocol(format!("it returned block {}, not {height}", block.header.height)));
-        }
-        let txs = block.data.txs;
+        let txs = self.block_txs(height).await?;
         let Some(first) = txs.iter().find(|tx| wanted(&tx.0)) else { return Ok(None) };
         let results = self.call_at::<TxResults>("block_results", Some(height)).await.ok();
         let results = results.filter(|results| results.txs_results.len() >= txs.len()).ok_or_else(|| {
             let txhash = tx::hash(&first.0);
             self.protocol(format!("{txhash} is in block {height}, but its result is not available"))
         })?;
-        let listings = txs.into_iter().zip(results.txs_results).filter(|(tx, _)| wanted(&tx.0));
+        let listings =
+            txs.into_iter().zip(results.txs_results).enumerate().filter(|(_, (tx, _))| wanted(&tx.0));
         Ok(listings
-            .map(|(tx, tx_result)| self.included(TxResponse { height, tx_result, tx: tx.0 }))
+            .map(|(index, (tx, tx_result))| self.included(TxResponse { height, index, tx_result, tx: tx.0 }))
             .min_by_key(|found| !found.used_its_sequence()))
     }
 
+    pub(super) async fn block_txs(&self, height: u64) -> Result<Vec<TxBytes>> {
+        let BlockTxs { block } = self.call_at("block", Some(height)).await?;
+        if block.header.height != height {
+            return Err(self.protocol(format!("it returned block {}, not {height}", block.header.height)));
+        }
+        Ok(block.data.txs)
+    }
+
     /// Later queries wait for the state after this transaction.
-    fn included(&self, TxResponse { height, tx_result, tx }: TxResponse) -> Included {
+    pub(super) fn included(&self, TxResponse { height, index, tx_result, tx }: TxResponse) -> Included {
         self.shared.transport.saw_height(height);
         Included {
             txhash: tx::hash(&tx),
             height,
+            index,
             codespace: tx_result.codespace,
             code: tx_result.code,
             log: tx_result.log,

@@ -26,6 +26,8 @@ pub(crate) struct SyncInfo {
     #[serde(deserialize_with = "number")]
     pub latest_block_height: u64,
     pub latest_block_time: String,
+    #[serde(default, deserialize_with = "number")]
+    pub earliest_block_height: u64,
     pub catching_up: bool,
 }
 
@@ -133,12 +135,44 @@ pub(crate) struct TxResults {
 #[derive(Deserialize)]
 pub(crate) struct TxSearch {
     pub txs: Vec<TxResponse>,
+    #[serde(default, deserialize_with = "number")]
+    pub total_count: u64,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct BlockSearch {
+    #[serde(deserialize_with = "nullable")]
+    pub blocks: Vec<FoundBlock>,
+    #[serde(deserialize_with = "number")]
+    pub total_count: u64,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct FoundBlock {
+    pub block: BlockMeta,
+}
+
+/// What happened in a block outside its transactions.
+#[derive(Deserialize)]
+pub(crate) struct BlockEvents {
+    #[serde(default, deserialize_with = "nullable")]
+    pub finalize_block_events: Vec<Event>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct GenesisChunk {
+    #[serde(deserialize_with = "number")]
+    pub total: u64,
+    #[serde(deserialize_with = "bytes")]
+    pub data: Vec<u8>,
 }
 
 #[derive(Deserialize)]
 pub(crate) struct TxResponse {
     #[serde(deserialize_with = "number")]
     pub height: u64,
+    #[serde(default)]
+    pub index: usize,
     pub tx_result: TxResult,
     #[serde(deserialize_with = "bytes")]
     pub tx: Vec<u8>,
@@ -180,6 +214,15 @@ impl Event {
     /// The first attribute called `key`.
     pub fn attribute(&self, key: &str) -> Option<&str> {
         self.attributes.iter().find(|a| a.key == key).map(|a| a.value.as_str())
+    }
+
+    /// The message that emitted it: its index in the transaction, and then within each level of authz. Empty for an
+    /// event of the fee or of a block.
+    pub fn message_path(&self) -> Vec<usize> {
+        // The chain appends these, innermost first.
+        let keys = std::iter::once("msg_index").chain(std::iter::repeat("authz_msg_index"));
+        let pairs = self.attributes.iter().rev().zip(keys);
+        pairs.map_while(|(found, key)| found.value.parse().ok().filter(|_| found.key == key)).collect()
     }
 }
 

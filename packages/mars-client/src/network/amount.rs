@@ -78,8 +78,13 @@ impl fmt::Display for Amount {
 
 /// `value` × 10^-`decimals`, exactly, without trailing zeros.
 pub fn decimal_text(value: Uint128, decimals: u32) -> String {
+    with_point(&value.to_string(), decimals)
+}
+
+/// Like [`decimal_text`], for the digits of a number of any size.
+pub(crate) fn with_point(digits: &str, decimals: u32) -> String {
     let width = usize::try_from(decimals).unwrap_or(usize::MAX);
-    let digits = format!("{:0>pad$}", value.to_string(), pad = width.saturating_add(1));
+    let digits = format!("{digits:0>pad$}", pad = width.saturating_add(1));
     let (whole, fraction) = digits.split_at(digits.len().saturating_sub(width));
     match fraction.trim_end_matches('0') {
         "" => whole.to_string(),

@@ -1,9 +1,11 @@
 //! A merchant's payments and refunds in a period. `mars-sdk` follows the same rules:
-//! `tests/vectors/statements.json`.
+//! `tests/vectors/statements.json`. [`account`] has the statement of any account.
 
+pub mod account;
 mod cell;
 mod files;
 mod ledger;
+mod payment;
 mod period;
 #[cfg(test)]
 mod tests;
@@ -17,6 +19,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 pub use self::files::Format;
 use self::ledger::{Entry, Ledger};
+pub use self::payment::Payment;
 pub use self::period::{InvalidPeriod, Period, Zone};
 use crate::chain::Chain;
 use crate::checkout::LocalPrice;

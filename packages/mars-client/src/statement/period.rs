@@ -1,5 +1,6 @@
-//! Calendar days in a shop's time zone.
+//! Calendar days in a time zone.
 
+use std::ops::Range;
 use std::str::FromStr;
 
 use jiff::civil::Date;
@@ -30,6 +31,16 @@ impl From<InvalidPeriod> for Error {
 pub struct Period {
     pub(super) from: Date,
     pub(super) to: Date,
+}
+
+impl Period {
+    /// From its first second to the first one after it, in Unix time.
+    pub(super) fn seconds(self, zone: &Zone) -> Range<i64> {
+        let start_of = |day: Date| Some(zone.rules.to_timestamp(day.into()).ok()?.as_second());
+        // Only the last days of the year 9999 have no timestamp.
+        start_of(self.from).unwrap_or(i64::MAX)
+            ..self.to.tomorrow().ok().and_then(start_of).unwrap_or(i64::MAX)
+    }
 }
 
 impl FromStr for Period {

@@ -3,3 +3,4 @@
 pub mod keys;
 pub mod query;
 pub mod show;
+pub mod statement;

@@ -10,7 +10,7 @@ use crate::contracts::{
     airdrop, bridge, collector, delegator, gateway, gov, hyperlane, incentives, membership, notes, oracle,
     payments, raise, staking, swap, token, treasury, vesting,
 };
-use crate::cosmos::{auth, bank, block, ibc, transaction, wasm};
+use crate::cosmos::{auth, bank, block, ibc, search, transaction, wasm};
 use crate::failure::Outcome;
 use crate::operate::deploy::show::contract_rows;
 use crate::output::Output;
@@ -38,6 +38,11 @@ pub enum Noun {
         #[arg(long)]
         all_pools: bool,
     },
+    /// List every change of an account's balances in a period
+    ///
+    /// The rows always lead from the opening to the closing balance. If the node cannot show that, nothing is
+    /// printed, and the command exits with 5.
+    Statement(account::statement::Statement),
     /// Bank balances and supply
     #[command(subcommand)]
     Bank(bank::query::Bank),
@@ -46,6 +51,8 @@ pub enum Noun {
     Auth(auth::Auth),
     /// Show a transaction
     Tx(transaction::Transaction),
+    /// Search for transactions by their events
+    Txs(search::Txs),
     /// Show a block [default: latest]
     Block(block::Block),
     /// Contracts and their code
@@ -140,10 +147,12 @@ impl Query {
             Noun::Account { account, all_pools } => {
                 account::query::run(context, &chain, &account, all_pools).await
             }
+            Noun::Statement(statement) => statement.run(context, &chain).await,
             Noun::Contracts => contracts(context),
             Noun::Bank(bank) => bank.run(context, &chain).await,
             Noun::Auth(auth) => auth.run(context, &chain).await,
             Noun::Tx(tx) => tx.run(context, &chain).await,
+            Noun::Txs(txs) => txs.run(&chain).await,
             Noun::Block(block) => block.run(&chain, self.height).await,
             Noun::Wasm(wasm) => wasm.run(context, &chain).await,
             Noun::Token(token) => token.run(context, &chain).await,

@@ -5,6 +5,7 @@ pub mod authz;
 pub mod bank;
 pub mod block;
 pub mod ibc;
+pub mod search;
 pub mod status;
 pub mod transaction;
 pub mod tx_file;

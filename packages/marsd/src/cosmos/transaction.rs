@@ -1,6 +1,8 @@
 use clap::Args;
 use mars_client::Error;
 use mars_client::chain::{Chain, Included};
+use mars_format::figures::{rfc3339, utc};
+use serde_json::Value;
 
 use crate::context::Context;
 use crate::failure::Outcome;
@@ -19,14 +21,12 @@ impl Transaction {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         let tx = find(chain, &self.hash, &replacements::versions(context, &self.hash)?).await?;
         let (messages, note) = contents(&tx.tx);
-        let mut json = json(&tx);
-        if let Some(object) = json.as_object_mut() {
-            object.insert("messages".into(), messages.clone().into());
-            object.insert("memo".into(), note.clone().into());
-        }
+        // The index outlives the blocks that a node has pruned.
+        let time = chain.time_of(tx.height).await.ok();
         let mut rows = vec![
             ("txhash", tx.txhash.clone()),
             ("height", tx.height.to_string()),
+            ("time", time_text(time)),
             ("result", result(&tx)),
             ("gas", gas(&tx)),
             ("network fee", fee_text(context, &fee_paid(&tx))),
@@ -40,8 +40,25 @@ impl Transaction {
             let attributes: Vec<_> = attributes.map(|a| format!("{}={}", a.key, a.value)).collect();
             [event.kind.clone(), attributes.join(" ")]
         });
-        Ok(Output::new(json, format!("{}\n{}", fields(rows), list(&["event", "attributes"], events))))
+        let text = format!("{}\n{}", fields(rows), list(&["event", "attributes"], events));
+        Ok(Output::new(whole_json(&tx, time), text))
     }
+}
+
+/// A transaction with its contents, and the time of its block.
+pub fn whole_json(tx: &Included, time: Option<u64>) -> Value {
+    let (messages, memo) = contents(&tx.tx);
+    let mut json = json(tx);
+    if let Some(object) = json.as_object_mut() {
+        object.insert("messages".into(), messages.into());
+        object.insert("memo".into(), memo.into());
+        object.insert("timestamp".into(), time.map(rfc3339).into());
+    }
+    json
+}
+
+pub fn time_text(time: Option<u64>) -> String {
+    time.map_or_else(|| "unknown: the node did not return its block".into(), utc)
 }
 
 /// A node that lags or is pruned does not know every transaction, so the error says how far it has got.

@@ -195,6 +195,7 @@ mod tests {
         let tx = Included {
             txhash: String::new(),
             height: 1,
+            index: 0,
             codespace: String::new(),
             code: 0,
             log: String::new(),

@@ -32,6 +32,7 @@ mod rehearsal;
 mod releases;
 mod sender;
 mod start;
+mod statement;
 mod strangers;
 mod stub;
 mod terminal;

@@ -64,8 +64,16 @@ impl Sender {
 
     /// Sends one transaction, which must succeed.
     pub fn send(&self, messages: &[Any]) -> Included {
-        let fee = FeeChoice::AtPrice("0.03umars".parse().unwrap());
-        let options = TxOptions { gas: Gas::Exactly(GAS), fee, note: String::new() };
-        self.runtime.block_on(self.signer.send(messages, &options, HANG, &|_| ())).unwrap()
+        self.runtime.block_on(self.signer.send(messages, &options(GAS), HANG, &|_| ())).unwrap()
     }
+
+    /// Sends a small transaction, and does not wait for its block.
+    pub fn broadcast(&self, message: Any) {
+        self.runtime.block_on(self.signer.broadcast(&[message], &options(GAS / 100), &|_| ())).unwrap();
+    }
+}
+
+fn options(gas: u64) -> TxOptions {
+    let fee = FeeChoice::AtPrice("0.03umars".parse().unwrap());
+    TxOptions { gas: Gas::Exactly(gas), fee, note: String::new() }
 }

@@ -7,6 +7,7 @@ use mars_types::hyperlane::{QueryMsg, UnpaidResponse, Word};
 use serde::Serialize;
 
 use super::{Hyperlane, address};
+use crate::chain::search::Page;
 use crate::chain::{Chain, Event, Included};
 use crate::{Error, Result};
 
@@ -50,8 +51,8 @@ impl Hyperlane {
             return self.transfers_in(chain, &tx.success()?).await;
         }
         let kind = kind::<RouteSent>();
-        let txs =
-            chain.tx_search(&format!("{kind}.{ID}='{id}' AND {kind}.{EMITTER}='{}'", self.address)).await?;
+        let query = format!("{kind}.{ID}='{id}' AND {kind}.{EMITTER}='{}'", self.address);
+        let (txs, _) = chain.search_txs(&query, Page::FIRST).await?;
         let sent = txs.iter().flat_map(|tx| self.sent_in(tx)).find(|sent| sent.message_id == id);
         sent.map(|sent| vec![Transfer::Sent(sent)]).ok_or_else(|| {
             Error::NotFound(format!(

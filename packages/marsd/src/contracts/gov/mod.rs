@@ -9,5 +9,6 @@ mod rehearse;
 mod sale;
 pub mod schedule;
 pub mod show;
+mod status;
 pub mod template;
 pub mod tx;

@@ -15,15 +15,18 @@ use mars_inspect::governance::hurdles::timelock_text;
 use mars_inspect::governance::open::is_open;
 use mars_inspect::governance::simulation::simulate_today;
 use mars_inspect::governance::standing::Standing;
+use mars_inspect::payments::{self, Execution};
 use mars_inspect::view::token;
 use mars_types::governance::{
-    Ballot, ProposalsResponse, QueryMsg, ReceiptsResponse, Tally, VoteResponse, VotesResponse, WeightResponse,
+    Ballot, ProposalsResponse, QueryMsg, ReceiptsResponse, Status, Tally, VoteResponse, VotesResponse,
+    WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
 use serde_json::json;
 
 use super::rehearse::{self, Rehearse};
 use super::show::{in_lines, numbered, row};
+use super::status;
 use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
@@ -38,10 +41,13 @@ pub enum Gov {
         /// List only proposals with a lower id
         #[arg(long, value_name = "ID")]
         start_before: Option<u64>,
+        /// List only proposals in these states, such as active or succeeded,queued,ready
+        #[arg(long, value_name = "STATE", value_delimiter = ',', value_parser = status::parse)]
+        status: Vec<status::Wanted>,
         #[command(flatten)]
         limit: Limit,
     },
-    /// Show a proposal: its status, votes and messages
+    /// Show a proposal: its status, votes and messages, and once it is executed, what it paid
     #[command(alias = "tally")]
     Proposal {
         /// Proposal id
@@ -99,10 +105,16 @@ pub enum Gov {
 impl Gov {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
-            Self::Proposals { start_before, limit } => {
+            Self::Proposals { start_before, status, limit } => {
                 let (dao, ids) =
                     (&context.network()?.contract(DAO)?.address, 1..start_before.unwrap_or(u64::MAX));
-                let (proposals, more) = limit.cut(proposals(chain, dao, ids, limit.to_read()).await?);
+                // The contract has no index by state.
+                let to_read = if status.is_empty() { limit.to_read() } else { usize::MAX };
+                let mut found = proposals(chain, dao, ids, to_read).await?;
+                found.retain(|it| {
+                    status.is_empty() || status.iter().any(|states| states.contains(&it.status))
+                });
+                let (proposals, more) = limit.cut(found);
                 let answer = ProposalsResponse { proposals };
                 let rows = answer.proposals.iter().map(|proposal| row(context, proposal));
                 let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
@@ -206,8 +218,26 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         false => None,
     };
     rows.extend(simulation.iter().map(|text| ("today's simulation", one_line(text))));
+    let execution = match answer.status {
+        Status::Executed => Some(Execution::find(context, chain, proposal).await),
+        _ => None,
+    };
+    let mut paid = String::new();
+    match &execution {
+        Some(Ok(Execution { txhash, height, time, payments })) => {
+            rows.push(("executed", format!("{}, in block {height}", utc(*time))));
+            rows.push(("txhash", txhash.clone()));
+            let lines: Vec<String> =
+                payments.iter().map(|payment| payments::text(context, payment)).collect();
+            paid =
+                format!("\n\npayments\n{}", if lines.is_empty() { "none".into() } else { lines.join("\n") });
+        }
+        Some(Err(error)) => context.warn(format!("its transaction and payments are unknown: {error}")),
+        None => {}
+    }
     let mut json = json_of(&answer)?;
     if let Some(object) = json.as_object_mut() {
+        object.insert("execution".into(), json!(execution.and_then(Result::ok)));
         object.insert("would_do".into(), json!(actions));
         object.insert("circulating".into(), json!(circulating));
         object.insert("timelock".into(), json!(timelock));
@@ -220,7 +250,7 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         warnings.iter().map(|warning| format!("\nwarning: {warning}")).collect::<Vec<_>>().concat();
     let advice = if is_upcoming { format!("\n{}", rehearse::advice(proposal)) } else { String::new() };
     let text = format!(
-        "{}\n{explanation}{advice}\n\n{description}\n\nmessages\n{actions}{legend}{warnings}",
+        "{}\n{explanation}{advice}\n\n{description}\n\nmessages\n{actions}{legend}{paid}{warnings}",
         fields(rows)
     );
     Ok(Output::new(json, text))

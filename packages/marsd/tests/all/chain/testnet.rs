@@ -62,6 +62,8 @@ fn each_role_gets_its_peers_and_the_registry_the_public_ones() {
         (vec!["--behind", &sentry], format!("p2p.persistent_peers = \"{sentry}\"")),
         (vec!["--behind", &sentry], "p2p.pex = false\np2p.seeds = \"\"".into()),
         (vec!["--no-index"], "tx_index.indexer = \"null\"".into()),
+        (vec!["--public", "--archive"], "pruning = \"nothing\"\nmin-retain-blocks = 0".into()),
+        (vec!["--archive", "--no-index"], "--archive needs the index".into()),
         (vec!["--sentry"], "needs node ids of 40 hex digits, not ''".into()),
         (vec!["--behind", "host:1"], "needs peers like ID@HOST:26656, not 'host:1'".into()),
         (vec!["--sentry", &validator, "--public"], "--sentry and --public need separate nodes".into()),

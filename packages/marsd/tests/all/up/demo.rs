@@ -12,6 +12,7 @@ use super::{refusal, up};
 use crate::bench::Home;
 use crate::protocol::{Protocol, units};
 use crate::start::{FREE_PORTS, Running};
+use crate::statement::closing_balances;
 
 const DAY: u64 = 86_400;
 
@@ -29,6 +30,7 @@ fn the_demo_is_ready_for_visitors_and_continues_after_a_restart() {
     assert!(!mars.path("unfinished-demo").exists());
     mars.run("doctor");
     the_week_ends_now_at_the_listed_prices(&mars);
+    every_statement_adds_up(&mars);
     every_test_account_can_vote_and_claim(&mars);
     a_small_loan_costs_the_listed_rate(&mars);
     a_market_that_is_nearly_lent_out_takes_deposits(&mars);
@@ -78,6 +80,25 @@ fn interrupt(home: &Home, progress: &str, signal: &str) {
 
 fn query(mars: &Protocol, contract: &str, message: &Value) -> Value {
     mars.run(&format!("query wasm contract-state smart {contract} {message}"))["data"].clone()
+}
+
+fn every_statement_adds_up(mars: &Protocol) {
+    let keys = mars.run("keys list");
+    let keys = keys.as_array().unwrap().iter().map(|key| key["name"].as_str().unwrap().to_string());
+    let day = &mars.run("query statement treasury")["rows"].as_array().unwrap().clone();
+    let day = &day[day.len() / 2]["time"].as_str().unwrap()[..10];
+    for account in keys.chain(mars.network().mars.contracts.into_keys()) {
+        let week = mars.run(&format!("query statement {account}"));
+        closing_balances(&week);
+        let one = mars.run(&format!("query statement {account} --period {day}"));
+        closing_balances(&one);
+        let of_day = week["rows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|row| row["time"].as_str().unwrap().starts_with(day));
+        assert!(of_day.eq(one["rows"].as_array().unwrap()), "{account}");
+    }
 }
 
 fn the_week_ends_now_at_the_listed_prices(mars: &Protocol) {

@@ -1,0 +1,243 @@
+//! Collects the changes of an account's balances from a node's index.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::ops::{Range, RangeInclusive};
+
+use cosmrs::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};
+use cosmwasm_std::Int512;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use mars_types::AssetUnchecked;
+use prost::Message;
+
+use super::super::Payment;
+use super::assets::{Assets, Balances, add};
+use super::labels::{self, Labels};
+use super::{Incomplete, Progress};
+use crate::chain::history::PARALLEL_REQUESTS;
+use crate::chain::search::Scan;
+use crate::chain::{Chain, Event, Included};
+use crate::coins::Coins;
+use crate::network::Network;
+use crate::{Error, Result};
+
+/// The attributes that name the owner of a changed balance. Coins can also move outside a transaction.
+const OF_COINS: [&str; 2] = ["coin_spent.spender", "coin_received.receiver"];
+const OF_TOKENS: [&str; 5] = [
+    "wasm.from",
+    "wasm.to",
+    "wasm-mars_to_coins.owner",
+    "wasm-mars_coins_opened.sender",
+    "wasm-mars_lost_burned._contract_address",
+];
+
+/// Where in a block something happened.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Step {
+    Begin,
+    Tx(usize),
+    End,
+}
+
+#[derive(Debug, Clone)]
+pub struct Change {
+    /// The height, which is 0 for the genesis, and the step.
+    pub place: (u64, Step),
+    pub txhash: Option<String>,
+    pub kind: String,
+    pub counterparty: Option<String>,
+    pub memo: String,
+    pub asset: AssetUnchecked,
+    pub amount: Int512,
+}
+
+impl Change {
+    /// The block that dates it. The first has the time of the genesis.
+    pub fn block(&self) -> u64 {
+        self.place.0.max(1)
+    }
+}
+
+pub struct History<'a> {
+    network: &'a Network,
+    assets: &'a Assets<'a>,
+    labels: Labels<'a>,
+    account: &'a str,
+    period: Range<u64>,
+    initial_balances: BTreeMap<String, Payment>,
+    /// The first balances, with the changes before the period.
+    pub opening: Balances,
+    /// The first balances, with all changes.
+    pub totals: Balances,
+    /// Those within the period. Each transaction's are in order.
+    pub changes: Vec<Change>,
+    pub unlisted_tokens: BTreeSet<String>,
+}
+
+impl<'a> History<'a> {
+    /// `first` are the balances before the first block that will be read.
+    pub fn new(
+        network: &'a Network,
+        assets: &'a Assets<'a>,
+        account: &'a str,
+        period: Range<u64>,
+        first: Balances,
+    ) -> Self {
+        Self {
+            network,
+            assets,
+            labels: Labels::new(network, assets),
+            account,
+            period,
+            initial_balances: BTreeMap::new(),
+            opening: first.clone(),
+            totals: first,
+            changes: Vec::new(),
+            unlisted_tokens: BTreeSet::new(),
+        }
+    }
+
+    /// Reads these blocks, and reports up to 90% of progress.
+    pub async fn read(
+        &mut self,
+        chain: &Chain,
+        heights: RangeInclusive<u64>,
+        progress: &dyn Fn(Progress),
+    ) -> Result<()> {
+        chain.wait_for_index(*heights.end()).await.map_err(|error| match error {
+            Error::Protocol { reason, .. } | Error::NotFound(reason) => Incomplete::NoIndex { reason }.into(),
+            other => other,
+        })?;
+        self.initial_balances = self.assets.initial_balances(chain, self.account).await?;
+        let naming = |keys: &[&str]| keys.iter().map(|key| format!("{key}='{}'", self.account)).collect();
+        let (of_coins, of_tokens): (Vec<String>, Vec<String>) = (naming(&OF_COINS), naming(&OF_TOKENS));
+        let created =
+            self.initial_balances.keys().map(|token| format!("instantiate._contract_address='{token}'"));
+        let of_txs: Vec<String> = of_coins.iter().cloned().chain(of_tokens).chain(created).collect();
+
+        let mut tx_scans: Vec<Scan<'_>> =
+            of_txs.iter().map(|it| Scan::new(chain, it, heights.clone())).collect();
+        let mut seen = HashSet::new();
+        // The search that is furthest behind goes next, so that the progress is even.
+        while let Some(scan) = tx_scans.iter_mut().min_by_key(|scan| *scan.left.start()) {
+            progress(Progress { percent: share(&heights, &scan.left, 80), rows: self.changes.len() });
+            let Some(txs) = scan.next_txs().await? else { break };
+            for tx in txs.iter().filter(|tx| seen.insert((tx.height, tx.index))) {
+                self.add_tx(tx);
+            }
+        }
+
+        let mut block_scans: Vec<Scan<'_>> =
+            of_coins.iter().map(|it| Scan::new(chain, it, heights.clone())).collect();
+        let mut seen = HashSet::new();
+        while let Some(scan) = block_scans.iter_mut().min_by_key(|scan| *scan.left.start()) {
+            progress(Progress { percent: 80 + share(&heights, &scan.left, 10), rows: self.changes.len() });
+            let Some(found) = scan.next_blocks().await? else { break };
+            let events_of = async |height| Ok::<_, Error>((height, chain.block_events(height).await?));
+            let new = found.into_iter().filter(|height| seen.insert(*height));
+            let mut blocks = stream::iter(new).map(events_of).buffered(PARALLEL_REQUESTS);
+            while let Some((height, events)) = blocks.try_next().await? {
+                self.add_block(height, &events);
+            }
+        }
+        Ok(())
+    }
+
+    pub fn add_genesis(&mut self, payments: &[Payment]) {
+        for payment in payments {
+            let change = self.change(payment, (0, Step::Begin));
+            self.record(change.map(|change| Change { kind: labels::GENESIS.into(), ..change }));
+        }
+    }
+
+    pub fn add_block(&mut self, height: u64, events: &[Event]) {
+        let step = |event: &Event| match event.attribute("mode") {
+            Some("EndBlock") => Step::End,
+            _ => Step::Begin,
+        };
+        for events in events.chunk_by(|left, right| step(left) == step(right)) {
+            let place = (height, events.first().map_or(Step::Begin, step));
+            for payment in Payment::all(events, Coins::of(self.network)) {
+                let kind = self.labels.of_block(&payment).into();
+                let change = self.change(&payment, place);
+                self.record(change.map(|change| Change { kind, ..change }));
+            }
+        }
+    }
+
+    pub fn add_tx(&mut self, tx: &Included) {
+        let body = TxRaw::decode(tx.tx.as_slice()).and_then(|raw| TxBody::decode(raw.body_bytes.as_slice()));
+        let TxBody { messages, memo, .. } = body.unwrap_or_default();
+        for events in tx.events.chunk_by(|left, right| left.message_path() == right.message_path()) {
+            let path = events.first().map(Event::message_path).unwrap_or_default();
+            let created = events.iter().filter(|event| event.kind == "instantiate");
+            let created =
+                created.filter_map(|event| self.initial_balances.get(event.attribute("_contract_address")?));
+            let payments =
+                [created.cloned().collect(), Payment::all(events, Coins::of(self.network))].concat();
+            // A message can have many payments, so it is decoded once.
+            let (mut action, mut packet) = (None, None);
+            for payment in payments {
+                let Some(mut change) = self.change(&payment, (tx.height, Step::Tx(tx.index))) else {
+                    continue;
+                };
+                let action = action.get_or_insert_with(|| self.labels.action(&messages, &path));
+                change.kind = self.labels.of_tx(action, &payment).into();
+                change.txhash = Some(tx.txhash.clone());
+                change.memo.clone_from(&memo);
+                if let Some(packet) = packet.get_or_insert_with(|| labels::Packet::in_events(action, events))
+                {
+                    packet.describe(self.account, &mut change);
+                }
+                self.record(Some(change));
+            }
+        }
+    }
+
+    /// What a payment does to the account, without the labels.
+    fn change(&mut self, payment: &Payment, place: (u64, Step)) -> Option<Change> {
+        let amount = Int512::from(payment.amount);
+        let (amount, counterparty) = match (payment.from.as_deref(), payment.to.as_deref()) {
+            (from, Some(to)) if to == self.account && !self.is_burned_in_transit(payment) => (amount, from),
+            (Some(from), to) if from == self.account => (-amount, to),
+            _ => return None,
+        };
+        if let AssetUnchecked::Cw20(token) = &payment.asset
+            && self.assets.is_unlisted_token(&payment.asset)
+            && self.period.contains(&place.0)
+        {
+            self.unlisted_tokens.insert(token.clone());
+        }
+        Some(Change {
+            place,
+            txhash: None,
+            kind: String::new(),
+            counterparty: counterparty.map(String::from),
+            memo: String::new(),
+            asset: self.assets.covered(&payment.asset)?,
+            amount,
+        })
+    }
+
+    /// LP tokens that are sent to the swap never reach its balance.
+    fn is_burned_in_transit(&self, payment: &Payment) -> bool {
+        payment.is_call
+            && self.assets.is_lp_token(&payment.asset)
+            && self.network.contract("swap").is_ok_and(|swap| swap.address == self.account)
+    }
+
+    fn record(&mut self, change: Option<Change>) {
+        let Some(change) = change else { return };
+        add(&mut self.totals, &change.asset, change.amount);
+        if change.block() < self.period.start {
+            add(&mut self.opening, &change.asset, change.amount);
+        } else if change.block() < self.period.end {
+            self.changes.push(change);
+        }
+    }
+}
+
+/// How much of `whole` the blocks before `left` make.
+fn share(all: &RangeInclusive<u64>, left: &RangeInclusive<u64>, whole: u64) -> u64 {
+    let count = (all.end() + 1).saturating_sub(*all.start());
+    (left.start().saturating_sub(*all.start()).saturating_mul(whole)).checked_div(count).unwrap_or(whole)
+}

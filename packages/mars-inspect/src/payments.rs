@@ -1,0 +1,61 @@
+//! Shows payments, and finds those that a proposal made.
+
+use mars_client::chain::search::Page;
+use mars_client::chain::{Chain, Event};
+use mars_client::network::names::DAO;
+use mars_client::statement::Payment;
+use mars_client::{Error, Result};
+use mars_types::events::{Executed, TypedEvent};
+use serde::Serialize;
+
+use crate::NetworkView;
+use crate::describe::values::{amount, word};
+
+pub fn text(view: &NetworkView, payment: &Payment) -> String {
+    let sum = amount(view, &payment.asset, payment.units());
+    match [&payment.from, &payment.to].map(|party| party.as_deref().map(|address| word(view, address))) {
+        [Some(from), Some(to)] => format!("{from} pays {sum} to {to}"),
+        [Some(from), None] => format!("{from} burns {sum}"),
+        [None, to] => format!("{sum} is minted for {}", to.unwrap_or_default()),
+    }
+}
+
+/// The transaction that executed a proposal.
+#[derive(Debug, Serialize)]
+pub struct Execution {
+    pub txhash: String,
+    pub height: u64,
+    /// In seconds since 1970.
+    pub time: u64,
+    /// Without the network fee, and the other messages of that transaction.
+    pub payments: Vec<Payment>,
+}
+
+impl Execution {
+    /// Needs a node with an index and that block.
+    pub async fn find(view: &NetworkView, chain: &Chain, proposal: u64) -> Result<Self> {
+        let dao = view.network()?.contract(DAO)?.address.as_str();
+        let (kind, id) = (format!("wasm-{}", Executed::TYPE), proposal.to_string());
+        let is_it = |event: &&Event| {
+            event.kind == kind
+                && event.attribute("_contract_address") == Some(dao)
+                && event.attribute("proposal") == Some(&id)
+        };
+        let query = format!("{kind}.proposal='{id}' AND {kind}._contract_address='{dao}'");
+        for tx in chain.search_txs(&query, Page::FIRST).await?.0 {
+            let tx = if tx.used_its_sequence() { tx } else { chain.tx(&tx.txhash).await?.unwrap_or(tx) };
+            let Some(path) = tx.events.iter().find(is_it).map(Event::message_path) else { continue };
+            // The proposal's own calls of authz have longer paths.
+            let events: Vec<Event> =
+                tx.events.into_iter().filter(|it| it.message_path().starts_with(&path)).collect();
+            let payments = Payment::all(&events, view.coins()?);
+            return Ok(Self {
+                txhash: tx.txhash,
+                height: tx.height,
+                time: chain.time_of(tx.height).await?,
+                payments,
+            });
+        }
+        Err(Error::NotFound(format!("the node's index has no execution of proposal {proposal}")))
+    }
+}
