@@ -79,11 +79,11 @@ fn node_error(call: &Value, data: &str) -> Value {
 #[test]
 fn a_month_closes_alike_with_and_without_its_states() {
     let (mars, chain) = deployed();
-    let mint = |amount: &str| {
-        mars.feed("USDC=1 BUSD=1 BTC=60000 XMS=0.25");
-        mars.run(&format!("tx treasury mint {amount} --from minter"))
-    };
-    let minted = mint("100USDC");
+    // So that the fees leave the other figures round.
+    mars.home.edit_network(|network| {
+        network["fees"]["fee_tokens"].as_array_mut().unwrap().retain(|it| it["denom"] == "umars");
+    });
+    let minted = mars.run("tx treasury mint 100USDC --from minter");
     mars.run("dev time set 2101-01-01T06:00:00Z");
     let paid = mars.run("tx token send trader 7.5USDM --note =1+2 --from minter");
     mars.run("tx token from-coins 20USDM --from minter");
