@@ -6,6 +6,7 @@ pub mod decode;
 pub mod delegator;
 pub mod drop_list;
 pub mod guardian;
+pub mod history;
 pub mod invariants;
 pub mod list;
 pub mod listed_assets;

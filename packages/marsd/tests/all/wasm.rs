@@ -1,6 +1,8 @@
 use serde_json::Value;
 
 use crate::bench::{Home, text};
+use crate::protocol::Protocol;
+use crate::releases;
 
 #[test]
 fn invalid_contracts_are_reported_with_a_fix() {
@@ -44,4 +46,17 @@ fn predicts_instantiate2_addresses_offline() {
     home.error(2, &["query", "wasm", "build-address", checksum, "minter", ""]);
     home.error(2, &["query", "wasm", "build-address", checksum, "minter", &"00".repeat(65)]);
     home.error(2, &["query", "wasm", "build-address", "zz", "minter", "61"]);
+}
+
+#[test]
+fn a_contracts_history_has_its_code_and_message() {
+    let (home, _chain) = releases::open(releases::LAST);
+    let mars = Protocol { home };
+    let code = mars.run("query wasm contract oracle")["contract_info"]["code_id"].clone();
+    let history = mars.run("query wasm contract-history oracle");
+    let first = &history["entries"][0];
+    assert_eq!(first["operation"], "CONTRACT_CODE_HISTORY_OPERATION_TYPE_INIT");
+    assert!(first["code_id"] == code && first["msg"]["owner"].is_string(), "{first}");
+    let nobody = mars.home.error(5, &["query", "wasm", "contract-history", "trader"]);
+    assert!(nobody["message"].as_str().unwrap().contains("no such contract"), "{nobody}");
 }

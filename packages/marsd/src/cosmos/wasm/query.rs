@@ -4,11 +4,12 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use clap::{Args, Subcommand};
 use mars_client::chain::Chain;
+use mars_client::contracts::history::code_history;
 use mars_client::tx::wasm;
 use mars_client::{AccountId, Error};
 use serde_json::{Value, json};
 
-use super::show::{code_json, readable};
+use super::show::{code_json, history, readable};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::input::bytes::{Encoding, Salt};
@@ -29,6 +30,12 @@ pub enum Wasm {
     ListCode,
     /// Show a contract's code id, creator and admin
     Contract {
+        /// Contract: an address or a contract name
+        contract: String,
+    },
+    /// List a contract's instantiation and migrations
+    #[command(visible_alias = "history")]
+    ContractHistory {
         /// Contract: an address or a contract name
         contract: String,
     },
@@ -110,6 +117,9 @@ impl Wasm {
                     ("admin", info.admin),
                 ];
                 Ok(Output::new(json, fields(rows)))
+            }
+            Self::ContractHistory { contract } => {
+                Ok(history(&code_history(chain, &context.address(&contract)?).await?))
             }
             Self::ContractState(state) => state.run(context, chain).await,
             Self::ListContractByCode { code_id } => {
