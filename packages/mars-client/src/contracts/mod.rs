@@ -3,6 +3,7 @@
 pub mod airdrop;
 pub mod debts;
 pub mod decode;
+pub mod delegations;
 pub mod delegator;
 pub mod drop_list;
 pub mod guardian;
@@ -10,6 +11,7 @@ pub mod history;
 pub mod invariants;
 pub mod list;
 pub mod listed_assets;
+pub mod notes;
 pub mod older;
 pub mod pauses;
 pub mod pools;

@@ -1,18 +1,25 @@
-//! Queries an account's balances, swap liquidity, stake, claims and votes.
+//! Queries everything that an account has or owes. A part that cannot be read does not hide the others.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::contracts::delegations::{ChainStake, proposal_deposits};
 use mars_client::contracts::list::PAGE;
+use mars_client::contracts::notes::Positions;
 use mars_client::contracts::pools;
-use mars_client::network::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
+use mars_client::network::names::{
+    AIRDROP, BRIDGE, DAO, FIXED_INCOME, GATEWAY, INCENTIVES, MEMBERSHIP, STAKING, SWAP, TREASURY, VESTING,
+};
 use mars_client::tx::message;
 use mars_format::figures::{count, length};
 use mars_types::governance::{self, Status, VoteResponse};
-use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
 use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
-use mars_types::{AssetAmount, AssetUnchecked, incentives, vesting};
+use mars_types::{AssetAmount, AssetUnchecked, incentives, staking, vesting};
 
+use super::claims::{self, is_deployed};
 use super::show::{Account, Liquidity, Token, Vote};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
@@ -22,51 +29,112 @@ const FEW_POOLS: u32 = 100;
 
 pub async fn run(context: &Context, chain: &Chain, account: &str, all_pools: bool) -> Outcome {
     let address = context.address(account)?;
-    // The protocol may not be deployed yet.
-    let deployed = |contract| context.network().is_ok_and(|network| network.contract(contract).is_ok());
-    let (pools, unchecked_pools) =
-        if deployed(SWAP) { pools_to_check(context, chain, &address, all_pools).await? } else { (vec![], 0) };
-    let mut coins = context.coins_of(chain, &address).await?;
+    // At different blocks, money that moves meanwhile would count twice, or not at all.
+    let found = Box::pin(read(context, &chain.pinned().await?, &address, all_pools)).await?;
+    let shown = found.output(context)?;
+    match found.unreadable.len() {
+        0 => Ok(shown),
+        found => Err(Failure::Problems { found, shown: Box::new(shown) }),
+    }
+}
+
+async fn read(context: &Context, chain: &Chain, account: &str, all_pools: bool) -> Result<Account, Failure> {
+    let (now, address) = (chain.block_time().await?, || account.to_string());
+    let mut coins = context.coins_of(chain, account).await?;
     // The coins of USDM and XMS count with their tokens.
     coins.retain(|coin| context.token_behind(&coin.denom).is_none());
-    let mut found = Account {
+
+    let parts = Parts { context, unreadable: RefCell::default() };
+    let (pools, unchecked_pools) =
+        parts.of(SWAP, "liquidity", pools_to_check(context, chain, account, all_pools)).await.unzip();
+    let (tokens, liquidity, mining, staking, vesting, claims, votes, positions) = tokio::join!(
+        parts.read("tokens", tokens(context, chain, account, pools.as_deref().unwrap_or_default())),
+        parts.read("liquidity", liquidity(context, chain, account, pools.as_deref().unwrap_or_default())),
+        parts.of(INCENTIVES, "staked liquidity", async {
+            let query = incentives::QueryMsg::Staker { address: address() };
+            Ok(ask::<incentives::StakerResponse>(context, chain, INCENTIVES, &query).await?.stakes)
+        }),
+        parts.of(STAKING, "stake", async {
+            ask(context, chain, STAKING, &staking::QueryMsg::Staker { address: address() }).await.map(Some)
+        }),
+        parts.of(VESTING, "vesting", async {
+            ask(context, chain, VESTING, &vesting::QueryMsg::Account { address: address() }).await.map(Some)
+        }),
+        parts.of(TREASURY, "queued redemptions", queued(context, chain, account)),
+        parts.of(DAO, "votes", votes(context, chain, account)),
+        parts.of(FIXED_INCOME, "loans and notes", async {
+            Ok(Positions::query(chain, context.network()?, account, now).await?)
+        }),
+    );
+    let (raises, trading_rewards, memberships, outbox, bridge_refunds, airdrops, chain_stake, deposits) = tokio::join!(
+        parts.read("genesis and sale", claims::raises(context, chain, account)),
+        parts.of(INCENTIVES, "trading rewards", claims::trading_rewards(context, chain, account, now)),
+        parts.of(MEMBERSHIP, "memberships", claims::memberships(context, chain, account)),
+        parts.of(GATEWAY, "outbox", claims::outbox(context, chain, account)),
+        parts.of(BRIDGE, "bridge refunds", claims::bridge_refunds(context, chain, account)),
+        parts.of(AIRDROP, "airdrops", claims::open_airdrops(context, chain, now)),
+        parts.read("chain stake", async { Ok(ChainStake::query(chain, account).await?) }),
+        parts.read("proposal deposits", async { Ok(proposal_deposits(chain, account).await?) }),
+    );
+    let (loans, lending) = positions.map(|Positions { loans, lending }| (loans, lending)).unzip();
+    Ok(Account {
+        address: address(),
+        time: now,
         coins: message::coins(&coins),
-        tokens: tokens(context, chain, &address, &pools).await?,
+        tokens,
+        liquidity: pools.and(liquidity),
         unchecked_pools,
-        ..Account::new(address.clone())
+        mining,
+        staking: staking.flatten(),
+        vesting: vesting.flatten(),
+        claims,
+        votes,
+        loans,
+        lending,
+        raises,
+        trading_rewards,
+        memberships,
+        outbox,
+        bridge_refunds,
+        unchecked_airdrops: airdrops,
+        chain_stake,
+        proposal_deposits: deposits,
+        unreadable: parts.unreadable.into_inner(),
+    })
+}
+
+/// Collects the reasons why parts could not be read.
+struct Parts<'a> {
+    context: &'a Context,
+    unreadable: RefCell<BTreeMap<&'static str, String>>,
+}
+
+impl Parts<'_> {
+    async fn read<T>(&self, name: &'static str, part: impl Future<Output = Result<T, Failure>>) -> Option<T> {
+        let note =
+            |failure: Failure| self.unreadable.borrow_mut().insert(name, failure.text_in(self.context));
+        part.await.map_err(note).ok()
+    }
+
+    /// The part is empty if the network lacks this contract.
+    async fn of<T: Default>(
+        &self,
+        contract: &str,
+        name: &'static str,
+        part: impl Future<Output = Result<T, Failure>>,
+    ) -> Option<T> {
+        if is_deployed(self.context, contract) { self.read(name, part).await } else { Some(T::default()) }
+    }
+}
+
+async fn queued(context: &Context, chain: &Chain, account: &str) -> Result<Vec<ClaimEntry>, Failure> {
+    let after = |last: Option<&ClaimEntry>| treasury::QueryMsg::Claims {
+        owner: Some(account.into()),
+        start_after: last.map(|claim| claim.id),
+        limit: PAGE,
     };
-    for pool in &pools {
-        let lp =
-            context.coins()?.balance(chain, &address, &AssetUnchecked::cw20(pool.lp_token.as_str())).await?;
-        if !lp.is_zero() {
-            found.liquidity.push(liquidity(pool, lp));
-        }
-    }
-    if deployed(STAKING) {
-        let query = staking::QueryMsg::Staker { address: address.clone() };
-        found.staking = Some(ask::<StakerResponse>(context, chain, STAKING, &query).await?);
-    }
-    if deployed(INCENTIVES) {
-        let query = incentives::QueryMsg::Staker { address: address.clone() };
-        found.mining = ask::<incentives::StakerResponse>(context, chain, INCENTIVES, &query).await?.stakes;
-    }
-    if deployed(VESTING) {
-        let query = vesting::QueryMsg::Account { address: address.clone() };
-        found.vesting = Some(ask(context, chain, VESTING, &query).await?);
-    }
-    if deployed(TREASURY) {
-        let after = |last: Option<&ClaimEntry>| treasury::QueryMsg::Claims {
-            owner: Some(address.clone()),
-            start_after: last.map(|claim| claim.id),
-            limit: PAGE,
-        };
-        let contract = &context.network()?.contract(TREASURY)?.address;
-        found.claims = chain.list(contract, after, |page: ClaimsResponse| page.claims).await?;
-    }
-    if deployed(DAO) {
-        found.votes = votes(context, chain, &address).await?;
-    }
-    found.output(context)
+    let contract = &context.network()?.contract(TREASURY)?.address;
+    Ok(chain.list(contract, after, |page: ClaimsResponse| page.claims).await?)
 }
 
 /// Also returns the number of the others.
@@ -93,13 +161,28 @@ async fn pools_to_check(
     Ok((shown, others))
 }
 
-/// The LP tokens with their share of the reserves.
-fn liquidity(pool: &PoolResponse, lp: Uint128) -> Liquidity {
-    let share = |reserve: &Uint128| reserve.checked_multiply_ratio(lp, pool.lp_supply).unwrap_or_default();
-    let assets = pool.assets.iter().zip(&pool.reserves);
-    let assets =
-        assets.map(|(entry, reserve)| AssetAmount { asset: entry.asset.clone(), amount: share(reserve) });
-    Liquidity { pool: pool.pool, lp, assets: assets.collect() }
+/// The account's LP tokens of these pools, with their share of the reserves.
+async fn liquidity(
+    context: &Context,
+    chain: &Chain,
+    account: &str,
+    pools: &[PoolResponse],
+) -> Result<Vec<Liquidity>, Failure> {
+    let mut found = vec![];
+    for pool in pools {
+        let lp =
+            context.coins()?.balance(chain, account, &AssetUnchecked::cw20(pool.lp_token.as_str())).await?;
+        if lp.is_zero() {
+            continue;
+        }
+        let share =
+            |reserve: &Uint128| reserve.checked_multiply_ratio(lp, pool.lp_supply).unwrap_or_default();
+        let assets = pool.assets.iter().zip(&pool.reserves);
+        let assets =
+            assets.map(|(entry, reserve)| AssetAmount { asset: entry.asset.clone(), amount: share(reserve) });
+        found.push(Liquidity { pool: pool.pool, lp, assets: assets.collect() });
+    }
+    Ok(found)
 }
 
 /// The cw20 tokens of the account, except the LP tokens of these pools.

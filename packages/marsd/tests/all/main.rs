@@ -15,6 +15,7 @@ mod failures;
 mod fees;
 mod gov;
 mod help;
+mod holdings;
 mod hyperlane;
 mod json;
 mod keeper;

@@ -1,11 +1,15 @@
 //! How far a loan is from liquidation.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::Bps;
-use mars_types::fixed_income::Loan;
+use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params, QueryMsg};
+use mars_types::{Asset, Bps};
 use serde::Serialize;
 
-use super::prices::{LastPrice, Status, scale};
+use super::prices::{LastPrice, Prices, Status, scale};
+use crate::chain::Chain;
+use crate::network::Network;
+use crate::network::names::FIXED_INCOME;
+use crate::{Error, Result};
 
 /// In basis points.
 const NEAR: u128 = 12_500;
@@ -52,6 +56,30 @@ impl LoanHealth {
             _ => Risk::Unknown,
         };
         Self { value, health, liquidation_price: liquidation_price(decimals, line, loan), risk, status }
+    }
+}
+
+/// The terms and prices that apply to the loans of one maturity.
+pub struct Appraiser {
+    params: Params,
+    collateral: Vec<CollateralEntry>,
+    prices: Prices,
+}
+
+impl Appraiser {
+    pub async fn query(chain: &Chain, network: &Network, date: u64) -> Result<Self> {
+        let contract = &network.contract(FIXED_INCOME)?.address;
+        let DateResponse { terms: params, .. } = chain.smart(contract, &QueryMsg::Date { date }).await?;
+        let CollateralResponse { collateral } = chain.smart(contract, &QueryMsg::Collateral {}).await?;
+        let assets: Vec<_> = collateral.iter().map(|entry| entry.asset.clone()).collect();
+        Ok(Self { params, collateral, prices: Prices::query(chain, network, &assets).await? })
+    }
+
+    pub fn health(&self, asset: &Asset, loan: Loan) -> Result<LoanHealth> {
+        let unlisted = || Error::Internal(format!("{asset} secures a loan, but is not listed as collateral"));
+        let entry = self.collateral.iter().find(|entry| entry.asset == *asset).ok_or_else(unlisted)?;
+        let terms = self.params.of_level(entry.level).ok_or_else(unlisted)?;
+        Ok(LoanHealth::of(self.prices.get(asset), entry.decimals, terms.line, loan))
     }
 }
 

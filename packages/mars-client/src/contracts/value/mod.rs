@@ -5,5 +5,5 @@ mod loan;
 mod prices;
 
 pub use self::backing::{Holding, Reserves};
-pub use self::loan::{LoanHealth, Risk};
+pub use self::loan::{Appraiser, LoanHealth, Risk};
 pub use self::prices::{LastPrice, Prices, Status};

@@ -1,15 +1,13 @@
 //! Shows how far loans are from liquidation.
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::value::{LoanHealth, Prices, Risk, Status};
-use mars_client::network::names::FIXED_INCOME;
+use mars_client::contracts::value::{Appraiser, LoanHealth, Risk, Status};
 use mars_format::figures::{decimal, price_status, usd};
 use mars_types::Asset;
-use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params, QueryMsg};
+use mars_types::fixed_income::Loan;
 use serde::Serialize;
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Failure;
 
 /// A response or a receipt, with the health of its loan.
@@ -20,35 +18,9 @@ pub struct WithHealth<T> {
     pub health: LoanHealth,
 }
 
-/// The terms and prices that apply to the loans of one maturity.
-pub struct Appraiser {
-    params: Params,
-    collateral: Vec<CollateralEntry>,
-    prices: Prices,
-}
-
-impl Appraiser {
-    pub async fn query(context: &Context, chain: &Chain, date: u64) -> Result<Self, Failure> {
-        let DateResponse { terms: params, .. } =
-            ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
-        let CollateralResponse { collateral } =
-            ask(context, chain, FIXED_INCOME, &QueryMsg::Collateral {}).await?;
-        let assets: Vec<_> = collateral.iter().map(|entry| entry.asset.clone()).collect();
-        Ok(Self { params, collateral, prices: Prices::query(chain, context.network()?, &assets).await? })
-    }
-
-    pub fn health(&self, asset: &Asset, loan: Loan) -> Result<LoanHealth, Failure> {
-        let unlisted =
-            || Failure::internal(format!("{asset} secures a loan, but is not listed as collateral"));
-        let entry = self.collateral.iter().find(|entry| entry.asset == *asset).ok_or_else(unlisted)?;
-        let terms = self.params.of_level(entry.level).ok_or_else(unlisted)?;
-        Ok(LoanHealth::of(self.prices.get(asset), entry.decimals, terms.line, loan))
-    }
-}
-
 /// The health of the loan that a transaction leaves. Warns unless it is safe.
 pub async fn check(context: &Context, date: u64, asset: &Asset, loan: Loan) -> Result<LoanHealth, Failure> {
-    let health = Appraiser::query(context, &context.chain()?, date).await?.health(asset, loan)?;
+    let health = Appraiser::query(&context.chain()?, context.network()?, date).await?.health(asset, loan)?;
     if health.risk != Risk::Safe && health.liquidation_price.is_some() {
         context.warn(format!(
             "the loan's health would be {}: it can be liquidated when {} is below {}",

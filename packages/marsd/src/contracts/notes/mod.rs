@@ -5,7 +5,7 @@ mod bad_debt;
 mod claim;
 pub mod date;
 mod foreclose;
-mod health;
+pub mod health;
 pub mod limits;
 mod liquidate;
 mod offers;

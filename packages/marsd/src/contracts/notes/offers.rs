@@ -1,10 +1,12 @@
-//! The amounts and rates that lenders and borrowers can get in a maturity.
+//! The amounts and rates that lenders, borrowers and providers can get in a maturity.
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::contracts::notes::provider_apr;
 use mars_client::network::names::FIXED_INCOME;
 use mars_types::fixed_income::{CollateralResponse, DAY, DateResponse, QueryMsg, Switch};
 use mars_types::pause::PausesResponse;
+use serde::Serialize;
 
 use crate::context::{Context, ask};
 use crate::failure::Failure;
@@ -16,6 +18,13 @@ pub struct Offers {
     max_debt: Uint128,
 }
 
+#[derive(Serialize)]
+pub struct WithYield<'a> {
+    #[serde(flatten)]
+    market: &'a DateResponse,
+    pub provider_apr: Option<Uint128>,
+}
+
 impl Offers {
     pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
         let CollateralResponse { collateral, .. } =
@@ -25,7 +34,11 @@ impl Offers {
         let is_paused = pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Borrow);
         let open = collateral.iter().filter(|entry| entry.open && !is_paused);
         let max_debt = open.map(|entry| entry.cap.saturating_sub(entry.debt)).max().unwrap_or_default();
-        Ok(Self { now: context.now().await?, max_debt })
+        Ok(Self { now: chain.block_time().await?, max_debt })
+    }
+
+    pub fn with_yield<'a>(&self, market: &'a DateResponse) -> WithYield<'a> {
+        WithYield { market, provider_apr: provider_apr(market, self.now) }
     }
 
     /// The largest new loan.

@@ -1,6 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::contracts::list;
+use mars_client::contracts::value::Appraiser;
 use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::trusted;
@@ -12,7 +13,7 @@ use mars_types::{Asset, Simulation};
 use serde_json::json;
 
 use super::date::NoteDate;
-use super::health::{Appraiser, WithHealth};
+use super::health::WithHealth;
 use super::offers::Offers;
 use super::show::{
     account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
@@ -97,18 +98,16 @@ impl Notes {
         match self {
             Self::Dates => {
                 let answer = list::dates(chain, &context.network()?.contract(FIXED_INCOME)?.address).await?;
-                Ok(Output::new(
-                    json_of(&answer)?,
-                    dates(context, &answer, &Offers::query(context, chain).await?)?,
-                ))
+                let offers = Offers::query(context, chain).await?;
+                let all: Vec<_> = answer.dates.iter().map(|date| offers.with_yield(date)).collect();
+                let json = json!({"dates": json_of(&all)?, "can_open": answer.can_open});
+                Ok(Output::new(json, dates(context, &answer, &offers)?))
             }
             Self::Date { date: NoteDate(date) } => {
                 let answer: DateResponse =
                     ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
-                Ok(Output::new(
-                    json_of(&answer)?,
-                    one_date(context, &answer, &Offers::query(context, chain).await?)?,
-                ))
+                let offers = Offers::query(context, chain).await?;
+                Ok(Output::new(json_of(&offers.with_yield(&answer))?, one_date(context, &answer, &offers)?))
             }
             Self::Loans { date: NoteDate(date), limit } => {
                 let contract = &context.network()?.contract(FIXED_INCOME)?.address;
@@ -117,7 +116,7 @@ impl Notes {
                 let mut answer = vec![];
                 // A maturity without a pool has no terms.
                 if !entries.is_empty() {
-                    let appraiser = Appraiser::query(context, chain, date).await?;
+                    let appraiser = Appraiser::query(chain, context.network()?, date).await?;
                     for inner in entries {
                         let loan = Loan { debt: inner.due, ..inner.loan };
                         answer.push(WithHealth { health: appraiser.health(&inner.asset, loan)?, inner });
@@ -142,7 +141,7 @@ impl Notes {
                 };
                 let answer: Simulation<BorrowReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
-                let appraiser = Appraiser::query(context, chain, date).await?;
+                let appraiser = Appraiser::query(chain, context.network()?, date).await?;
                 let health = appraiser.health(&trusted((&collateral.asset).into()), receipt.loan)?;
                 let quote = WithHealth { inner: receipt, health };
                 Ok(Output::new(json_of(&quote)?, borrow_receipt(context, &quote)?))

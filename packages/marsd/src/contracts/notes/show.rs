@@ -18,7 +18,7 @@ use crate::failure::Failure;
 use crate::output::table::{Table, fields, list};
 
 /// Formats an annual rate in basis points as a percentage.
-fn yearly(bps: Uint128) -> String {
+pub fn yearly(bps: Uint128) -> String {
     format!("{} % a year", decimal(bps, 2))
 }
 
@@ -39,13 +39,15 @@ pub fn dates(context: &Context, response: &DatesResponse, offers: &Offers) -> Re
             day(date.date),
             lend,
             borrow,
+            offers.with_yield(date).provider_apr.map_or("-".into(), yearly),
             token(context, "usdm", date.notes)?,
             token(context, "usdm", offers.room(date))?,
             state(context, date),
         ]);
     }
-    let table =
-        list(&["maturity", ">lend rate", ">borrow rate", ">to lend", ">room for debt", "state"], rows);
+    let header =
+        ["maturity", ">lend rate", ">borrow rate", ">provider yield", ">to lend", ">room for debt", "state"];
+    let table = list(&header, rows);
     if response.can_open.is_empty() {
         return Ok(table.to_string());
     }
@@ -60,6 +62,7 @@ pub fn date(context: &Context, response: &DateResponse, offers: &Offers) -> Resu
         ("maturity", utc(response.date)),
         ("lend rate", lend),
         ("borrow rate", borrow),
+        ("provider yield", offers.with_yield(response).provider_apr.map_or("-".into(), yearly)),
         ("USDM in the pool", usdm(response.cash)?),
         ("notes in the pool", usdm(response.notes)?),
         ("owed by borrowers", usdm(response.debt)?),
