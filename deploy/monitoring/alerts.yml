@@ -24,6 +24,20 @@ groups:
         annotations:
           summary: "{{ $labels.kind }}: {{ $labels.about }}. Run marsd doctor."
 
+      - alert: MarsBackingFalls
+        expr: mars_keeper_alert{kind="backing"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The market values {{ $labels.about }} of what the treasury counts."
+
+      - alert: MarsOwnLoanAtRisk
+        expr: mars_keeper_alert{kind="liquidation"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "Your loan is about to be liquidated: {{ $labels.about }}."
+
       - alert: MarsAssetUnpriced
         expr: mars_keeper_alert{kind="unpriced"} == 1
         for: 2m
@@ -208,7 +222,7 @@ groups:
       - alert: MarsKeeperNeedsAttention
         expr: >-
           mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike|redemptions",
-          kind!~"escrow|escrow_unchecked|route_(deficit|unchecked|unwatched|burns|surplus)",
+          kind!~"backing|liquidation|escrow|escrow_unchecked|route_(deficit|unchecked|unwatched|burns|surplus)",
           kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
         keep_firing_for: 10m

@@ -16,11 +16,13 @@ const MAX_TEXT_BYTES: usize = 1_000;
 const ELLIPSIS: &str = "...";
 
 /// The kinds for which somebody should be woken.
-const CRITICAL: [&str; 21] = [
+const CRITICAL: [&str; 23] = [
+    "backing",
     "escrow",
     "grant",
     "guard",
     "invariant",
+    "liquidation",
     "node",
     "pause",
     "pause_ending",

@@ -57,6 +57,14 @@ impl Config {
         std::iter::once(&self.chain.key).chain(feeders).chain(guardian).map(String::as_str)
     }
 
+    pub(crate) fn sources(&self) -> Sources {
+        Sources {
+            assets: self.assets.clone(),
+            quotes: self.quotes.clone(),
+            endpoints: self.endpoints.clone(),
+        }
+    }
+
     fn check(&self) -> Result<()> {
         let Self { feed, guard, assets, .. } = self;
         let has_feeders = feed.as_ref().is_some_and(|feed| !feed.keys.is_empty());
@@ -66,7 +74,37 @@ impl Config {
         if !has_feeders && guard.is_none() && !assets.is_empty() {
             return wrong("[[asset]] needs [guard], or [feed] with keys".into());
         }
-        for asset in assets {
+        self.sources().check()?;
+        let mut domains = BTreeSet::new();
+        if let Some(repeated) = self.routes.iter().find(|route| !domains.insert(route.domain)) {
+            return wrong(format!("route {} is listed twice", repeated.domain));
+        }
+        self.routes.iter().try_for_each(RouteConfig::check)
+    }
+}
+
+/// The sections of a keeper file that say where prices come from. A watcher's file has only these.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Sources {
+    #[serde(default, rename = "asset")]
+    pub(crate) assets: Vec<AssetConfig>,
+    #[serde(default, rename = "quote")]
+    pub(crate) quotes: Vec<AssetConfig>,
+    #[serde(default)]
+    pub(crate) endpoints: Endpoints,
+}
+
+impl Sources {
+    /// Reads and checks the file, TOML or JSON.
+    pub fn load(path: &Path) -> Result<Self> {
+        let sources: Self = document::load("file of price sources", path).map_err(without_quoted_lines)?;
+        sources.check()?;
+        Ok(sources)
+    }
+
+    fn check(&self) -> Result<()> {
+        for asset in &self.assets {
             for Reader { name, quote, .. } in asset.readers(&self.endpoints)? {
                 if let Some(quote) =
                     quote.filter(|quote| self.quotes.iter().all(|known| known.name != *quote))
@@ -87,11 +125,7 @@ impl Config {
                 ));
             }
         }
-        let mut domains = BTreeSet::new();
-        if let Some(repeated) = self.routes.iter().find(|route| !domains.insert(route.domain)) {
-            return wrong(format!("route {} is listed twice", repeated.domain));
-        }
-        self.routes.iter().try_for_each(RouteConfig::check)
+        Ok(())
     }
 }
 

@@ -71,7 +71,7 @@ impl Entry {
 
 impl Round {
     pub async fn read(shared: &Shared) -> Result<Self> {
-        let quotes = shared.markets.quotes(shared).await;
+        let quotes = shared.markets.quotes(&shared.watcher, &shared.health).await;
         let view = shared.view().await?;
         let sources = sources(view).await?;
         let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());

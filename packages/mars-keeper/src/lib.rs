@@ -42,4 +42,4 @@ pub use example::example;
 pub use jobs::Job;
 pub use keeper::{Finding, Keeper, Keys, Planned};
 pub use loans::liquidatable;
-pub use watcher::Watcher;
+pub use watcher::{Scope, Watcher};

@@ -12,12 +12,13 @@ use mars_client::{Error, Result};
 use mars_types::Asset;
 use tokio::time::Instant;
 
-use crate::config::{AssetConfig, Config};
+use crate::config::{AssetConfig, Sources};
+use crate::health::Health;
 use crate::jobs::asset_of;
 use crate::node::clock;
 use crate::prices::{MOVE, Quote, agreed, ceiling, is_beyond};
-use crate::shared::Shared;
 use crate::source::{Clients, Reader, Reading, share_quota};
+use crate::watcher::Watcher;
 
 pub struct Markets {
     clients: Clients,
@@ -52,7 +53,7 @@ pub struct OwnPrice {
 }
 
 impl Markets {
-    pub fn new(file: &Config, network: &Network, chain: &Chain) -> Result<Self> {
+    pub fn new(file: &Sources, network: &Network, chain: &Chain) -> Result<Self> {
         for AssetConfig { name, .. } in &file.assets {
             find_asset(name, &network.assets)
                 .map_err(|error| Error::Config(format!("keeper file: [[asset]]: {error}")))?;
@@ -97,36 +98,36 @@ impl Markets {
     }
 
     /// Reads the assets, and notes what fails in the log, metrics and alerts.
-    async fn recorded(&self, shared: &Shared) -> Vec<Sample<'_>> {
+    async fn recorded(&self, watcher: &Watcher, health: &Health) -> Vec<Sample<'_>> {
         let (assets, currencies) = self.sample().await;
         for sample in assets.iter().chain(&currencies) {
             sample.expire_dissent().await;
         }
         for sample in &currencies {
-            sample.record(&format!("quote {}", sample.market.name), shared);
+            sample.record(&format!("quote {}", sample.market.name), watcher, health);
         }
         for sample in &assets {
-            sample.record(&sample.market.name, shared);
+            sample.record(&sample.market.name, watcher, health);
         }
         assets
     }
 
     /// The prices of the assets whose sources agree, by name.
-    pub async fn quotes(&self, shared: &Shared) -> Vec<(String, Quote)> {
-        let assets = self.recorded(shared).await;
+    pub async fn quotes(&self, watcher: &Watcher, health: &Health) -> Vec<(String, Quote)> {
+        let assets = self.recorded(watcher, health).await;
         assets.iter().filter_map(|sample| Some((sample.market.name.clone(), sample.quote()?))).collect()
     }
 
     /// An entry for each asset in the keeper file.
-    pub async fn prices(&self, shared: &Shared) -> Result<Vec<OwnPrice>> {
+    pub async fn prices(&self, watcher: &Watcher, health: &Health) -> Result<Vec<OwnPrice>> {
         let own = |sample: &Sample<'_>| {
             Ok(OwnPrice {
-                asset: asset_of(find_asset(&sample.market.name, &shared.watcher.network.assets)?),
+                asset: asset_of(find_asset(&sample.market.name, &watcher.network.assets)?),
                 agreed: sample.quote().map(|quote| quote.price),
                 ceiling: ceiling(&sample.prices(), sample.market.min_sources),
             })
         };
-        self.recorded(shared).await.iter().map(own).collect()
+        self.recorded(watcher, health).await.iter().map(own).collect()
     }
 
     /// Makes the next round query every source.
@@ -217,22 +218,18 @@ impl Sample<'_> {
         Some(quote)
     }
 
-    fn record(&self, name: &str, shared: &Shared) {
+    fn record(&self, name: &str, watcher: &Watcher, health: &Health) {
         let mut changes = vec![];
         for (reader, reading) in &self.readings {
-            shared.watcher.metrics.source(
-                name,
-                &reader.name,
-                reading.as_ref().ok().map(|reading| reading.price),
-            );
-            changes.extend(shared.health.source(
+            watcher.metrics.source(name, &reader.name, reading.as_ref().ok().map(|reading| reading.price));
+            changes.extend(health.source(
                 format!("{name} from {}", reader.name),
                 reading.clone().err(),
                 clock(),
             ));
         }
-        changes.extend(shared.health.price(name.into(), self.price().err(), clock()));
-        changes.iter().for_each(|change| shared.watcher.log(change));
+        changes.extend(health.price(name.into(), self.price().err(), clock()));
+        changes.iter().for_each(|change| watcher.log(change));
     }
 }
 
@@ -253,9 +250,7 @@ mod tests {
     use super::*;
 
     fn markets(assets: Value, quotes: Value) -> Markets {
-        let chain = json!({"key": "k", "max_gas_price": "1u", "max_daily_spend": "1u"});
-        let config =
-            serde_json::from_value(json!({"chain": chain, "asset": assets, "quote": quotes})).unwrap();
+        let config = serde_json::from_value(json!({"asset": assets, "quote": quotes})).unwrap();
         let btc = mars_client::network::Asset::native("sats", "BTC", 8);
         let network = json!({"chain_id": "c", "bech32_prefix": "mars", "assets": [btc]});
         let chain = Chain::new("http://127.0.0.1:1").unwrap();

@@ -1,6 +1,8 @@
 //! Checks of the protocol and its connections to other chains. A query that fails is an alert too, and does not
 //! hide the other checks.
 
+mod account;
+mod backing;
 mod channels;
 mod congestion;
 mod escrows;
@@ -17,11 +19,16 @@ use mars_client::Result;
 use mars_client::contracts::queue::Standstill;
 use mars_types::Contract;
 
+pub use self::backing::Backing;
 pub use self::escrows::Escrows;
 pub use self::invariants::violations;
 use crate::alerts::Alert;
 use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::watcher::Scope;
+
+/// What a holder's checks find besides threats.
+const HARMLESS_TO_HOLDERS: [&str; 3] = ["light_proposal", "pause_ending", "transit"];
 
 /// What the checks remember between rounds.
 #[derive(Debug, Default)]
@@ -34,27 +41,50 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Runs every check except those of the invariants and the escrows.
-    pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = or_unanswered("congestion", congestion::alerts(view).await);
-        alerts.extend(or_unanswered("prices", prices::alerts(view, metrics).await));
-        alerts.extend(self.reports.alerts(view).await);
-        alerts.extend(pauses::alerts(view, metrics).await);
-        alerts.extend(or_unanswered("recovery", treasury::recovery(view, metrics).await));
-        alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
-        alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
-        alerts.extend(or_unanswered("redemptions", treasury::redemptions(view).await));
-        alerts.extend(or_unanswered("queue", treasury::queue(view, &mut self.queue).await));
-        alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
-        alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
-        if view.has("bridge") {
-            alerts.extend(or_unanswered("bridge", self.channels.bridge(view, metrics).await));
+    /// Runs every check of the scope except those of the invariants, the escrows and the backing's price.
+    pub async fn alerts(&mut self, view: View<'_>, scope: &Scope, metrics: &Metrics) -> Vec<Alert> {
+        let mut alerts = self.of_usdm(view, metrics).await;
+        if scope.is_for_holder {
+            alerts.extend(pauses::alerts(view, ["treasury"], metrics).await);
+            alerts.extend(or_unanswered("holdings", treasury::unpriced(view).await));
+            alerts.retain(|alert| !HARMLESS_TO_HOLDERS.contains(&alert.kind));
+        } else {
+            alerts.extend(self.of_operations(view, metrics).await);
         }
+        if let Some(account) = &scope.account {
+            alerts.extend(or_unanswered("account", account::alerts(view, account).await));
+        }
+        alerts
+    }
+
+    /// The backing of USDM, and those who could take it.
+    async fn of_usdm(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
+        let mut alerts = or_unanswered("recovery", treasury::recovery(view, metrics).await);
+        alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
+        alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
         if view.has("governance") {
             alerts.extend(or_unanswered("proposals", self.proposals.of_dao(view, metrics).await));
         }
         if view.has("bond") {
             alerts.extend(or_unanswered("chain proposals", self.proposals.of_chain(view).await));
+        }
+        alerts
+    }
+
+    /// What feeders, keepers and the guardian must look after.
+    async fn of_operations(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
+        let mut alerts = or_unanswered("congestion", congestion::alerts(view).await);
+        alerts.extend(or_unanswered("prices", prices::alerts(view, metrics).await));
+        alerts.extend(self.reports.alerts(view).await);
+        alerts.extend(pauses::alerts(view, contracts(view), metrics).await);
+        alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
+        alerts.extend(or_unanswered("redemptions", treasury::redemptions(view).await));
+        alerts.extend(or_unanswered("queue", treasury::queue(view, &mut self.queue).await));
+        alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
+        if view.has("bridge") {
+            alerts.extend(or_unanswered("bridge", self.channels.bridge(view, metrics).await));
+        }
+        if view.has("bond") {
             alerts.extend(or_unanswered("votes", self.proposals.votes(view, metrics).await));
         }
         alerts

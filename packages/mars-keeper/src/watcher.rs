@@ -15,16 +15,28 @@ use tokio::net::TcpListener;
 use tokio::time::{MissedTickBehavior, interval};
 
 use crate::alerts::{Alert, Incidents, Notice, program};
-use crate::config::WatchConfig;
+use crate::config::{Sources, WatchConfig};
 use crate::jobs::View;
+use crate::markets::Markets;
 use crate::metrics::Metrics;
 use crate::node::{self, clock};
-use crate::watch::{self, Escrows, Watch};
+use crate::watch::{self, Backing, Escrows, Watch};
 use crate::{environment, gauges};
 
 pub const WATCH_PERIOD: Duration = Duration::from_secs(60);
 /// How soon a port that cannot be opened raises its alert.
 const PORT_PERIOD: Duration = Duration::from_secs(5);
+
+/// What a watcher without a keeper checks. By default, it checks all that the chain can tell an operator.
+#[derive(Debug, Default)]
+pub struct Scope {
+    /// Leaves out what does not threaten a holder's money.
+    pub is_for_holder: bool,
+    /// If set, it also checks the market price of the backing. Assets that these omit get the usual sources.
+    pub sources: Option<Sources>,
+    /// The address whose loans and notes it also checks.
+    pub account: Option<String>,
+}
 
 pub struct Watcher {
     pub(crate) network: Network,
@@ -34,6 +46,7 @@ pub struct Watcher {
     pub(crate) metrics: Metrics,
     debtors: Debtors,
     outputs: WatchConfig,
+    scope: Scope,
     /// Where the open alerts are kept between runs.
     memory: Option<PathBuf>,
     max_block_age: Duration,
@@ -66,10 +79,19 @@ impl Watcher {
             metrics: Metrics::new()?,
             debtors: Debtors::default(),
             outputs,
+            scope: Scope::default(),
             memory: None,
             max_block_age,
             log,
         })
+    }
+
+    /// Fails if the scope's sources name an unknown asset.
+    pub fn with_scope(self, scope: Scope) -> Result<Self> {
+        if let Some(sources) = &scope.sources {
+            Markets::new(sources, &self.network, &self.chain)?;
+        }
+        Ok(Self { scope, ..self })
     }
 
     /// Keeps the open alerts in a folder, so that a restart loses none for the operator's program or the metrics.
@@ -86,7 +108,7 @@ impl Watcher {
         let mut watch = Watch::default();
         let watching = self.send_alerts("protocol", WATCH_PERIOD, async || {
             let found = match self.view().await {
-                Ok(view) => watch.alerts(view, &self.metrics).await,
+                Ok(view) => watch.alerts(view, &self.scope, &self.metrics).await,
                 Err(error) => vec![Alert::new("node", "chain", error.to_string())],
             };
             self.metrics.set(gauges::CHECK_TIME, &[], clock());
@@ -102,7 +124,17 @@ impl Watcher {
             let found = escrows.alerts(self.view().await.ok()?, &self.metrics, &*self.log).await;
             Some(watch::or_unanswered("escrows", found))
         });
-        tokio::join!(watching, auditing, comparing, self.serve_metrics());
+        tokio::join!(watching, auditing, comparing, self.watch_backing(), self.serve_metrics());
+    }
+
+    /// In a loop of its own, because it waits for exchanges.
+    async fn watch_backing(&self) {
+        let Some(sources) = &self.scope.sources else { return };
+        let mut backing = Backing::new(sources);
+        self.send_alerts("backing", WATCH_PERIOD, async || {
+            Some(watch::or_unanswered("backing", backing.alerts(self, self.view().await.ok()?).await))
+        })
+        .await;
     }
 
     pub(crate) fn log(&self, text: &str) {

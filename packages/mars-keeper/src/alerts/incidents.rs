@@ -195,7 +195,7 @@ impl Incident {
     fn repeat_period(&self) -> u64 {
         match self.record.kind.as_str() {
             // They stay open for weeks.
-            "light_proposal" | "proposal" => 24 * HOUR,
+            "light_proposal" | "loan_due" | "loan_health" | "notes" | "proposal" => 24 * HOUR,
             _ => HOUR,
         }
     }

@@ -61,7 +61,7 @@ async fn treasury(shared: &Shared, view: View<'_>) -> Result<(Result<Vec<Call>>,
 
 /// The current dangers, and why some assets could not be checked.
 async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error>)> {
-    let own = shared.markets.prices(shared).await?;
+    let own = shared.markets.prices(&shared.watcher, &shared.health).await?;
     let assets = assets::query(view).await?;
     let (observed, mut errors) = prices::observe(view, &assets, &own).await?;
     shared.health.unguarded.replace(unguarded(view, &assets, &own));

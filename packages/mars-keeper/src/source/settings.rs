@@ -105,6 +105,13 @@ impl fmt::Display for Source {
 }
 
 impl Source {
+    /// Free services that quote the asset in US dollars. Coinbase has no such market for USDC.
+    pub(crate) fn usual(symbol: &str) -> Vec<Self> {
+        let third = if symbol.eq_ignore_ascii_case("USDC") { Preset::CoinGecko } else { Preset::Coinbase };
+        let presets = [Preset::Kraken, Preset::Bitstamp, third];
+        presets.map(|preset| Self(Table { preset: Some(preset), ..Table::default() })).into()
+    }
+
     /// Checks the settings that do not depend on the asset.
     pub fn check(&self) -> Result<(), String> {
         Self(Table { quote: Some("USD".into()), ..self.0.clone() }).reader("BTC", &Endpoints::new()).map(drop)

@@ -3,7 +3,7 @@
 use mars_client::contracts::pauses;
 use mars_client::io::moment::utc;
 
-use super::{contracts, or_unanswered};
+use super::or_unanswered;
 use crate::alerts::Alert;
 use crate::gauges;
 use crate::jobs::View;
@@ -12,9 +12,13 @@ use crate::metrics::Metrics;
 /// The time that the guardian's signers get to renew a pause, seconds.
 const NOTICE: u64 = 2 * 86_400;
 
-pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
+pub async fn alerts(
+    view: View<'_>,
+    contracts: impl IntoIterator<Item = &str>,
+    metrics: &Metrics,
+) -> Vec<Alert> {
     let (mut alerts, mut ends) = (vec![], vec![]);
-    for contract in contracts(view) {
+    for contract in contracts {
         let found = pauses::watched(view.chain, view.network, contract).await.map(|entries| {
             let mut found = vec![];
             for entry in entries.into_iter().filter(|entry| entry.paused) {

@@ -37,6 +37,13 @@ pub async fn coverage(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
     Ok(short.into_iter().collect())
 }
 
+/// The holdings that keep [`coverage`] from being checked.
+pub async fn unpriced(view: View<'_>) -> Result<Vec<Alert>> {
+    let SolvencyResponse { unpriced, .. } = view.ask("treasury", &QueryMsg::Solvency {}).await?;
+    let text = "the oracle has no price for this part of the backing, so the coverage of USDM is unknown";
+    Ok(unpriced.iter().map(|asset| Alert::new("unpriced", view.symbol(asset), text)).collect())
+}
+
 pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
     let RecoveryResponse { running, clocks, .. } = view.ask("treasury", &QueryMsg::Recovery {}).await?;
     let timers = [

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use mars_client::io::moment;
+use mars_client::network::names::FIXED_INCOME;
 use mars_client::tx::wasm::checksum;
 use mars_deploy::test_accounts;
-use mars_keeper::config::{EXAMPLE, WatchConfig};
-use mars_keeper::{Config, Finding, Job, Keeper as Running, Keys, Planned, Watcher, example};
+use mars_keeper::config::{EXAMPLE, Sources, WatchConfig};
+use mars_keeper::{Config, Finding, Job, Keeper as Running, Keys, Planned, Scope, Watcher, example};
 use serde_json::{Value, json};
 use tokio::signal::unix::SignalKind;
 
@@ -57,6 +58,15 @@ pub struct File {
 
 #[derive(Debug, Args)]
 pub struct Watch {
+    /// Alert only on threats to a holder's money, including the backing's price on public exchanges
+    #[arg(long)]
+    holder: bool,
+    /// Also watch this account's loans and notes: an address or a key name
+    #[arg(long, value_name = "ACCOUNT")]
+    account: Option<String>,
+    /// Watch the backing's price at the sources in this file, which has a keeper file's [[asset]] sections
+    #[arg(long, value_name = "FILE")]
+    sources: Option<PathBuf>,
     /// Program that receives each alert as JSON on its standard input [default: alerts are only printed]
     #[arg(long, value_name = "PROGRAM")]
     alert: Option<String>,
@@ -82,9 +92,23 @@ impl Watch {
         let nodes = context.globals.node.as_slice();
         let output =
             if outputs.alert.is_empty() { outputs.metrics.as_slice() } else { outputs.alert.as_slice() };
-        let folder = alert_folder(context, output)?;
+        let sources = self.sources.as_deref().map(Sources::load).transpose()?;
+        let scope = Scope {
+            is_for_holder: self.holder,
+            sources: sources.or_else(|| self.holder.then(Sources::default)),
+            account: self.account.map(|account| context.address(&account)).transpose()?,
+        };
+        if scope.account.is_some() {
+            network.contract(FIXED_INCOME)?;
+        }
+        // Watchers with another scope would resolve each other's alerts.
+        let flags =
+            [self.holder.then_some("--holder"), self.sources.map(|_| "--sources"), scope.account.as_deref()];
+        let arguments = output.iter().cloned().chain(flags.into_iter().flatten().map(Into::into));
+        let folder = alert_folder(context, &Vec::from_iter(arguments))?;
         let mut watcher =
-            Watcher::new(network.clone(), nodes, self.max_block_age, outputs, Box::new(|text| say(text)))?;
+            Watcher::new(network.clone(), nodes, self.max_block_age, outputs, Box::new(|text| say(text)))?
+                .with_scope(scope)?;
         watcher.remember_alerts_in(folder);
         context.say(format_args!("checking {} every minute; stop with Ctrl-C", network.chain_id));
         tokio::select! {

@@ -1,6 +1,7 @@
 //! What a keeper and a watcher say when something goes wrong. tests/e2e has the jobs themselves.
 
 mod evm;
+mod holder;
 mod routes;
 pub mod service;
 mod solana;
@@ -90,7 +91,7 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
 
     let exported = dangers_to_the_protocol(&home) + &a_guard_without_its_grant(&home);
     // These need the chain's governance, IBC and a mempool, which the embedded chain lacks. Spikes and
-    // redemptions are tested in production::bad_days.
+    // redemptions are tested in production::bad_days, and the alerts of holders in holder.
     let elsewhere = [
         "congestion",
         "spike",
@@ -98,6 +99,8 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
         "vote",
         "escrow",
         "escrow_unchecked",
+        "backing",
+        "liquidation",
         "mars_keeper_uncast_votes",
         "mars_keeper_client_end_timestamp_seconds",
     ];
