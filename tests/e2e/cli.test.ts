@@ -41,6 +41,7 @@ describe("marsd", () => {
       ],
       [exit.notFound, "not_found", ["query", "tx", unknownHash]],
       [exit.notFound, "not_found", ["query", "wasm", "contract", trader]],
+      [exit.notFound, "not_found", ["query", "wasm", "contract-history", trader]],
       [exit.notFound, "not_found", ["explain", "mars", "no_such_code"]],
     ];
     for (const [status, kind, args] of cases) {
@@ -189,6 +190,12 @@ describe("marsd", () => {
       "trader",
     );
     assert.deepEqual({ status, refusal }, { status: exit.rejected, refusal: "not_newer" });
+
+    const { entries } = await result<{ entries: { code_id: string }[] }>("query", "wasm", "history", token);
+    assert.deepEqual(
+      entries.map((entry) => entry.code_id),
+      [code],
+    );
 
     await output("tx", "wasm", "set-contract-admin", token, "--no-admin", "--from", "trader");
     assert.equal((await chain.reader.getContract(token)).admin, undefined);

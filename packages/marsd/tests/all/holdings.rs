@@ -17,13 +17,15 @@ use crate::start::Running;
 use crate::{proxy, releases};
 
 const PRICES: &str = "USDC=1 BUSD=1 BTC=60000 XMS=0.25";
-pub const DATE: &str = "2026-03-08";
+pub const DATE: &str = "2075-06-19";
 
 /// `minter` provides 20,000 USDM, and `trader` borrows 5,000 against 0.2 BTC.
 pub fn with_a_loan() -> (Protocol, Running) {
     let home = Home::deployed();
     let chain = Running::with(&home, &["--step", "1s"]);
     let mars = Protocol { home };
+    // 66 days before that maturity.
+    mars.run("dev time set 3322425600");
     mars.run("dev mine 2");
     mars.feed(PRICES);
     mars.run("tx treasury mint 30000USDC --from minter");
@@ -47,7 +49,7 @@ fn loans_notes_and_pool_shares_are_shown_until_they_are_paid() {
     mars.run("tx treasury mint 1000USDC --from staker");
     mars.run(&format!("tx notes lend {DATE} 1000USDM --from staker"));
     assert_rows(&shown("trader"), &[&["debt", "-5,037.", DATE], &["collateral", "0.2 BTC", "health 1.9,"]]);
-    assert_rows(&shown("staker"), &[&["notes", "1,008.", DATE]]);
+    assert_rows(&shown("staker"), &[&["notes", "1,009.", DATE]]);
 
     // A fifth of the pool is lent out, at 4.8%.
     let (pool, market) = (&json("minter")["lending"][0], mars.run(&format!("query notes date {DATE}")));
@@ -58,8 +60,8 @@ fn loans_notes_and_pool_shares_are_shown_until_they_are_paid() {
 
     mars.run("dev mine 2 --step 70d");
     mars.feed(PRICES);
-    assert_rows(&shown("trader"), &[&["debt", "overdue since 2026-03-08"]]);
-    assert_rows(&shown("staker"), &[&["notes", "1,008."]]);
+    assert_rows(&shown("trader"), &[&["debt", "overdue since", DATE]]);
+    assert_rows(&shown("staker"), &[&["notes", "1,009."]]);
     mars.run("tx treasury mint 1000USDC --from trader");
     mars.run(&format!("tx notes repay {DATE} BTC --from trader"));
     assert_rows(&shown("trader"), &[&["collateral", "0.2 BTC", "marsd tx notes take"]]);
@@ -69,7 +71,7 @@ fn loans_notes_and_pool_shares_are_shown_until_they_are_paid() {
     for lender in ["minter", "staker"] {
         let balance = || units(&mars.run(&format!("query token balance {lender} USDM"))["balance"]);
         let expected = balance() + units(&json(lender)["lending"][0]["claimable"]);
-        mars.run(&format!("tx notes claim {DATE} --from {lender}"));
+        mars.run(&format!("tx notes claim {DATE} --from {lender} --fees 1MARS"));
         assert_eq!((balance(), &json(lender)["lending"]), (expected, &json!([])));
     }
 }

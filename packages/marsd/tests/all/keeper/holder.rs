@@ -73,8 +73,7 @@ fn a_holder_hears_of_the_backing_and_of_own_loans_but_not_of_feeders() {
     let of = |account: &str| watch(&mars, &own("1"), &format!("--holder --account {account}"));
     assert_eq!(kinds(&of(TRADER).1.metrics()), [""; 0]);
 
-    // The loan can be liquidated below 31,482 USD. An operator would hear of the speed limit and of the pause.
-    mars.run("tx notes pause borrow --from guardian");
+    // The loan can be liquidated below 31,482 USD. An operator would hear of the speed limit too.
     for (btc, alert) in [
         (
             36_000,
@@ -99,7 +98,7 @@ fn a_holder_hears_of_the_backing_and_of_own_loans_but_not_of_feeders() {
     };
     skip_to(date - 2 * 86_400);
     let reminder = of(TRADER).1.logs(&format!("alert: loan_due BTC due {DATE}: "));
-    assert!(reminder.ends_with("liquidate the loan from 2026-03-09T00:00:00Z"), "{reminder}");
+    assert!(reminder.ends_with("liquidate the loan from 2075-06-20T00:00:00Z"), "{reminder}");
     assert_eq!(kinds(&of(&lender).1.metrics()), [""; 0]);
     skip_to(date + 2 * 86_400);
     of(TRADER).1.logs(&format!("alert: liquidation BTC due {DATE}, overdue"));
