@@ -448,7 +448,7 @@ fn a_wrong_unit_or_type_names_its_field() {
         ("register_asset.decimals = 256", "decimals: 256 is not a whole number from 0 to 255"),
         ("unregister_position.pool = '7d'", "pool: \"7d\" is not a whole number"),
         ("vote_chain.option = 'for'", "option: \"for\" is not one of \"yes\""),
-        ("update_asset.asset = 'USDC'", "asset: \"USDC\" is not a table"),
+        ("update_asset.asset = 5", "asset: 5 is not a table"),
     ] {
         let error = match read("treasury", msg) {
             Ok(msg) => decode::execute(mars_types::Contract::Treasury, msg.to_string().as_bytes())

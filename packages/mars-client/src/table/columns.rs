@@ -140,7 +140,7 @@ impl<'a> Columns<'a> {
             return self.chosen(choice);
         }
         let found = self.select(|Content { column, numbers, .. }| {
-            column != address && (names_the_pay(&column.name) || *numbers)
+            column != address && (*numbers || names_the_pay(&column.name) || self.has_amounts(column))
         });
         let is_likely = |column: &&Column| {
             names_the_pay(&column.name) || (self.has_amounts(column) && !describes_the_payee(column))

@@ -67,8 +67,8 @@ impl Payments {
         let grid = read_grid(text, prefix)?;
         let columns = Columns::of(&grid, prefix);
         let address_column = columns.address(layout.address_column.as_deref())?;
-        let amount_column = columns.pay(layout.amount_column.as_deref(), &address_column)?;
         check_memos(&grid)?;
+        let amount_column = columns.pay(layout.amount_column.as_deref(), &address_column)?;
         let reader = Reader {
             assets: Assets::of(&grid, &amount_column, known, layout.asset.as_deref())?,
             column: amount_column.index,

@@ -38,7 +38,7 @@ fn every_usual_form_gives_the_same_payroll() {
         ),
         ("wallet\tUSDM\n@1\t1\u{a0}234,5\n@2\t7", ""),
         ("Wallet,Salary\n@1,\"$1,234.50\"\n@2, $ 7.00 \nTotal,\"$1,241.50\"", "asset=USDM"),
-        ("address;amount\n@1;USDM 1'234.50\n@2;USDM 7", ""),
+        ("@1;USDM 1'234.50\n@2;USDM 7", ""),
         ("address,amount,currency\n@1,1234.5,USD\n@2,7,USD", "asset=USDM"),
         ("Mars DAO payroll, June 2027\nAmounts in USDM\n\naddress,amount\n@1,1234.5\n@2,7", "asset=USDM"),
         (
@@ -73,7 +73,8 @@ fn each_row_can_have_its_own_asset() {
 #[test]
 fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
     const USDM: &str = "asset=USDM";
-    for (text, options, cause) in [
+    let huge = format!("@1,{0}\n@2,{0}", u128::MAX);
+    let cases = [
         // The asset.
         ("@1,5", "", "line 1: the asset is not named"),
         ("@1,$5", "", "the asset is not named"),
@@ -90,7 +91,7 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
         ("@1,$5", "asset=uusdm", "never converted"),
         ("address,amount,currency\n@1,5,USD", "asset=XMS", "never converted"),
         ("@1;5,50 €", USDM, "\"€\", which is not an asset"),
-        ("@1,CA$5", USDM, "\"CA$\", which is not an asset"),
+        ("address,amount\n@1,CA$5", USDM, "\"CA$\", which is not an asset"),
         ("address,Net CAD\n@1,5", "asset=USDM amount=2", "\"cad\", which is not an asset"),
         ("Salaries (EUR)\naddress,amount\n@1,5", USDM, "line 1 says \"eur\""),
         ("In thousands\naddress,amount\n@1,5", USDM, "line 1 says \"thousands\""),
@@ -114,7 +115,7 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
         ("@1,2027-06-30", USDM, "not an asset"),
         ("address,amount\n@1,$1,500.00", USDM, "3 cells"),
         ("address,amount,note\n@1,1,500", USDM, "may be one amount"),
-        (&format!("@1,{0}\n@2,{0}", u128::MAX), "asset=uusdm", "the total of USDM is too large"),
+        (&huge, "asset=uusdm", "the total of USDM is too large"),
         // The column.
         ("@1\n@2", USDM, "no column has amounts"),
         ("address,hours\n@1,160", USDM, "may not be the amount"),
@@ -133,8 +134,10 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
         ("@1,5\n@2,6\nTotal,12", USDM, "line 3: the total is 12 USDM, but the rows add up to 11 USDM"),
         ("@1,5\nTotal,5\n@2,6", USDM, "line 2: \"Total\" is not an address"),
         ("@1,5 XMS\n@2,6 USDM\nTotal,11", "", "line 3: the asset is not named"),
-    ] {
-        let said = read(text, options).expect_err(text);
-        assert!(said.contains(&filled(cause)), "{text}\n{said}");
-    }
+    ];
+    let missed = cases.iter().filter_map(|(text, options, cause)| {
+        let outcome = read(text, options);
+        (!outcome.as_ref().is_err_and(|said| said.contains(&filled(cause)))).then_some((text, outcome))
+    });
+    assert_eq!(missed.collect::<Vec<_>>(), []);
 }
