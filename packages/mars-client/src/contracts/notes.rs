@@ -53,7 +53,7 @@ pub struct Lending {
     pub lost: Uint128,
     /// What a claim pays now, for both notes and pool shares.
     pub claimable: Uint128,
-    /// Foreclosed collateral that the notes can claim now.
+    /// Foreclosed collateral that the notes and pool shares can claim now.
     pub foreclosed: Vec<AssetAmount>,
 }
 
@@ -121,9 +121,14 @@ impl Lending {
         }
         let ForeclosedResponse { foreclosed } =
             chain.smart(contract, &QueryMsg::Foreclosed { date, address: address() }).await?;
-        let foreclosed = foreclosed.into_iter().filter(|entry| !entry.claimable.is_zero());
-        lending.foreclosed =
-            foreclosed.map(|it| AssetAmount { asset: it.asset, amount: it.claimable }).collect();
+        for entry in foreclosed {
+            // A claim turns pool shares into notes, which have received no collateral yet.
+            let pooled = entry.amount.checked_multiply_ratio(lending.pool_notes, market.issued);
+            let amount = entry.claimable.saturating_add(pooled.unwrap_or_default());
+            if !amount.is_zero() {
+                lending.foreclosed.push(AssetAmount { asset: entry.asset, amount });
+            }
+        }
         // Notes stay on the books after their last payout.
         let is_paid = [units, lending.claimable, market.debt, market.lost].iter().all(Uint128::is_zero)
             && lending.foreclosed.is_empty();
