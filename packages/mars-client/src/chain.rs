@@ -506,14 +506,25 @@ impl Chain {
         Ok(contracts)
     }
 
+    /// A contract's instantiation and migrations, oldest first. Fails with `NotFound` if there is no such contract.
+    pub async fn code_history(&self, contract: &str) -> Result<Vec<wasm::ContractCodeHistoryEntry>> {
+        let (mut entries, mut pagination) = (Vec::new(), first_page());
+        while pagination.is_some() {
+            let request = wasm::QueryContractHistoryRequest { address: contract.into(), pagination };
+            let page: wasm::QueryContractHistoryResponse =
+                self.query("/cosmwasm.wasm.v1.Query/ContractHistory", &request).await?;
+            entries.extend(page.entries);
+            pagination = next_page(page.pagination);
+        }
+        if entries.is_empty() {
+            return Err(Error::NotFound(format!("no contract at {contract}")));
+        }
+        Ok(entries)
+    }
+
     /// Queries the message that instantiated a contract.
     pub async fn instantiation(&self, contract: &str) -> Result<Value> {
-        let request =
-            wasm::QueryContractHistoryRequest { address: contract.into(), pagination: first_page() };
-        let response: wasm::QueryContractHistoryResponse =
-            self.query("/cosmwasm.wasm.v1.Query/ContractHistory", &request).await?;
-        let first = response.entries.first();
-        let first = first.ok_or_else(|| Error::NotFound(format!("contract {contract} has no history")))?;
+        let first = self.code_history(contract).await?.into_iter().next().unwrap_or_default();
         serde_json::from_slice(&first.msg).map_err(|e| {
             self.protocol(format!("contract {contract} was instantiated with invalid JSON: {e}"))
         })

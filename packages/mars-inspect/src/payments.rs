@@ -5,7 +5,7 @@ use mars_client::chain::{Chain, Event};
 use mars_client::network::names::DAO;
 use mars_client::statement::Payment;
 use mars_client::{Error, Result};
-use mars_types::events::{Executed, TypedEvent};
+use mars_types::events::{Executed, MessageExecuted, TypedEvent};
 use serde::Serialize;
 
 use crate::NetworkView;
@@ -27,7 +27,7 @@ pub struct Execution {
     pub height: u64,
     /// In seconds since 1970.
     pub time: u64,
-    /// Without the network fee, and the other messages of that transaction.
+    /// Only those that its messages made.
     pub payments: Vec<Payment>,
 }
 
@@ -35,20 +35,20 @@ impl Execution {
     /// Needs a node with an index and that block.
     pub async fn find(view: &NetworkView, chain: &Chain, proposal: u64) -> Result<Self> {
         let dao = view.network()?.contract(DAO)?.address.as_str();
-        let (kind, id) = (format!("wasm-{}", Executed::TYPE), proposal.to_string());
-        let is_it = |event: &&Event| {
-            event.kind == kind
+        let ([kind, step], id) =
+            ([Executed::TYPE, MessageExecuted::TYPE].map(|it| format!("wasm-{it}")), proposal.to_string());
+        let is_its = |event: &Event| {
+            [&kind, &step].contains(&&event.kind)
                 && event.attribute("_contract_address") == Some(dao)
                 && event.attribute("proposal") == Some(&id)
         };
         let query = format!("{kind}.proposal='{id}' AND {kind}._contract_address='{dao}'");
         for tx in chain.search_txs(&query, Page::FIRST).await?.0 {
             let tx = if tx.used_its_sequence() { tx } else { chain.tx(&tx.txhash).await?.unwrap_or(tx) };
-            let Some(path) = tx.events.iter().find(is_it).map(Event::message_path) else { continue };
-            // The proposal's own calls of authz have longer paths.
-            let events: Vec<Event> =
-                tx.events.into_iter().filter(|it| it.message_path().starts_with(&path)).collect();
-            let payments = Payment::all(&events, view.coins()?);
+            // Whoever executes it can put payments of their own before and after it, even within one message.
+            let own = tx.events.iter().position(is_its).zip(tx.events.iter().rposition(is_its));
+            let Some(events) = own.and_then(|(first, last)| tx.events.get(first..=last)) else { continue };
+            let payments = Payment::all(events, view.coins()?);
             return Ok(Self {
                 txhash: tx.txhash,
                 height: tx.height,

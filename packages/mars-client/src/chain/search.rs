@@ -1,25 +1,28 @@
 //! Searches a node's index for transactions and blocks, by their events.
 //!
 //! For every page, CometBFT loads and sorts all results of the search. Paging through a long history would take
-//! quadratic time, so a [`Scan`] instead asks for ranges of heights that each fit one page.
+//! quadratic time, so a [`Scan`] instead asks for ranges of heights that each fit one page. A stranger can pay
+//! an account in transactions of megabytes, so the page shrinks whenever it does not arrive.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use serde_json::json;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::response::{BlockSearch, TxSearch};
+use super::transport::{Call, Verdict};
 use super::{Chain, Included, POLL_INTERVAL};
 use crate::{Error, Result};
 
 /// The most results that a node returns at once.
 pub const MAX_PAGE: u64 = 100;
-/// Each result is a whole block, which can have megabytes.
-const BLOCK_PAGE: u64 = 20;
 const FIRST_SPAN: u64 = 1_024;
 /// How much longer a range may be than the one before it.
 const MAX_GROWTH: u64 = 8;
+/// How much smaller the page and its range get after a failure.
+const SHRINKAGE: u64 = 10;
 const INDEX_PATIENCE: Duration = Duration::from_secs(10);
 
 /// Which results of a search to return.
@@ -35,7 +38,7 @@ pub struct Page {
 impl Page {
     pub const FIRST: Self = Self { number: 1, size: MAX_PAGE, newest_first: false };
 
-    fn params(self, query: &str) -> serde_json::Value {
+    fn params(self, query: &str) -> Value {
         let order = if self.newest_first { "desc" } else { "asc" };
         json!({"query": query, "page": self.number.to_string(), "per_page": self.size.to_string(), "order_by": order})
     }
@@ -48,22 +51,17 @@ impl Chain {
         Ok((txs.into_iter().map(|found| self.included(found)).collect(), total_count))
     }
 
-    async fn search_blocks(&self, query: &str) -> Result<(Vec<u64>, u64)> {
-        let params = Page { size: BLOCK_PAGE, ..Page::FIRST }.params(query);
-        let BlockSearch { blocks, total_count } = self.call("block_search", params).await?;
-        Ok((blocks.iter().map(|found| found.block.header.height).collect(), total_count))
-    }
-
     /// Waits until searches find what is in a block. A node indexes it after its state can be queried.
     pub(crate) async fn wait_for_index(&self, height: u64) -> Result<()> {
         let has_txs = !self.block_txs(height).await?.is_empty();
-        let start = Instant::now();
+        let (start, one) = (Instant::now(), Page { size: 1, ..Page::FIRST });
         loop {
             let found = match has_txs {
-                true => {
-                    self.search_txs(&format!("tx.height={height}"), Page { size: 1, ..Page::FIRST }).await?.1
+                true => self.search_txs(&format!("tx.height={height}"), one).await?.1,
+                false => {
+                    let params = one.params(&format!("block.height={height}"));
+                    self.call::<BlockSearch>("block_search", params).await?.total_count
                 }
-                false => self.search_blocks(&format!("block.height={height}")).await?.1,
             };
             if found > 0 {
                 return Ok(());
@@ -84,51 +82,79 @@ pub(crate) struct Scan<'a> {
     pub left: RangeInclusive<u64>,
     /// How many of them the next request covers.
     span: u64,
+    page: Page,
 }
 
 impl<'a> Scan<'a> {
     pub fn new(chain: &'a Chain, condition: &'a str, heights: RangeInclusive<u64>) -> Self {
-        Self { chain, condition, left: heights, span: FIRST_SPAN }
+        Self { chain, condition, left: heights, span: FIRST_SPAN, page: Page::FIRST }
     }
 
-    /// The next transactions, or none at the end. Each is the listing that paid its fee.
+    /// The next transactions, which may be none, or `None` at the end. Each is the listing that paid its fee.
     pub async fn next_txs(&mut self) -> Result<Option<Vec<Included>>> {
-        while let Some((query, heights)) = self.query("tx.height") {
-            let (mut txs, total) = self.chain.search_txs(&query, Page::FIRST).await?;
-            // If a proposer lists a transaction again, the index finds it at its true height, but returns the failed copy.
-            let has_copies = !txs.iter().all(Included::used_its_sequence);
-            if heights.start() != heights.end() && (total > MAX_PAGE || has_copies) {
-                self.narrow(&heights, txs.last().map(|tx| tx.height));
-                continue;
-            }
-            for number in 2..=total.div_ceil(MAX_PAGE) {
-                txs.extend(self.chain.search_txs(&query, Page { number, ..Page::FIRST }).await?.0);
-            }
-            self.require_all(txs.len(), total)?;
-            for tx in txs.iter_mut().filter(|tx| !tx.used_its_sequence()) {
-                if let Some(paid) = self.chain.in_block(*heights.start(), &|bytes| bytes == tx.tx).await? {
-                    *tx = paid;
-                }
-            }
-            self.advance(&heights, total, MAX_PAGE);
-            return Ok(Some(txs));
-        }
-        Ok(None)
+        let Some((query, heights)) = self.query("tx.height") else { return Ok(None) };
+        let found = self.txs(&query, &heights).await;
+        self.shrink_on_failure(found).map(Some)
     }
 
-    /// The heights of the next blocks, or none at the end.
+    /// The same for the heights of blocks.
     pub async fn next_blocks(&mut self) -> Result<Option<Vec<u64>>> {
-        while let Some((query, heights)) = self.query("block.height") {
-            let (found, total) = self.chain.search_blocks(&query).await?;
-            if heights.start() != heights.end() && total > BLOCK_PAGE {
-                self.narrow(&heights, found.last().copied());
-                continue;
-            }
-            self.require_all(found.len(), total)?;
-            self.advance(&heights, total, BLOCK_PAGE);
-            return Ok(Some(found));
+        let Some((query, heights)) = self.query("block.height") else { return Ok(None) };
+        let found = self.blocks(&query, &heights).await;
+        self.shrink_on_failure(found).map(Some)
+    }
+
+    async fn txs(&mut self, query: &str, heights: &RangeInclusive<u64>) -> Result<Vec<Included>> {
+        let (mut txs, total) = self.tx_page(query, 1).await?;
+        // If a proposer lists a transaction again, the index finds it at its true height, but returns the failed copy.
+        let has_copies = !txs.iter().all(Included::used_its_sequence);
+        if heights.start() != heights.end() && (total > self.page.size || has_copies) {
+            self.narrow(heights, txs.last().map(|tx| tx.height));
+            return Ok(Vec::new());
         }
-        Ok(None)
+        for number in 2..=total.div_ceil(self.page.size) {
+            txs.extend(self.tx_page(query, number).await?.0);
+        }
+        for tx in txs.iter_mut().filter(|tx| !tx.used_its_sequence()) {
+            if let Some(paid) = self.chain.in_block(*heights.start(), &|bytes| bytes == tx.tx).await? {
+                *tx = paid;
+            }
+        }
+        self.advance(heights, txs, total)
+    }
+
+    async fn blocks(&mut self, query: &str, heights: &RangeInclusive<u64>) -> Result<Vec<u64>> {
+        let BlockSearch { blocks, total_count: total } = self.search("block_search", query, 1).await?;
+        let found: Vec<u64> = blocks.iter().map(|found| found.block.header.height).collect();
+        if heights.start() != heights.end() && total > self.page.size {
+            self.narrow(heights, found.last().copied());
+            return Ok(Vec::new());
+        }
+        self.advance(heights, found, total)
+    }
+
+    async fn tx_page(&self, query: &str, number: u64) -> Result<(Vec<Included>, u64)> {
+        let TxSearch { txs, total_count } = self.search("tx_search", query, number).await?;
+        Ok((txs.into_iter().map(|found| self.chain.included(found)).collect(), total_count))
+    }
+
+    async fn search<T: DeserializeOwned>(&self, method: &str, query: &str, number: u64) -> Result<T> {
+        let params = Page { number, ..self.page }.params(query);
+        // Asking again for a page that was too large would only load the node.
+        let call = Call { repeat_if_lost: self.page.size == 1, ..Call::new(method, params) };
+        let judge = |found: &Result<T>| if found.is_ok() { Verdict::Accept } else { Verdict::Elsewhere };
+        self.chain.shared.transport.call(&call, judge).await?
+    }
+
+    fn shrink_on_failure<T>(&mut self, found: Result<Vec<T>>) -> Result<Vec<T>> {
+        match found {
+            Err(Error::Unreachable { .. } | Error::Protocol { .. }) if self.page.size > 1 => {
+                self.page.size = self.page.size.div_ceil(SHRINKAGE);
+                self.span = self.span.div_ceil(SHRINKAGE);
+                Ok(Vec::new())
+            }
+            found => found,
+        }
     }
 
     /// The next query, and the heights that it covers.
@@ -150,20 +176,18 @@ impl<'a> Scan<'a> {
         self.span = (end - heights.start()).max(1);
     }
 
-    /// Chooses a span that fills four fifths of a page, if the results stay as dense.
-    fn advance(&mut self, heights: &RangeInclusive<u64>, results: u64, page: u64) {
+    /// Moves past these heights. The next span fills four fifths of a page, if the results stay as dense.
+    fn advance<T>(&mut self, heights: &RangeInclusive<u64>, found: Vec<T>, total: u64) -> Result<Vec<T>> {
+        if u64::try_from(found.len()) != Ok(total) {
+            return Err(self
+                .chain
+                .protocol(format!("it returned {} of {total} results of a search", found.len())));
+        }
+        self.page.size = MAX_PAGE.min(self.page.size + 1);
         let span = heights.end() - heights.start() + 1;
-        let fitting = span.saturating_mul(page * 4 / 5) / results.max(1);
+        let fitting = span.saturating_mul(self.page.size * 4) / (5 * total).max(1);
         self.span = fitting.clamp(1, span.saturating_mul(MAX_GROWTH));
         self.left = heights.end() + 1..=*self.left.end();
-    }
-
-    fn require_all(&self, returned: usize, total: u64) -> Result<()> {
-        match u64::try_from(returned) == Ok(total) {
-            true => Ok(()),
-            false => {
-                Err(self.chain.protocol(format!("it returned {returned} of {total} results of a search")))
-            }
-        }
+        Ok(found)
     }
 }

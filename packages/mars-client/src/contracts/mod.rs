@@ -7,7 +7,6 @@ pub mod delegations;
 pub mod delegator;
 pub mod drop_list;
 pub mod guardian;
-pub mod history;
 pub mod invariants;
 pub mod list;
 pub mod listed_assets;

@@ -50,13 +50,18 @@ pub fn address(cell: &str, prefix: &str) -> Result<String, String> {
     }
 }
 
+/// Latin-1's signs, the baht, and Unicode's block of currency symbols.
+pub fn is_currency_sign(c: char) -> bool {
+    matches!(c, '$' | '¢'..='¥' | '฿' | '\u{20a0}'..='\u{20cf}')
+}
+
 /// The words of a name in lower case. `amountUsd` has two, `uXMS` one, and a symbol like `%` is a word.
 pub fn words(name: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut lower = 0usize;
     for c in name.chars() {
         match c {
-            '%' | '$' | '€' | '£' | '¥' | '#' => spaced.extend([' ', c, ' ']),
+            c if matches!(c, '%' | '#') || is_currency_sign(c) => spaced.extend([' ', c, ' ']),
             'µ' | 'μ' => spaced.push('u'),
             c if c.is_uppercase() && lower > 1 => spaced.extend([' ', c]),
             c if c.is_alphanumeric() => spaced.push(c),

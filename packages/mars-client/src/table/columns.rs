@@ -21,7 +21,7 @@ const PAY_WORDS: &str =
     "pay payment salary wage wages net due total betrag montant importe monto importo valor bedrag";
 /// Further words for numbers that describe a payee.
 const STAFF_WORDS: &str =
-    "employee emp staff personnel number num code ref reference invoice phone month period hours";
+    "employee emp staff personnel number num code ref reference invoice phone month period";
 /// Maximum number of columns listed in an error.
 const MAX_NAMED: usize = 12;
 
@@ -130,7 +130,7 @@ impl<'a> Columns<'a> {
             (_, [only]) if names_the_amount(&only.name) => *only,
             _ => return Err(self.ambiguous(&found, "amount")),
         };
-        self.check_spill(column)?;
+        self.check_spill(column, false)?;
         Ok(Some(column.clone()))
     }
 
@@ -153,7 +153,7 @@ impl<'a> Columns<'a> {
             ([only], _) => return Err(self.doubtful(only)),
             _ => return Err(self.ambiguous(&found, "amount")),
         };
-        self.check_spill(column)?;
+        self.check_spill(column, true)?;
         Ok(column.clone())
     }
 
@@ -190,8 +190,9 @@ impl<'a> Columns<'a> {
         Ok(())
     }
 
-    /// Under `amount,note`, the unquoted `1,500` fits the header, and so does `25,000` under `amount,rank`.
-    fn check_spill(&self, amount: &Column) -> Result<(), Problem> {
+    /// Under `amount,note`, the unquoted `1,500` fits the header, and so does `25,000` under `amount,rank`. A
+    /// payment cannot be taken back, so there any short number after a whole amount may be a part of it.
+    fn check_spill(&self, amount: &Column, is_payment: bool) -> Result<(), Problem> {
         let Some(Content { column: next, .. }) = self.all.get(amount.index.saturating_add(1)) else {
             return Ok(());
         };
@@ -205,12 +206,15 @@ impl<'a> Columns<'a> {
         let is_spilled = |cell: &str| {
             is_digits(cell) && (is_text || (cell.len() == 3 && cell.starts_with('0') && !cell.contains('.')))
         };
-        match self
-            .grid
-            .rows
-            .iter()
-            .find(|row| is_spilled(row.cell(next.index)) && self.check_fit(row).is_ok())
-        {
+        let may_continue = |row: &Row| {
+            let (whole, rest) = (row.cell(amount.index), row.cell(next.index));
+            is_payment
+                && !whole.contains(['.', ','])
+                && is_digits(rest)
+                && rest.find('.').unwrap_or(rest.len()) <= 3
+        };
+        let is_doubtful = |row: &&Row| is_spilled(row.cell(next.index)) || may_continue(row);
+        match self.grid.rows.iter().filter(is_doubtful).find(|row| self.check_fit(row).is_ok()) {
             Some(row) => {
                 let both = quoted(&format!("{},{}", row.cell(amount.index), row.cell(next.index)));
                 let problem = format!(

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use super::cells::{is_in, words};
+use super::cells::{is_currency_sign, is_in, words};
 use super::grid::{Grid, Row};
 use super::numbers::{self, Mark};
 use super::problems::Problem;
@@ -13,7 +13,16 @@ use crate::io::text::quoted;
 /// Each also counts with a `u` in front.
 const ASSETS: &str =
     "xms mars usdm usdc usdt busd dai usd eur gbp chf btc eth bnb atom osmo juno luna tia inj";
-const MEASURES: &str = "$ € £ ¥ % percent percentage pct bps dollars cents sats wei gwei micro microxms milli base raw atomic units k m 000 000s 1e6 e6 thousand thousands million millions";
+const MEASURES: &str = "% percent percentage pct bps dollars cents sats wei gwei micro microxms milli base raw atomic units k m 000 000s 1e6 e6 thousand thousands million millions";
+/// The codes of ISO 4217 that are no English word or name, and the common names of currencies.
+const CURRENCIES: &str = "aed afn amd ang aoa ars aud awg azn bbd bdt bgn bhd bif bmd bnd brl bsd btn bwp byn bzd cad cdf \
+    clp cny cop crc cve czk djf dkk dop dzd egp ern etb fjd fkp ghs gip gmd gnf gtq gyd hkd hnl htg huf idr ils inr iqd irr isk \
+    jmd jod jpy kes kgs khr kmf kpw krw kwd kyd kzt lak lbp lkr lrd lsl lyd mdl mga mkd mmk mnt mru mur mvr mwk mxn myr mzn nad \
+    ngn nio nok npr nzd omr pab pgk php pkr pln pyg qar rmb rsd rub rwf sar sbd scr sdg sek sgd shp sle srd ssp stn syp szl thb \
+    tjs tmt tnd ttd twd tzs uah ugx uyu uzs ves vnd vuv wst xaf xcd xof xpf yer zar zmw zwg baht dinars dirhams euro euros \
+    francs kroner kronor lira naira peso pesos pounds reais rubles rupees rupiah shillings yen yuan zloty";
+/// Its other codes. They count in capitals, or where a unit is announced.
+const WORDLIKE_CURRENCIES: &str = "all bam bob cup gel mad mop pen ron sos top try";
 /// Words that announce a unit.
 pub const LABELS: &str = "denom denomination unit units currency token symbol ticker asset coin decimals";
 
@@ -69,7 +78,13 @@ impl Unit {
 }
 
 pub fn is_unit(word: &str) -> bool {
-    is_asset(word) || is_in(word, MEASURES)
+    is_asset(word) || is_currency(word) || is_in(word, MEASURES)
+}
+
+pub fn is_currency(word: &str) -> bool {
+    word.parse().is_ok_and(is_currency_sign)
+        || is_in(word, CURRENCIES)
+        || (is_in(word, WORDLIKE_CURRENCIES) && !word.contains(char::is_lowercase))
 }
 
 pub fn is_asset(word: &str) -> bool {
@@ -110,8 +125,9 @@ pub fn check(grid: &Grid, amount: &Column, layout: &Layout) -> Result<(), Proble
 pub fn in_title(title: &Row, is_plainly_unit: impl Fn(&str) -> bool) -> Vec<String> {
     let (mut found, mut before) = (vec![], String::new());
     for word in words(&title.cells.join(" ")) {
-        let is_announced = is_in(&before, "denom decimals")
-            || (is_unit(&word) && (before == "in" || is_in(&before, LABELS)));
+        let may_be_unit = is_unit(&word) || (is_in(&word, WORDLIKE_CURRENCIES) && word != "all");
+        let is_announced =
+            is_in(&before, "denom decimals") || (may_be_unit && (before == "in" || is_in(&before, LABELS)));
         if is_announced || is_plainly_unit(&word) {
             found.push(word.clone());
         }

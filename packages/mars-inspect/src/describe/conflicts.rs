@@ -1,9 +1,11 @@
-//! Warns when two open proposals give a parameter different values, so that one would undo the other.
+//! Warns when two open proposals give a parameter different values, so that one would undo the other, or make the
+//! same payments.
 
 use super::messages::describe_all;
+use super::payouts::Payout;
 use super::{Description, Facts, Settings, routes};
-use crate::NetworkView;
 use crate::governance::open::open_proposals;
+use crate::{InspectError, NetworkView};
 
 /// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
 pub async fn warn(view: &NetworkView, own: Option<u64>, descriptions: &mut [Description]) {
@@ -29,6 +31,13 @@ pub async fn warn(view: &NetworkView, own: Option<u64>, descriptions: &mut [Desc
             }
         }
     }
+}
+
+/// Warns if an open proposal makes the same payments, as when two members propose one payroll.
+pub async fn repeated(view: &NetworkView, payouts: &[Payout]) -> Result<Option<String>, InspectError> {
+    let open = if payouts.is_empty() { Vec::new() } else { open_proposals(view).await? };
+    let same = open.iter().find(|other| Payout::all(view, &other.messages) == payouts);
+    Ok(same.map(|other| format!("proposal {} is open too, and makes the same payments", other.proposal)))
 }
 
 fn conflict(ours: &Settings, theirs: &Settings, proposal: u64) -> Option<String> {

@@ -14,6 +14,7 @@ use serde::de::DeserializeOwned;
 use crate::NetworkView;
 
 /// A payment without a message for its recipient.
+#[derive(PartialEq, Eq)]
 pub struct Payout {
     pub account: String,
     pub asset: AssetUnchecked,

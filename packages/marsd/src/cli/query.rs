@@ -30,7 +30,7 @@ pub struct Query {
 pub enum Noun {
     /// List the protocol's contracts
     Contracts,
-    /// Show an account's coins, tokens, liquidity, stake, claims and votes
+    /// Show everything that an account has or owes
     Account {
         /// Account: an address, a key name or a contract name
         account: String,

@@ -64,6 +64,9 @@ fn a_send_takes_its_sender_as_an_argument_or_as_a_flag() {
         .assert()
         .success();
     assert_eq!(sends(&serde_json::from_slice(&sent.get_output().stdout).unwrap()), expected);
+    let mut both = home.run(&offline("tx bank send minter trader 5umars --from deployer"));
+    let both = both.env("MARSD_FROM", "deployer").assert().code(2);
+    assert!(String::from_utf8_lossy(&both.get_output().stderr).contains("name the sender once"));
     assert_refused(&home, 2, "tx bank send trader 5umars", "--from");
     assert_refused(&home, 2, "tx bank send deployer trader 5umars --from minter", "name the sender once");
 }

@@ -227,6 +227,13 @@ fn crowded_blocks_and_relisted_transactions_are_read_whole() {
     });
     assert_eq!(mars.run(&format!("{command} --node {node}")), statement);
 
+    // As if a stranger's transactions made every page of more than seven too large to arrive.
+    let node = proxy::start(&chain.rpc, |_, reply| match reply["result"]["txs"].as_array() {
+        Some(txs) if txs.len() > 7 => Some(json!("cut off")),
+        _ => Some(reply),
+    });
+    assert_eq!(mars.run(&format!("{command} --node {node}")), statement);
+
     let search = format!("query txs --query transfer.recipient='{}'", payee());
     let page = mars.run(&format!("{search} --limit 50 --page 2"));
     assert_eq!([&page["total_count"], &page["page_total"], &page["count"]], ["230", "5", "50"]);
@@ -256,9 +263,15 @@ fn an_executed_proposal_shows_its_transaction_and_payments() {
     };
     mars.run("dev mine 2 --step 1s");
     assert_eq!([ids("voting-period"), ids("active,ready"), ids("passed")], [1, 1, 0]);
+    let again = format!(
+        "title = 'Again'\ndescription = 'A bill'\n[[messages]]\nsend = {{ to = '{MINTER}', amount = '4USDC' }}"
+    );
+    fs::write(mars.path("again.toml"), again).unwrap();
     mars.run("tx gov vote 1 for --from voter");
     mars.run("dev time increase 15s");
     mars.run("tx gov queue 1 --from voter");
+    let warnings = &mars.run("tx gov propose again.toml --from voter --dry-run")["expected"]["warnings"];
+    assert_eq!(warnings, &json!(["proposal 1 is open too, and makes the same payments"]));
     mars.run("dev time increase 20s");
     let tx = sender
         .send(&[pay_usdc(&sender, 1), sender.execute("governance", &json!({"execute": {"proposal": 1}}))]);
@@ -266,7 +279,18 @@ fn an_executed_proposal_shows_its_transaction_and_payments() {
     let wrong = mars.home.exits(2, &["query", "gov", "proposals", "--status", "done"]);
     assert!(text(&wrong.get_output().stderr).contains("expected one of pending, active"));
 
-    let execution = &mars.run("query gov proposal 1")["execution"];
+    // As if a stranger's contract had made a payment of its own after executing the proposal.
+    let node = proxy::start(&chain.rpc, |_, mut reply| {
+        if let Some(events) =
+            reply.pointer_mut("/result/txs/0/tx_result/events").and_then(Value::as_array_mut)
+        {
+            let attributes = [("receiver", TRADER), ("amount", "5uusdc"), ("msg_index", "1")];
+            let attributes = attributes.map(|(key, value)| json!({"key": key, "value": value}));
+            events.push(json!({"type": "coin_received", "attributes": attributes}));
+        }
+        Some(reply)
+    });
+    let execution = &mars.run(&format!("query gov proposal 1 --node {node}"))["execution"];
     let paid = json!({"from": sender.contract("governance"), "to": MINTER, "asset": {"native": "uusdc"}, "amount": "4000000"});
     assert_eq!((&execution["txhash"], &execution["payments"]), (&json!(tx.txhash), &json!([paid])));
     let shown = mars.text("query gov proposal 1");

@@ -20,9 +20,10 @@ use crate::coins::Coins;
 use crate::network::Network;
 use crate::{Error, Result};
 
-/// The attributes that name the owner of a changed balance. Coins can also move outside a transaction.
-const OF_COINS: [&str; 2] = ["coin_spent.spender", "coin_received.receiver"];
-const OF_TOKENS: [&str; 5] = [
+/// The attributes that name the owner of a changed balance. Blocks have them too: the chain's governance can call a token.
+const OWNERS: [&str; 7] = [
+    "coin_spent.spender",
+    "coin_received.receiver",
     "wasm.from",
     "wasm.to",
     "wasm-mars_to_coins.owner",
@@ -108,14 +109,13 @@ impl<'a> History<'a> {
             other => other,
         })?;
         self.initial_balances = self.assets.initial_balances(chain, self.account).await?;
-        let naming = |keys: &[&str]| keys.iter().map(|key| format!("{key}='{}'", self.account)).collect();
-        let (of_coins, of_tokens): (Vec<String>, Vec<String>) = (naming(&OF_COINS), naming(&OF_TOKENS));
+        let owners = OWNERS.iter().map(|key| format!("{key}='{}'", self.account));
         let created =
             self.initial_balances.keys().map(|token| format!("instantiate._contract_address='{token}'"));
-        let of_txs: Vec<String> = of_coins.iter().cloned().chain(of_tokens).chain(created).collect();
+        let conditions: Vec<String> = owners.chain(created).collect();
+        let scans = || conditions.iter().map(|it| Scan::new(chain, it, heights.clone())).collect::<Vec<_>>();
 
-        let mut tx_scans: Vec<Scan<'_>> =
-            of_txs.iter().map(|it| Scan::new(chain, it, heights.clone())).collect();
+        let mut tx_scans = scans();
         let mut seen = HashSet::new();
         // The search that is furthest behind goes next, so that the progress is even.
         while let Some(scan) = tx_scans.iter_mut().min_by_key(|scan| *scan.left.start()) {
@@ -126,8 +126,7 @@ impl<'a> History<'a> {
             }
         }
 
-        let mut block_scans: Vec<Scan<'_>> =
-            of_coins.iter().map(|it| Scan::new(chain, it, heights.clone())).collect();
+        let mut block_scans = scans();
         let mut seen = HashSet::new();
         while let Some(scan) = block_scans.iter_mut().min_by_key(|scan| *scan.left.start()) {
             progress(Progress { percent: 80 + share(&heights, &scan.left, 10), rows: self.changes.len() });
@@ -156,7 +155,7 @@ impl<'a> History<'a> {
         };
         for events in events.chunk_by(|left, right| step(left) == step(right)) {
             let place = (height, events.first().map_or(Step::Begin, step));
-            for payment in Payment::all(events, Coins::of(self.network)) {
+            for payment in self.payments(events) {
                 let kind = self.labels.of_block(&payment).into();
                 let change = self.change(&payment, place);
                 self.record(change.map(|change| Change { kind, ..change }));
@@ -169,14 +168,9 @@ impl<'a> History<'a> {
         let TxBody { messages, memo, .. } = body.unwrap_or_default();
         for events in tx.events.chunk_by(|left, right| left.message_path() == right.message_path()) {
             let path = events.first().map(Event::message_path).unwrap_or_default();
-            let created = events.iter().filter(|event| event.kind == "instantiate");
-            let created =
-                created.filter_map(|event| self.initial_balances.get(event.attribute("_contract_address")?));
-            let payments =
-                [created.cloned().collect(), Payment::all(events, Coins::of(self.network))].concat();
             // A message can have many payments, so it is decoded once.
             let (mut action, mut packet) = (None, None);
-            for payment in payments {
+            for payment in self.payments(events) {
                 let Some(mut change) = self.change(&payment, (tx.height, Step::Tx(tx.index))) else {
                     continue;
                 };
@@ -191,6 +185,13 @@ impl<'a> History<'a> {
                 self.record(Some(change));
             }
         }
+    }
+
+    fn payments(&self, events: &[Event]) -> Vec<Payment> {
+        let created = events.iter().filter(|event| event.kind == "instantiate");
+        let initial =
+            created.filter_map(|event| self.initial_balances.get(event.attribute("_contract_address")?));
+        initial.cloned().chain(Payment::all(events, Coins::of(self.network))).collect()
     }
 
     /// What a payment does to the account, without the labels.

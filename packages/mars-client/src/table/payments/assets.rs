@@ -16,8 +16,8 @@ use crate::table::{Column, units};
 
 /// These fit whole units of an asset with USD in its symbol.
 const DOLLARS: &str = "$ us$ usd dollar dollars";
-/// Money that a spreadsheet may count in, and words that scale it.
-const FOREIGN: &str = "€ £ ¥ euro euros pounds yen aed ars aud brl cad cny czk dkk hkd huf idr ils inr jpy krw mxn ngn nok nzd php pln rmb rub sek sgd thb twd uah vnd zar 000s thousands millions cents";
+/// Words that scale an amount.
+const SCALES: &str = "000s thousands millions cents";
 /// Units that are also ordinary words, as in "Mars DAO" and "base pay".
 const AMBIGUOUS: &str = "mars base";
 
@@ -79,7 +79,10 @@ impl<'a> Assets<'a> {
             let is_note = mentions(name, NOTE_WORDS) && !mentions(name, units::LABELS);
             let has_units = units::is_label(name)
                 || cells().all(|cell| assets.is_money(cell))
-                || (!is_note && cells().any(|cell| assets.find(cell).is_some() && !is_in(cell, AMBIGUOUS)));
+                || (!is_note
+                    && cells().any(|cell| {
+                        (assets.find(cell).is_some() || is_in(cell, DOLLARS)) && !is_in(cell, AMBIGUOUS)
+                    }));
             // A payee may be called Dai or Luna.
             (has_units || !mentions(name, "name")).then(|| (Column { index, name: name.into() }, has_units))
         });
@@ -149,6 +152,10 @@ impl<'a> Assets<'a> {
     }
 
     fn is_money(&self, word: &str) -> bool {
-        units::is_asset(word) || is_in(word, DOLLARS) || is_in(word, FOREIGN) || self.find(word).is_some()
+        units::is_asset(word)
+            || is_in(word, DOLLARS)
+            || units::is_currency(word)
+            || is_in(word, SCALES)
+            || self.find(word).is_some()
     }
 }

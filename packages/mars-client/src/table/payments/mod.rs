@@ -18,7 +18,7 @@ use crate::io::text::quoted;
 use crate::network::Asset;
 use crate::network::amount::Amount;
 
-const TOTAL_WORDS: &str = "total totals sum summe gesamt totale totaal";
+const TOTAL_WORDS: &str = "total totals subtotal sum summe gesamt totale totaal";
 
 /// How to read a payroll. What is not set must be clear from the table itself.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -82,6 +82,11 @@ impl Payments {
         for row in body {
             let payment = columns.check_fit(row).and_then(|()| {
                 let account = cells::address(row.cell(address_column.index), prefix)?;
+                if row.cells.iter().any(|cell| is_total_label(cell)) {
+                    return Err(
+                        "the row is labeled as a total, but has an address; remove one of them".into()
+                    );
+                }
                 Ok(Payment { line: row.line, account, amount: reader.amount(row, None)? })
             });
             match payment {
@@ -142,16 +147,18 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Whether a row has a label like "Total" or "Grand total (USDM)", and no sign of a payee.
+/// Like "Total" or "Grand total (USDM)".
+fn is_total_label(cell: &str) -> bool {
+    let words = words(cell);
+    let fits = |word: &String| is_in(word, TOTAL_WORDS) || word == "grand" || units::is_unit(word);
+    words.iter().any(|word| is_in(word, TOTAL_WORDS)) && words.iter().all(fits)
+}
+
+/// Whether a row has such a label, and no sign of a payee.
 fn is_total(row: &Row, address: &Column) -> bool {
-    let is_label = |cell: &str| {
-        let words = words(cell);
-        let fits = |word: &String| is_in(word, TOTAL_WORDS) || word == "grand" || units::is_unit(word);
-        words.iter().any(|word| is_in(word, TOTAL_WORDS)) && words.iter().all(fits)
-    };
     let (account, mut cells) = (row.cell(address.index), row.cells.iter());
-    (account.is_empty() || is_label(account))
-        && cells.clone().any(|cell| is_label(cell))
+    (account.is_empty() || is_total_label(account))
+        && cells.clone().any(|cell| is_total_label(cell))
         && !cells.any(|cell| resembles_address(cell))
 }
 

@@ -53,7 +53,8 @@ impl Propose {
             }
         }
         warn_of_partial_upgrade(context, &file).await?;
-        let warnings = risks::warnings(context, &chain, &messages).await;
+        let mut warnings = risks::warnings(context, &chain, &messages).await;
+        warnings.extend(conflicts::repeated(context, &payouts).await?);
         warnings.iter().for_each(|warning| context.say_before_asking(format_args!("warning: {warning}")));
         // A mistake in the file is more useful to report than the DAO's refusal to weigh it.
         let hurdles = Hurdles::query(context, &chain, &messages, timelock).await;

@@ -133,7 +133,7 @@ impl MultiSend {
 /// An argument names the sender. That replaces `MARSD_FROM`, but must agree with `--from`: someone who gives both
 /// may take the argument for a recipient.
 fn signed_by(context: &Context, tx: TxArgs, sender: &str) -> Result<TxArgs, Failure> {
-    let is_flag = !tx.from.is_empty() && !std::env::var("MARSD_FROM").is_ok_and(|default| default == tx.from);
+    let is_flag = std::env::args_os().any(|it| it.as_encoded_bytes().starts_with(b"--from"));
     if is_flag && context.address(&tx.from)? != context.address(sender)? {
         return Err(Failure::usage(format!(
             "the first argument, {sender:?}, is the sender, but --from says {:?}; name the sender once",

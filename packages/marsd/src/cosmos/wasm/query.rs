@@ -4,7 +4,6 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use clap::{Args, Subcommand};
 use mars_client::chain::Chain;
-use mars_client::contracts::history::code_history;
 use mars_client::tx::wasm;
 use mars_client::{AccountId, Error};
 use serde_json::{Value, json};
@@ -119,7 +118,7 @@ impl Wasm {
                 Ok(Output::new(json, fields(rows)))
             }
             Self::ContractHistory { contract } => {
-                Ok(history(&code_history(chain, &context.address(&contract)?).await?))
+                Ok(history(&chain.code_history(&context.address(&contract)?).await?))
             }
             Self::ContractState(state) => state.run(context, chain).await,
             Self::ListContractByCode { code_id } => {
