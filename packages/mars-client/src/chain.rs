@@ -517,7 +517,7 @@ impl Chain {
             pagination = next_page(page.pagination);
         }
         if entries.is_empty() {
-            return Err(Error::NotFound(format!("no contract at {contract}")));
+            return Err(Error::NotFound(format!("no such contract: {contract}")));
         }
         Ok(entries)
     }

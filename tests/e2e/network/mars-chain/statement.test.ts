@@ -11,7 +11,6 @@ import { accountWith, timedStatement } from "../../long-statement.ts";
 import { marsd, output, result } from "../../marsd.ts";
 import { settled } from "../books.ts";
 import { asOperator, validatorAddress, wasmd } from "../tools.ts";
-import { send } from "../transfer.ts";
 import { CHANNEL, ONE, usdcHere } from "./accounts.ts";
 import { relayed, visitor } from "./orders.ts";
 import { XMS_GAS_PRICE } from "./proposals.ts";
@@ -27,15 +26,18 @@ interface Row {
 
 const rowsOf = async (account: string) => (await result<{ rows: Row[] }>("query", "statement", account)).rows;
 
+async function send(amount: string, to: string): Promise<void> {
+  await output("tx", "ibc", "transfer", to, amount, "--channel", CHANNEL, "--from", "trader");
+  await settled();
+}
+
 test("a statement has IBC transfers, refunds and the fees of failed transactions", async () => {
   const [trader, known] = [await visitor("trader"), (await rowsOf("trader")).length];
   await relayed(await trader.order(7n * ONE, "uusdc", "invoice 7", trader.owner));
-  await send("2USDC", trader.address, CHANNEL);
-  await settled();
+  await send("2USDC", trader.address);
   // Orbit refuses payments to its fee collector.
   const blocked = toBech32("orbit", createHash("sha256").update("fee_collector").digest().subarray(0, 20));
-  await send("3USDC", blocked, CHANNEL);
-  await settled();
+  await send("3USDC", blocked);
   const failed = await marsd(["tx", "wasm", "execute", "usdm", '{"burn_lost":7}', "--gas", "200000", "--from", "trader"]);
   assert.equal(failed.status, 7, failed.stderr);
 
