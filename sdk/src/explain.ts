@@ -28,6 +28,8 @@ export type ExplainOptions = {
   contract?: string | undefined;
   paid?: Denomination;
   received?: Denomination;
+  /** Formats the numbers of a rejected field, whose unit only the caller knows. */
+  input?: ((value: bigint) => string) | undefined;
   /** Replaces the default formats, for example with those of a locale. */
   formats?: typeof FORMATS;
 };
@@ -39,7 +41,7 @@ const isTimestamp = (value: bigint): boolean => value >= 1_000_000_000n && value
 
 function formatter(
   unit: string | undefined,
-  { paid, received, formats = FORMATS }: ExplainOptions,
+  { paid, received, input, formats = FORMATS }: ExplainOptions,
 ): ((value: bigint) => string) | undefined {
   const amountOf = (asset?: Denomination) => asset && ((value: bigint) => formats.amount(value, asset));
   switch (unit) {
@@ -53,6 +55,8 @@ function formatter(
       return amountOf(paid);
     case "received":
       return amountOf(received);
+    case "input":
+      return input;
     case "bps":
       return formats.bps;
     case "duration":

@@ -2,6 +2,7 @@
 
 import { fromBech32, toBech32 } from "@cosmjs/encoding";
 import type { Network, NetworkFile } from "mars-sdk";
+import { t } from "../i18n";
 
 /** The prefixes of the best-known chains, for network files that do not describe them. */
 const PREFIXES = new Map([
@@ -27,6 +28,25 @@ export function isAddressOf(text: string, prefix: string | undefined): boolean {
   } catch {
     return false;
   }
+}
+
+/** Without the spaces and invisible characters of a pasted address, and in lower case if it is all in upper case. */
+export function cleanAddress(typed: string): string {
+  const text = typed.replace(/[\s\p{Default_Ignorable_Code_Point}]/gu, "");
+  return /[a-z]/.test(text) ? text : text.toLowerCase();
+}
+
+/** Why a text is no address on the chain called `to`, whose prefix may be unknown. */
+export function addressProblem(text: string, to: string, prefix: string | undefined): string | undefined {
+  if (isAddressOf(text, prefix)) return undefined;
+  const problem = t("This is not an address on {to}.", { to });
+  const lower = text.toLowerCase();
+  if (prefix !== undefined && !lower.startsWith(`${prefix}1`))
+    return `${problem} ${t("Those start with {prefix}1.", { prefix })}`;
+  if (isAddressOf(lower, prefix)) return `${problem} ${t("It mixes upper and lower case.")}`;
+  const length = lower.length - (prefix?.length ?? lower.lastIndexOf("1")) - 1;
+  const flaw = [38, 58].includes(length) ? t("It has a typo.") : t("It is too short or too long.");
+  return `${problem} ${flaw}`;
 }
 
 type KeyScheme = Partial<Pick<NetworkFile, "slip44" | "key_algos">>;

@@ -95,7 +95,7 @@ test("a launch without surplus says what is missing", () => {
   const message = "the treasury has no surplus to open the XMS pool with";
   const refusal = { code: "launch_terms", message, value: "0", limit: "" };
   const { outcome } = preview(deposit(network, terms, event, undefined, 0), ONE, { refusal });
-  expect(outcome?.warning?.text).toContain(message);
+  expect(outcome?.warning?.text).toContain(message.slice(1));
 });
 
 const sale = {

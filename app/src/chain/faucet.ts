@@ -2,6 +2,7 @@
 
 import { bankBalances, type Network } from "mars-sdk";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import type { Live } from "./live";
 
 /** For fees, and to mint with. */
@@ -32,11 +33,11 @@ export async function askFaucet(network: Network, address: string, denom: string
     body: JSON.stringify({ address, denom }),
     signal: AbortSignal.timeout(PATIENCE),
   }).catch((cause) => {
-    throw new Error(t("The faucet cannot be reached."), { cause });
+    throw new UserError(t("The faucet cannot be reached."), { cause });
   });
   const { status } = response;
-  if (status === 429) throw new Error(t("The faucet has had too many requests. Try again in a minute."));
+  if (status === 429) throw new UserError(t("The faucet has had too many requests. Try again in a minute."));
   // A node without a faucet may also answer with status 200.
   if ((await response.text()) !== "ok")
-    throw new Error(t("The faucet sent no coins (HTTP status {status}).", { status }));
+    throw new UserError(t("The faucet sent no coins (HTTP status {status}).", { status }));
 }

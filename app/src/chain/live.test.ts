@@ -1,6 +1,7 @@
 import { QueryObserver } from "@tanstack/preact-query";
 import { balance, type Query } from "mars-sdk";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { UserError } from "../i18n/user-error";
 import { network } from "../test/network";
 import { connectTo, responseAt, statusAt } from "../test/node";
 import type { Live } from "./live";
@@ -36,7 +37,7 @@ test("nothing is shown from a node of another chain", async () => {
     status: () => statusAt(9, { chainId: "other-1" }),
     abci_query: () => responseAt(9, 1),
   });
-  expect(await ask(live)).toEqual({ error: "Wrong chain" });
+  expect(await ask(live)).toEqual({ error: "Wrong chain", cause: expect.any(UserError) });
 });
 
 describe("the pace", () => {

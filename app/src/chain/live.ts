@@ -1,22 +1,23 @@
 import { QueryClient, QueryObserver, queryOptions, replaceEqualDeep } from "@tanstack/preact-query";
 import { lacksIndex, latestBlock, type Network, type Query, Rpc, runQuery, unlessRefused } from "mars-sdk";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import { pace, untilVisible } from "./pace";
 
 export type Answer<T> = {
   value?: T;
-  /** Why there is no newer value. The last one stays. */
+  /** Why there is no newer value, as raw text. The last value stays. */
   error?: string;
-  /** The node cannot give the value at all, so it is not asked again. */
-  lasting?: true | undefined;
+  /** The same as it was thrown, for `explainError`. */
+  cause?: unknown;
   /** The block that the value is of. */
   height?: number;
 };
 export type Block = { height: number; time: number };
 export type Connection = "connecting" | "live" | "stalled" | "lost" | "wrong chain";
 
-/** A failure that polling would only repeat. */
-export class LastingError extends Error {}
+/** A failure that polling would only repeat, so the node is not asked again. */
+export class LastingError extends UserError {}
 
 /** How often the node is asked for its newest block, and again for what it did not have; milliseconds. */
 const POLL = 3_000;
@@ -161,7 +162,8 @@ export class Live {
       meta: { repeats: every !== undefined },
       staleTime: every === undefined ? 60_000 : 0,
       refetchInterval: ({ state: { data } }) =>
-        !data?.lasting && (every === undefined ? data?.error !== undefined && RETRY : pace.interval(every)),
+        !(data?.cause instanceof LastingError) &&
+        (every === undefined ? data?.error !== undefined && RETRY : pace.interval(every)),
     });
   }
 
@@ -176,16 +178,11 @@ export class Live {
         try {
           return await ask(last);
         } catch (error) {
-          if (!lacksIndex(error))
-            return {
-              ...last,
-              error: (error as Error).message,
-              lasting: error instanceof LastingError || undefined,
-            };
-          return {
-            error: t("This node does not index transactions, so their history cannot be shown."),
-            lasting: true,
-          };
+          if (!lacksIndex(error)) return { ...last, error: (error as Error).message, cause: error };
+          const cause = new LastingError(
+            t("This node does not index transactions, so their history cannot be shown."),
+          );
+          return { error: cause.message, cause };
         }
       },
     });
@@ -194,8 +191,8 @@ export class Live {
   /** No answer counts before the node has said which chain it runs, and what time it is there. */
   async identified(): Promise<void> {
     if (this.block === undefined) await this.status.refetch({ cancelRefetch: false });
-    if (this.connection === "wrong chain") throw new Error(t("Wrong chain"));
-    if (this.block === undefined) throw new Error(t("Node unreachable"));
+    if (this.connection === "wrong chain") throw new UserError(t("Wrong chain"));
+    if (this.block === undefined) throw new UserError(t("Node unreachable"));
   }
 
   private async poll(): Promise<null> {

@@ -1,6 +1,7 @@
 import { Unreachable } from "mars-sdk";
 import { expect, expectTypeOf, test, vi } from "vitest";
 import { connectTo, statusAt } from "../test/node";
+import { LastingError } from "./live";
 import { type Search, searchIndex } from "./search";
 
 const MINE = "message.sender='you'";
@@ -50,5 +51,9 @@ test("a list whose search times out keeps its content, and says why it is no lon
   const live = connectTo({ status: () => statusAt(9), tx_search });
   const load = () => live.cache.fetchQuery(live.loaded(["list"], () => searchIndex(live, MINE), 1_000));
   await load();
-  expect(await load()).toEqual({ value: [1], error: expect.stringMatching("too long"), lasting: true });
+  expect(await load()).toEqual({
+    value: [1],
+    error: expect.stringMatching("too long"),
+    cause: expect.any(LastingError),
+  });
 });

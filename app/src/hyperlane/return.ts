@@ -11,6 +11,7 @@ import {
   returnOutlook,
 } from "mars-sdk/hyperlane";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import type { Return } from "./trace";
 import { ask, codeOf, DECLINED, readerOf, Switched, sendTransaction } from "./wallet";
 
@@ -57,7 +58,7 @@ export async function sendReturn(ends: Ends, shown: ReturnQuote, journal: Journa
   const { request, transaction } = shown;
   const { domain } = shown.route;
   if (needsReview(shown, await quoteReturn(ends, domain, request)))
-    throw new Error(t("The fee or the wait has changed, so nothing was sent. Review the deposit again."));
+    throw new UserError(t("The fee or the wait has changed, so nothing was sent. Review the deposit again."));
   const since = Number(await ask(readerOf(ends.provider, domain), "eth_blockNumber")) + 1;
   const key = crypto.getRandomValues(new BigUint64Array(1)).join();
   journal.add({ ...request, key, domain, amount: `${request.amount}`, since, stage: "asked" });

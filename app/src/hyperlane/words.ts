@@ -7,6 +7,7 @@ import type { Limit } from "../actions/limit";
 import { burnWarning } from "../actions/loss";
 import { titleCase } from "../chain/words";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import { formatExact } from "../money/amount";
 import type { Backed } from "../money/dollars";
 import { formatCountdown } from "../money/time";
@@ -118,9 +119,10 @@ export function problemOf(error: unknown, chain: string): string {
   return String((error as { message?: unknown } | undefined)?.message ?? error);
 }
 
-/** For `catch`, where only an error's message gets shown. */
+/** For `catch`: words the errors of the package and of EVM wallets, and leaves the others to `explainError`. */
 export const inWords =
   (chain: string) =>
   (cause: unknown): never => {
-    throw new Error(problemOf(cause, chain), { cause });
+    const words = problemOf(cause, chain);
+    throw words === (cause as Partial<Error> | undefined)?.message ? cause : new UserError(words, { cause });
   };

@@ -1,5 +1,6 @@
 import { Component, type ReactNode } from "preact/compat";
 import { t } from "../i18n";
+import { Details } from "./problem";
 
 type State = { error?: string };
 
@@ -29,6 +30,6 @@ export const Broken = ({ error }: { error: string }) => (
       )}
     </p>
     <ReloadButton className="button main" />
-    <p className="address">{error}</p>
+    <Details of={error} />
   </section>
 );

@@ -16,12 +16,18 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
     element?.showModal();
     // On a phone, the keyboard would cover the list.
     if (matchMedia("(pointer: fine)").matches) element?.querySelector<HTMLElement>("[type=search]")?.focus();
-    const beside = (event: MouseEvent) => {
-      if (event.target === element && !hasText(element)) element?.close();
+    let pressed = false;
+    const click = (event: MouseEvent) => {
+      // The rest of a double click on the opener lands on whatever is now under the pointer.
+      pressed ||= event.detail <= 1;
+      if (!pressed) {
+        event.preventDefault();
+        event.stopPropagation();
+      } else if (event.target === element && !hasText(element)) element?.close();
     };
-    element?.addEventListener("click", beside);
+    element?.addEventListener("click", click, true);
     return () => {
-      element?.removeEventListener("click", beside);
+      element?.removeEventListener("click", click, true);
       // The browser does this for a dialog that is closed, but not for one that is removed.
       if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
       // The same render may yet enable, disable or remove the opener.

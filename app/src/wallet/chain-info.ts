@@ -1,7 +1,7 @@
 import { ethereumKeyType, type Network } from "mars-sdk";
-
 import { chainName } from "../chain/name";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 
 /** Keplr refuses a chain with a longer name. */
 const MAX_NAME = 36;
@@ -22,10 +22,14 @@ export function chainInfo(network: Network) {
     (all) => all?.find(({ address }) => !address.includes("?"))?.address,
   );
   if (rpc === undefined || rest === undefined) {
-    throw new Error(t("Wallets need an RPC and a REST address without a query string in the network file."));
+    throw new UserError(
+      t("Wallets need an RPC and a REST address without a query string in the network file."),
+    );
   }
   if (/.-\d+-\d+$/.test(chain_id)) {
-    throw new Error(t("Wallets reject a chain ID that ends in two numbers, like {id}.", { id: chain_id }));
+    throw new UserError(
+      t("Wallets reject a chain ID that ends in two numbers, like {id}.", { id: chain_id }),
+    );
   }
   const isTestnet = network_type !== undefined && network_type !== "mainnet";
   const currency = (denom: string) => {

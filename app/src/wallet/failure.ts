@@ -1,25 +1,33 @@
 import { type Calls, findRefusal, type Network, NodeError, type Refusal, Unreachable } from "mars-sdk";
-import { NotSent, TransactionFailed } from "mars-sdk/signing";
+import type { NotSent } from "mars-sdk/signing";
 
+import { UserError } from "../i18n/user-error";
 import { NOT_LOADED } from "../state/not-loaded";
 import { AccountChanged } from "./account-changed";
-import { PasskeyError, withWayOut } from "./passkey/error";
 
-/** Why a transaction did not happen. */
+/** How nodes, browsers and contracts without a code word the errors that users meet. The first match counts. */
+const PATTERNS = [
+  ["no funds", /insufficient funds|Cannot Sub with/],
+  ["blocked address", /is not allowed to receive funds/],
+  ["too large", /number too large|Overflow|out of range/],
+  ["out of gas", /out of gas/],
+  ["offline", /Failed to fetch|NetworkError|Load failed/],
+] as const;
+
+export type FailureCode =
+  | (typeof PATTERNS)[number][0]
+  | Exclude<NotSent["reason"], "rejected">
+  | "declined"
+  | "unreachable"
+  | "account changed"
+  | "fee too low"
+  | "not loaded"
+  | "other";
+
+/** Why something did not happen. `text` is raw, except that of a `UserError`. actions/explain.ts has the words. */
 export type Failure =
   | { kind: "refused"; refusal: Refusal; contract?: string | undefined }
-  | {
-      kind:
-        | "declined"
-        | "unreachable"
-        | "account changed"
-        | "no funds"
-        | "fee too low"
-        | Exclude<NotSent["reason"], "rejected" | "no fee">;
-    }
-  | { kind: "no fee" }
-  | { kind: "not loaded" }
-  | { kind: "passkey" | "other"; text: string };
+  | { kind: FailureCode | "worded"; text?: string };
 
 /** The contract that the last of these calls goes to, directly or through a token. */
 export function calledContract(network: Network, calls: Calls): string | undefined {
@@ -29,27 +37,27 @@ export function calledContract(network: Network, calls: Calls): string | undefin
   return network.contractAt(send?.contract ?? last.contract);
 }
 
-/** Classifies an error of the chain or of a wallet. */
+/** Classifies an error, or the log of a transaction. Signing errors are known by name, since their code loads late. */
 export function failure(error: unknown, contract?: string): Failure {
-  if (error instanceof NotSent && error.reason !== "rejected") return { kind: error.reason };
-  if (error instanceof Unreachable) return { kind: "unreachable" };
-  if (error instanceof AccountChanged) return { kind: "account changed" };
-  if (error instanceof PasskeyError) return { kind: "passkey", text: withWayOut(error) };
   // Not every wallet throws an `Error`.
-  const text = (error as Partial<Error> | undefined)?.message ?? String(error);
+  const { name, reason, message: text = String(error) }: Partial<NotSent> = Object(error);
+  const isNotSent = name === "NotSent";
+  if (isNotSent && reason && reason !== "rejected") return { kind: reason };
+  if (error instanceof Unreachable) return { kind: "unreachable", text };
+  if (error instanceof AccountChanged) return { kind: "account changed" };
+  if (error instanceof UserError) return { kind: "worded", text };
   if (text === NOT_LOADED) return { kind: "not loaded" };
   const refusal = findRefusal(text);
   if (refusal !== undefined) return { kind: "refused", refusal, contract };
-  if (/insufficient funds/.test(text)) return { kind: error instanceof NotSent ? "no fee" : "no funds" };
-  if (error instanceof NotSent && /insufficient fee/.test(text)) return { kind: "fee too low" };
-  const ofChain = [NodeError, NotSent, TransactionFailed].some((type) => error instanceof type);
-  return !ofChain && /reject|denied|declined|cancell?ed/i.test(text)
-    ? { kind: "declined" }
-    : { kind: "other", text };
+  if (isNotSent && /insufficient funds/.test(text)) return { kind: "no fee" };
+  if (isNotSent && /insufficient fee/.test(text)) return { kind: "fee too low" };
+  const ofChain = isNotSent || error instanceof NodeError || name === "TransactionFailed" || error === text;
+  if (!ofChain && /reject|denied|declined|cancell?ed/i.test(text)) return { kind: "declined" };
+  return { kind: PATTERNS.find(([, pattern]) => pattern.test(text))?.[0] ?? "other", text };
 }
 
 /** Whether the cause lies in the transaction itself, rather than in a node or a wallet. */
 export const willRecur = (why: Failure): boolean =>
-  why.kind === "other"
-    ? /failed to execute message/.test(why.text)
-    : ["refused", "no fee", "no funds"].includes(why.kind);
+  why.kind === "refused" ||
+  ["no fee", "no funds"].includes(why.kind) ||
+  /failed to execute message/.test(why.text ?? "");

@@ -3,3 +3,4 @@
 export { follow, followBidding, OutcomeUnknown, plan, Sender, TransactionFailed } from "mars-sdk/signing";
 export { extraGas } from "./extra-gas";
 export { calledContract, failure, willRecur } from "./failure";
+export { withWayOut } from "./passkey/error";

@@ -14,23 +14,24 @@ export type Progress =
   | { stage: "signing"; fee: AssetAmount }
   /**
    * `hashes`: those of its versions, oldest first. `unclear`: no node confirmed that it has the transaction. `late`: its
-   * deadline has passed. `raise`: the gas price has risen above its fee. `needsReload`: this page cannot follow it.
+   * deadline has passed, so only `resend` broadcasts its bytes again. `raise`: the gas price has risen above its fee.
+   * `needsReload`: this page cannot follow it.
    */
   | {
       stage: "waiting";
       hashes: string[];
       unclear?: boolean;
       late?: boolean;
+      resend?: () => Promise<unknown>;
       raise?: Raise;
       needsReload?: boolean;
     }
   | { stage: "done"; hash: string; height: number; events: Event[] }
   | { stage: "failed"; why: Failure; hash?: string };
 
-/** Whether the transaction is in progress. One that is late no longer blocks the next. */
+/** Whether the outcome is still open. Until it is known, its place signs nothing new, which could pay twice. */
 export const busy = (progress: Progress | undefined) =>
-  progress !== undefined &&
-  (progress.stage === "waiting" ? !progress.late : progress.stage !== "done" && progress.stage !== "failed");
+  progress !== undefined && progress.stage !== "done" && progress.stage !== "failed";
 
 type Stored = Pending & { place: string };
 
@@ -95,8 +96,7 @@ export class Transactions {
   /** Follows what another tab has sent from this place since this one was opened. */
   adopt(place: string): void {
     const pending = this.stored(deviceStore).findLast((each) => each.place === place);
-    const shown = this.progress(place);
-    if (pending && !busy(shown) && shown?.stage !== "waiting") void this.resume(pending);
+    if (pending && !busy(this.progress(place))) void this.resume(pending);
   }
 
   clear(place: string): void {
@@ -115,7 +115,7 @@ export class Transactions {
       const library = await loadSendingCode();
       if (library === undefined) return this.set(place, { stage: "failed", why: { kind: "not loaded" } });
       const outcome = this.sign(library, place, address, calls, memo, shown);
-      await this.settle(library, place, outcome, undefined, calls);
+      await this.settle(library, place, outcome, calls);
     });
     await this.turn;
   }
@@ -174,41 +174,36 @@ export class Transactions {
         ...this.bidding(place, idOf(pending)),
       },
     );
-    await this.settle(library, place, outcome, idOf(pending));
+    await this.settle(library, place, outcome);
   }
 
-  /** Shows an outcome. `earlier` identifies a transaction whose place may have gone on to another one. */
+  /** Shows an outcome. While it is unknown, the search goes on, and other places get their turn. */
   private async settle(
     library: Library,
     place: string,
     outcome: Promise<Included>,
-    earlier?: string,
     calls: Calls = [],
   ): Promise<void> {
+    const { rpc } = this.live;
     let next: Progress;
     try {
       next = { stage: "done", ...(await outcome) };
     } catch (error) {
       if (error instanceof library.OutcomeUnknown) {
         const { pending, lookalike } = error;
-        next = { ...waiting(pending), unclear: true, late: true };
-        if (lookalike === undefined) {
-          void this.settle(library, place, library.follow(this.live.rpc, pending), idOf(pending));
-        } else {
-          // Another tab may have raised the fee. Looking again would not tell.
-          next.hashes.push(lookalike);
-        }
-      } else {
-        const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
-        const why = library.failure(error, library.calledContract(this.network, calls));
-        next = { stage: "failed", why, ...inBlock };
+        // A lookalike has done the same in its place, as when another tab has raised the fee.
+        const versions = { ...pending, replaces: (pending.replaces ?? []).concat(lookalike ?? []) };
+        const resend = () => rpc.call("broadcast_tx_sync", { tx: pending.tx });
+        this.set(place, { ...waiting(pending), unclear: true, late: true, resend });
+        return void this.settle(library, place, library.follow(rpc, versions), calls);
       }
+      const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
+      const why = library.failure(library.withWayOut(error), library.calledContract(this.network, calls));
+      next = { stage: "failed", why, ...inBlock };
     }
     const shown = this.progress(place);
-    const awaited = shown?.stage === "waiting" ? shown.hashes[0] : undefined;
-    this.set(earlier === undefined || earlier === awaited ? place : earlier, next);
-    if (next.stage === "waiting") return;
-    this.store((all) => all.filter((each) => idOf(each) !== (earlier ?? awaited)));
+    this.set(place, next);
+    if (shown?.stage === "waiting") this.store((all) => all.filter((each) => idOf(each) !== shown.hashes[0]));
     this.live.refresh();
   }
 

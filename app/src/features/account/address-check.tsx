@@ -2,10 +2,12 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "preact/com
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
 import { rescueFocus } from "../../ui/focus";
+import { useTask } from "../../ui/use-task";
 import { useCheckedBackup } from "../../wallet/passkey/backed-up";
 import { withWayOut } from "../../wallet/passkey/error";
 import { hasRecentProof, noteProof } from "../../wallet/passkey/proof";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
+import { ErrorNote } from "../figures/error-note";
 import { OldWalletWarning, useSuccessor } from "./old-wallet-warning";
 
 /**
@@ -21,24 +23,28 @@ export function useAddressGate(onRequest = false): ReactNode {
   const address = link.wallet.state === "connected" ? link.wallet.account.address : "";
   const isRecent = useMemo(() => hasRecentProof(address), [address]);
   const isBackedUp = useCheckedBackup(address);
-  const [proved, setProved] = useState<string>();
-  const [error, setError] = useState<Error>();
+  const {
+    value: proved,
+    error,
+    run,
+    reset,
+  } = useTask(async (): Promise<string> => {
+    if (!isPasskey) return link.currentAddress();
+    await recoveryPhrase(network, address);
+    noteProof(address);
+    return address;
+  });
   const [waits, setWaits] = useState(onRequest && (isPasskey || !link.enabled));
   const isSafe = account === undefined || proved === address || (isPasskey && (isBackedUp || isRecent));
   const successor = useSuccessor(address);
   const [insistedOn, insistOn] = useState<string>();
   const asked = useRef("");
-  const prove = async (): Promise<string> => {
-    if (!isPasskey) return link.currentAddress();
-    await recoveryPhrase(network, address);
-    noteProof(address);
-    return address;
-  };
   const ask = (): void => {
     asked.current = address;
     setWaits(false);
-    setError(undefined);
-    prove().then(setProved, setError);
+    // A prompt for the previous account may still be open.
+    reset();
+    void run();
   };
   useEffect(() => {
     if (isSafe) asked.current = "";
@@ -85,16 +91,16 @@ export function useAddressGate(onRequest = false): ReactNode {
             )
           : t("The app first checks your address with {wallet}. Unlock it if it asks.", { wallet })}
       </p>
-      {error && (
+      {error !== undefined && (
         <>
-          <p className="note bad" role="alert">
-            <b>
-              {isPasskey
+          <ErrorNote
+            of={withWayOut(error)}
+            outcome={
+              isPasskey
                 ? t("Without the passkey or the 24 words, money sent to this wallet is lost.")
-                : t("{wallet} did not confirm your address.", { wallet })}
-            </b>{" "}
-            {withWayOut(error)}
-          </p>
+                : t("{wallet} did not confirm your address.", { wallet })
+            }
+          />
           {button}
         </>
       )}

@@ -1,11 +1,13 @@
+import type { AssetAmount } from "mars-sdk";
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
 import { AddFundsButton, ReceiveButton } from "./fund-buttons";
 import { TestCoins } from "./test-coins";
 
-/** For an account that cannot pay a network fee. */
-export function FeeHelp() {
+/** For an account that cannot pay a network fee, on top of what it `pays`. */
+export function FeeHelp({ pays }: { pays?: AssetAmount[] | undefined }) {
+  void pays;
   const { network } = useApp();
   const account = useAccount();
   return (

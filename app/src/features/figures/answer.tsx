@@ -1,9 +1,12 @@
 import type { ReactNode } from "preact/compat";
+import { LastingError } from "../../chain/live";
 import { rich, t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { formatCount } from "../../money/amount";
 import type { Answered } from "../../state/hooks";
 import { NOT_LOADED } from "../../state/not-loaded";
 import { NotLoaded } from "../../ui/lazy";
+import { Details } from "../../ui/problem";
 
 type Values<T extends Answered<unknown>[]> = {
   [K in keyof T]: T[K] extends Answered<infer V> ? V : never;
@@ -11,12 +14,12 @@ type Values<T extends Answered<unknown>[]> = {
 
 /** Combines several answers; the result has a value once all of them do. */
 export function together<T extends Answered<unknown>[]>(...answers: T): Answered<Values<T>> {
-  const error = answers.find((answer) => answer.error !== undefined)?.error;
+  const { error, cause } = answers.find((answer) => answer.error !== undefined) ?? {};
   const height = answers.find((answer) => answer.height !== undefined)?.height;
   const missing = answers.some((answer) => answer.value === undefined);
   return {
     ...(!missing && { value: answers.map((answer) => answer.value) as Values<T> }),
-    ...(error !== undefined && { error }),
+    ...(error !== undefined && { error, cause }),
     ...(height !== undefined && { height }),
   };
 }
@@ -39,31 +42,32 @@ type Props<T> = {
 
 /** Shows an answer of the chain, or its state: loading, empty, failed, or outdated with the reason. */
 export function Answer<T>({ of, height = "8rem", empty, missing, hasContent, children }: Props<T>) {
-  const { value, error } = of;
+  const { value, error, cause } = of;
+  const reason = cause instanceof UserError ? error : <Details of={error} />;
   if (value === undefined && error === undefined) {
     return <div className="wait" style={{ height }} role="status" aria-label={t("Loading")} />;
   }
   if (value === undefined) {
     if (error === NOT_LOADED) return <NotLoaded />;
-    if (of.lasting) return <p className="empty">{error}</p>;
+    if (cause instanceof LastingError) return <p className="empty">{error}</p>;
     if (missing !== undefined && /not_found|tx .*not found/.test(error ?? "")) return missing;
     return (
-      <p className="note bad">
-        {rich("<b>This could not be loaded.</b> The app keeps trying. <address>{error}</address>", { error })}
-      </p>
+      <div className="note bad">
+        {rich("<b>This could not be loaded.</b> The app keeps trying.")} {reason}
+      </div>
     );
   }
   return (
     <>
       {error !== undefined && (
-        <p className="note bad">
+        <div className="note bad">
           <b>
             {of.height === undefined
               ? t("This may be out of date.")
               : t("As of block {height}.", { height: formatCount(of.height) })}
           </b>{" "}
-          <span className="address">{error}</span>
-        </p>
+          {reason}
+        </div>
       )}
       {hasContent?.(value) === false ? <div className="empty">{empty}</div> : children(value)}
     </>

@@ -1,9 +1,8 @@
 import type { AssetAmount, Call } from "mars-sdk";
-import { type ReactNode, useId, useState } from "preact/compat";
-import { lossWarning } from "../../actions/loss";
+import { type ReactNode, useState } from "preact/compat";
 import { t } from "../../i18n";
-import { useApp } from "../../state/hooks";
 import { ActionButton } from "./action-button";
+import { AddressField, useAddress } from "./address-field";
 
 type Props = {
   label: string;
@@ -18,21 +17,18 @@ type Props = {
 
 /** Sends a transaction that names an account. */
 export function AddressForm({ label, place, calls, gives = [], children }: Props) {
-  const { network } = useApp();
-  const id = useId();
   const [typed, type] = useState("");
-  const loss = lossWarning(network, typed);
+  const checked = useAddress(typed, "holder");
+  const { address = "" } = checked;
   return (
     <div className="input">
-      <label htmlFor={id}>{label}</label>
-      <input id={id} value={typed} onChange={(event) => type(event.currentTarget.value.trim())} />
-      {loss && <p className="note bad">{loss}</p>}
+      <AddressField label={label} value={typed} type={type} checked={checked} plain />
       <ActionButton
         place={place}
         quiet
-        disabled={!network.isAddress(typed) || loss !== undefined}
-        calls={calls(typed)}
-        review={{ payLabel: t("You send"), pays: gives, gets: [], facts: [{ name: label, value: typed }] }}
+        disabled={address === ""}
+        calls={calls(address)}
+        review={{ payLabel: t("You send"), pays: gives, gets: [], facts: [{ name: label, value: address }] }}
       >
         {children}
       </ActionButton>

@@ -1,10 +1,13 @@
+import type { AssetAmount } from "mars-sdk";
 import { Suspense } from "preact/compat";
-import { type Explanation, explain } from "../../actions/explain";
+import { explainFailure } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
 import { useNow } from "../../state/hooks";
 import { lazy, NotLoaded } from "../../ui/lazy";
+import { Problem } from "../../ui/problem";
 import { Steps } from "../../ui/steps";
+import { useTask } from "../../ui/use-task";
 import type { Failure } from "../../wallet/failure";
 import type { Progress } from "../../wallet/transactions";
 import { FeeHelp } from "../account/fee-help";
@@ -44,73 +47,53 @@ export function TransactionStatus({ step }: { step: Progress }) {
       {step.stage === "waiting" && step.unclear && (
         <p className="note">
           {step.late
-            ? rich("<b>Not found yet, but it may have gone through.</b> Sending it again could pay twice.")
+            ? rich("<b>Not found yet, but it may have gone through.</b> Resending it cannot pay twice.")
             : rich(
                 "<b>Looking for it.</b> The node has not confirmed your transaction. Do not send it again.",
               )}{" "}
           <span className="address">{step.hashes.join(" ")}</span>
         </p>
       )}
+      {step.stage === "waiting" && step.resend && <Resend resend={step.resend} />}
       {step.stage === "waiting" && step.needsReload && <NotLoaded />}
     </div>
   );
 }
 
-type FailedProps = { why: Failure; hash?: string | undefined; tried?: boolean };
+type FailedProps = {
+  why: Failure;
+  hash?: string | undefined;
+  tried?: boolean;
+  /** What the account needs besides the fee. */
+  pays?: AssetAmount[] | undefined;
+};
 
 /** Why a transaction failed, or would if it were `tried`. */
-export function Failed({ why, hash, tried = false }: FailedProps) {
+export function Failed({ why, hash, tried = false, pays }: FailedProps) {
   const now = useNow();
-  if (why.kind === "no fee") return <FeeHelp />;
-  if (why.kind === "not loaded") return <NotLoaded detail={t("Nothing was sent. You can try again.")} />;
-  const { problem, advice } = inWords(why, now, tried);
+  const unsent = t("Nothing was sent. You can try again.");
+  if (why.kind === "no fee") return <FeeHelp pays={pays} />;
+  if (why.kind === "not loaded") return <NotLoaded detail={unsent} />;
+  const words = explainFailure(why, now, hash === undefined ? unsent : undefined);
+  if (why.kind === "worded") words.advice = unsent;
+  if (why.kind === "other")
+    words.problem = tried ? t("The transaction failed.") : t("This transaction would fail.");
   return (
-    <div className="note bad" role="alert">
-      <b>{problem}</b> {advice}{" "}
-      {hash !== undefined && <Reference hash={hash}>{t("Show the transaction")}</Reference>}
-    </div>
+    <Problem of={words}>
+      {hash !== undefined && (
+        <>
+          {t("It cost only the network fee.")} <Reference hash={hash}>{t("Show the transaction")}</Reference>
+        </>
+      )}
+    </Problem>
   );
 }
 
-function inWords(
-  why: Exclude<Failure, { kind: "no fee" | "not loaded" }>,
-  now: number,
-  tried: boolean,
-): Explanation {
-  const advice = t("Nothing was sent. You can try again.");
-  switch (why.kind) {
-    case "refused":
-      return explain(why.refusal, now, why.contract);
-    case "declined":
-      return { problem: t("You declined in the wallet."), advice };
-    case "passkey":
-      return { problem: why.text, advice };
-    case "unreachable":
-      return { problem: t("The node cannot be reached."), advice };
-    case "wrong chain":
-      return { problem: t("The node runs another chain."), advice };
-    case "account changed":
-      return { problem: t("Your wallet has switched to another account."), advice };
-    case "expired":
-      return { problem: t("The transaction expired before it reached a block."), advice };
-    case "busy":
-      return { problem: t("An earlier transaction of yours is still waiting for its block."), advice };
-    case "fee too low":
-      return { problem: t("The node asks for a higher network fee."), advice };
-    case "replaced":
-      return {
-        problem: t("Another of your transactions replaced it."),
-        advice: t("This one had no effect."),
-      };
-    case "no funds":
-      return {
-        problem: t("Your balance is too low."),
-        advice: t("It must cover the most that this can cost, including the slippage tolerance."),
-      };
-    case "other":
-      return {
-        problem: tried ? t("The transaction failed.") : t("This transaction would fail."),
-        advice: why.text,
-      };
-  }
+function Resend({ resend }: { resend: () => Promise<unknown> }) {
+  const { busy, run } = useTask(resend);
+  return (
+    <button type="button" className="button quiet" disabled={busy} onClick={run}>
+      {t("Resend it")}
+    </button>
+  );
 }

@@ -1,9 +1,8 @@
-import { type Asset, balance, mapQuery, type Network, send } from "mars-sdk";
+import { type Asset, balance, mapQuery, send } from "mars-sdk";
 import { type ReactNode, useState } from "preact/compat";
 import { useSearchParams } from "wouter-preact";
-import { isAddressOf } from "../../actions/addresses";
+import { cleanAddress, isAddressOf } from "../../actions/addresses";
 import type { Exchange } from "../../actions/exchange";
-import { lossWarning } from "../../actions/loss";
 import { memoLimit, memoProblem, readMemo } from "../../actions/memo";
 import { chainName } from "../../chain/name";
 import type { Payee } from "../../chain/payees";
@@ -11,6 +10,7 @@ import { t } from "../../i18n";
 import { chainOf } from "../../money/located";
 import { useAccount, useApp, useLoad } from "../../state/hooks";
 import { writeSearch } from "../../state/write-search";
+import { AddressField, useAddress } from "../forms/address-field";
 import { ExchangeForm } from "../forms/exchange";
 import { Recipients } from "./recipients";
 
@@ -18,23 +18,12 @@ const PLACE = "send";
 /** Ample for a bank send with a memo. */
 const SEND_GAS = 500_000;
 
-function recipientProblem(network: Network, typed: string, assets: Asset[]): string | undefined {
-  const recipient = typed.toLowerCase();
-  if (isAddressOf(typed, network.file.bech32_prefix) && network.isAddress(recipient))
-    return lossWarning(network, recipient);
-  const chain = assets.map(chainOf).find((each) => each?.file && isAddressOf(typed, each.file.bech32_prefix));
-  const problem = t("This is not an address on {to}.", { to: chainName(network) });
-  return chain
-    ? `${problem} ${t("To send to it, choose an asset on {chain}.", { chain: chain.name })}`
-    : problem;
-}
-
 /** A memo that a link or a recipient filled in holds only for the address `memoFor`, if it came with one. */
 type Input = { to: string; memo: string; memoFor: string | undefined; isTyped: boolean };
 
 const fieldsOf = ({ to, memo, memoFor }: Input) => ({
   to,
-  memo: memoFor === undefined || memoFor === to.toLowerCase() ? memo : "",
+  memo: memoFor === undefined || memoFor === cleanAddress(to) ? memo : "",
 });
 
 type Props = {
@@ -69,13 +58,19 @@ export function SendForm({ assets, scanner, gate }: Props) {
     type(keepsMemo ? { to: address } : { to: address, memo, memoFor: address, isTyped: false });
   };
   const to = chainName(network);
-  const recipient = typed.to.toLowerCase();
-  const problem =
-    recipient === you ? t("This is your own address.") : recipientProblem(network, typed.to, assets);
+  const checked = useAddress(typed.to, "payee");
+  const elsewhere = assets
+    .map(chainOf)
+    .find((each) => each?.file && isAddressOf(typed.to, each.file.bech32_prefix));
+  if (checked.problem && elsewhere && !isAddressOf(typed.to, network.file.bech32_prefix))
+    checked.problem = `${t("This is not an address on {to}.", { to })} ${t("To send to it, choose an asset on {chain}.", { chain: elsewhere.name })}`;
+  const isOwn = you !== undefined && checked.address === you;
+  const recipient = isOwn ? undefined : checked.address;
   const memo = readMemo(typed.memo);
   const limit = useLoad(["memo limit"], memo ? () => live.query(memoLimit) : undefined).value;
   const flaw = memoProblem(memo, limit);
-  const missing = problem ? t("Enter an address on {to}", { to }) : flaw && t("Correct the memo");
+  const missing =
+    recipient === undefined ? t("Enter an address on {to}", { to }) : flaw && t("Correct the memo");
   const isHere = (asset: Asset) => (chainOf(asset)?.file ?? network.file).chain_id === network.file.chain_id;
   const exchange: Exchange = {
     verb: t("Send"),
@@ -85,7 +80,7 @@ export function SendForm({ assets, scanner, gate }: Props) {
     ...(home && { gas: SEND_GAS }),
     ...(missing && { missing }),
     previews: ({ pay: asset, amount }) =>
-      you === undefined || missing || !isHere(asset)
+      you === undefined || recipient === undefined || missing || !isHere(asset)
         ? []
         : [
             mapQuery(balance(you, asset), () => ({
@@ -104,34 +99,26 @@ export function SendForm({ assets, scanner, gate }: Props) {
   };
   return (
     <ExchangeForm exchange={exchange} place={PLACE} above={scanner} gate={gate}>
-      <div className="field">
-        <div className="label">
-          <label htmlFor="recipient">{t("To an address on {to}", { to })}</label>
-          {typed.to !== "" && (
+      <AddressField
+        label={t("To an address on {to}", { to })}
+        value={typed.to}
+        type={(to) => type({ to })}
+        checked={isOwn ? { problem: t("This is your own address.") } : checked}
+        placeholder={`${network.file.bech32_prefix}1…`}
+        action={
+          typed.to !== "" && (
             <button type="button" className="plain" onClick={() => type({ to: "", memo: "" })}>
               {t("Clear")}
             </button>
-          )}
-        </div>
-        <input
-          id="recipient"
-          className="receiver"
-          autoComplete="off"
-          autoCapitalize="none"
-          spellcheck={false}
-          placeholder={`${network.file.bech32_prefix}1…`}
-          value={typed.to}
-          aria-invalid={typed.to !== "" && problem !== undefined}
-          onChange={(event) => type({ to: event.currentTarget.value.trim() })}
-        />
-        {typed.to !== "" && problem && <div className="under">{problem}</div>}
-      </div>
+          )
+        }
+      />
       {you !== undefined && (
         <Recipients
           key={you}
           account={you}
           place={PLACE}
-          entered={{ address: recipient, memo }}
+          entered={{ address: checked.address ?? typed.to.toLowerCase(), memo }}
           choose={choose}
         />
       )}

@@ -1,4 +1,5 @@
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 
 const PROBLEMS = {
   host: t("Passkeys work only on a site with a domain name and HTTPS."),
@@ -17,14 +18,16 @@ const PROBLEMS = {
   ),
 };
 
-/** The message for the user of a wallet that is already open. */
-export const withWayOut = (error: Error): string =>
+/** The error for the user of a wallet that is already open. */
+export const withWayOut = (error: unknown): unknown =>
   error instanceof PasskeyError && error.reason === "unused"
-    ? `${error.message} ${t("If it is lost, press your wallet's name, and restore it with your 24 words.")}`
-    : error.message;
+    ? new UserError(
+        `${error.message} ${t("If it is lost, press your wallet's name, and restore it with your 24 words.")}`,
+      )
+    : error;
 
 /** Why a passkey cannot be used. The message is for its user. */
-export class PasskeyError extends Error {
+export class PasskeyError extends UserError {
   readonly reason: keyof typeof PROBLEMS;
 
   constructor(reason: keyof typeof PROBLEMS) {

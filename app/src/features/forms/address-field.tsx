@@ -1,0 +1,161 @@
+import { fromBech32 } from "@cosmjs/encoding";
+import { contractQuery, type Network, unlessRefused } from "mars-sdk";
+import { encodeFields } from "mars-sdk/wire";
+import { type ReactNode, useId, useState } from "preact/compat";
+import { addressProblem, cleanAddress } from "../../actions/addresses";
+import { lossWarning } from "../../actions/loss";
+import type { Live } from "../../chain/live";
+import { chainName } from "../../chain/name";
+import { t } from "../../i18n";
+import { useApp, useLoad } from "../../state/hooks";
+
+/** `address` is set once it may be used. Until then, `problem` says why not, unless the field is empty or being checked. */
+export type CheckedAddress = {
+  address?: string | undefined;
+  problem?: string | undefined;
+  note?: string | undefined;
+  /** For a contract that may be a wallet: whether the user has said that it is. */
+  consent?: [given: boolean, give: (given: boolean) => void];
+};
+
+/**
+ * A `payee` gets a plain transfer. A `holder` gets what it has to use or claim itself, such as votes, a grant or an NFT.
+ * Nothing goes to an address that is only for a `lookup`.
+ */
+type Role = "payee" | "holder" | "lookup";
+
+/** The chain that an address is on. Without `network` only burn addresses are refused, and `live` finds contracts. */
+export type AddressChain = {
+  name: string;
+  prefix: string | undefined;
+  network?: Network | undefined;
+  live?: Live | undefined;
+};
+
+/** The addresses of keys are shorter. */
+const CONTRACT_BYTES = 32;
+const CONTRACT_INFO = "/cosmwasm.wasm.v1.Query/ContractInfo";
+
+/** Other accounts have long addresses too, such as interchain accounts. */
+async function kindAt(live: Live, address: string): Promise<"token" | "contract" | "account"> {
+  const token = contractQuery(address, { token_info: {} });
+  const info = {
+    ...token,
+    key: CONTRACT_INFO,
+    path: CONTRACT_INFO,
+    data: encodeFields(address),
+    read: () => true,
+  };
+  const [isToken, isContract] = await Promise.all(
+    [token, info].map((each) => unlessRefused(live.query(each))),
+  );
+  return isToken ? "token" : isContract ? "contract" : "account";
+}
+
+/** Checks a typed address by the rules of marsd, by default on the current chain. Consent stands for its --gift. */
+export function useAddress(typed: string, role: Role, on?: AddressChain): CheckedAddress {
+  const app = useApp();
+  const { name, prefix, network, live } = on ?? {
+    ...app,
+    name: chainName(app.network),
+    prefix: app.network.file.bech32_prefix,
+  };
+  const address = cleanAddress(typed);
+  const flaw = addressProblem(address, name, prefix);
+  const listed = network?.contractAt(address);
+  const isGift =
+    listed === "governance" || (role === "payee" && /^(collector$|bond$|delegator)/.test(listed ?? ""));
+  const loss = role === "lookup" || isGift ? undefined : lossWarning(network, address, role);
+  const isUnlisted =
+    role !== "lookup" &&
+    !flaw &&
+    !loss &&
+    !listed &&
+    fromBech32(address, address.length).data.length === CONTRACT_BYTES;
+  const kind = useLoad(
+    ["account kind", live?.chainId, address],
+    isUnlisted && live ? () => kindAt(live, address) : undefined,
+  );
+  const [accepted, accept] = useState<string>();
+  if (address === "") return {};
+  if (flaw ?? loss) return { problem: flaw ?? loss };
+  if (isGift && role === "payee")
+    return { address, note: t("Anything sent to it will belong to the MarsDAO.") };
+  if (!isUnlisted || kind.value === "account") return { address };
+  if (kind.value === "token")
+    return { problem: t("This is the address of a token. Anything sent to it is lost.") };
+  if (live && kind.value === undefined)
+    return kind.error === undefined
+      ? { note: t("Checking…") }
+      : { problem: t("The node cannot be reached.") };
+  return {
+    address: accepted === address ? address : undefined,
+    problem: t("This looks like a contract. Most credit nobody for a transfer, so all of it may be lost."),
+    consent: [accepted === address, (given) => accept(given ? address : undefined)],
+  };
+}
+
+type Props = {
+  label: string;
+  value: string;
+  type: (text: string) => void;
+  checked: CheckedAddress;
+  placeholder?: string;
+  /** A button beside the label. */
+  action?: ReactNode;
+  /** Shown below, unless the check has something to say. */
+  note?: ReactNode;
+  /** The look of a page's input, instead of that of an exchange form. */
+  plain?: boolean;
+};
+
+/** The field for every address. */
+export function AddressField({
+  label,
+  value,
+  type,
+  checked,
+  placeholder,
+  action,
+  note,
+  plain = false,
+}: Props) {
+  const id = useId();
+  const { address, problem, consent } = checked;
+  const below = problem ?? checked.note ?? note;
+  return (
+    <div className={plain ? "input" : "field"}>
+      <div className={plain ? undefined : "label"}>
+        <label htmlFor={id}>{label}</label>
+        {action}
+      </div>
+      <input
+        id={id}
+        className={plain ? undefined : "receiver"}
+        autoComplete="off"
+        autoCapitalize="none"
+        spellcheck={false}
+        placeholder={placeholder}
+        value={value}
+        aria-invalid={problem !== undefined && address === undefined}
+        aria-describedby={below ? `${id}-below` : undefined}
+        onChange={(event) => type(event.currentTarget.value.trim())}
+      />
+      {below && (
+        <div id={`${id}-below`} className={consent || (plain && problem) ? "note bad" : "under"}>
+          {below}
+          {consent && (
+            <label className="tick">
+              <input
+                type="checkbox"
+                checked={consent[0]}
+                onChange={(event) => consent[1](event.currentTarget.checked)}
+              />{" "}
+              {t("It is a wallet, such as a multisig or a DAO")}
+            </label>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
