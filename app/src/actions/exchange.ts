@@ -48,6 +48,8 @@ export type Losses = {
 export type Terms = {
   /** Replaces "You pay". */
   payLabel?: string | undefined;
+  /** Replaces "You get". */
+  getLabel?: string | undefined;
   /** The address of a picture of what is bought. */
   picture?: string | undefined;
   pays: AssetAmount[];
@@ -85,6 +87,8 @@ export type Outcome = Terms & {
 export type Preview = {
   outcome?: Outcome;
   refusal?: Refusal | undefined;
+  /** What to do about `refusal`, where the action knows better than its code. */
+  advice?: string;
   /** Set where the user can choose among several. */
   way?: Way;
   /** The package chooses it. */
@@ -116,10 +120,16 @@ export type Exchange = {
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
   exactOut?: boolean;
-  /** Whether a contract may limit this payment, so that Max asks it how much fits. */
-  capped?: (whole: Input, chain: Querier) => boolean | Promise<boolean>;
-  /** Max enters no more than this. */
+  /** Whether Max lowers a payment that is refused. By default it does. */
+  capped?: (whole: Input, chain: Querier) => Promise<boolean>;
+  /** The action takes no more than this. */
   most?: bigint;
+  /** What is paid beside the amount, in the same asset. */
+  surcharge?: bigint;
+  /** The form opens with this amount to pay. */
+  start?: bigint | undefined;
+  /** What is received does not go to the wallet. Replaces "You get". */
+  getLabel?: string | undefined;
   /** Max keeps the fee for this much gas, instead of that for the largest transaction. */
   gas?: number;
   /** What is received should be worth what is paid. The form warns if it is not. */
@@ -136,11 +146,11 @@ export type Exchange = {
   choice?: { way: Way | undefined; choose(way: Way | undefined): void };
 };
 
-/** A contract's simulation as a preview. */
-export const preview = <R>(question: Query<Simulation<R>>, read: (receipt: R) => Outcome) =>
+/** A contract's simulation as a preview. `minimum` tells whoever entered too little what the action takes. */
+export const preview = <R>(question: Query<Simulation<R>>, read: (receipt: R) => Outcome, minimum?: string) =>
   mapQuery(question, ({ receipt, refusal }): Preview => {
     if (receipt) return { outcome: read(receipt) };
-    return refusal ? { refusal } : {};
+    return refusal ? { refusal, ...(minimum && refusal.code === "too_small" && { advice: minimum }) } : {};
   });
 
 /** The assets that the treasury accepts. */

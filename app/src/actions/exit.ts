@@ -13,7 +13,7 @@ import type { BasketReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, type Fact, preview } from "./exchange";
-import { formatAmount, formatRounded } from "./preview";
+import { formatAmount } from "./preview";
 
 /** Slippage tolerance of a queued claim that exits, in basis points. */
 const CLAIM_TOLERANCE = 50n;
@@ -34,7 +34,7 @@ const minimumFact = (network: Network, receipt: BasketReceipt, tolerance: bigint
 export function exit(network: Network): Exchange {
   const usdm = network.asset("USDM");
   return {
-    verb: t("Exit"),
+    verb: t("Cash out"),
     pays: [usdm],
     gets: [],
     previews({ amount, tolerance }) {
@@ -46,7 +46,10 @@ export function exit(network: Network): Exchange {
             pays: [{ asset: usdm, amount }],
             gets: deal.gets,
             deal,
-            label: t("Exit {amount}", { amount: formatRounded({ asset: usdm, amount }) }),
+            label: t("{verb} {amount}", {
+              verb: t("Cash out"),
+              amount: formatAmount({ asset: usdm, amount }),
+            }),
             facts: [minimumFact(network, receipt, tolerance)],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };

@@ -5,7 +5,6 @@ import { t } from "../i18n";
 import { format, formatShare } from "../money/amount";
 import type { Exchange, Outcome, Preview } from "./exchange";
 import { shares } from "./liquidity";
-import { formatRounded } from "./preview";
 
 const DAY = 86_400n;
 
@@ -37,7 +36,6 @@ export function farm(network: Network, pool: PoolResponse, way: "stake" | "unsta
     return {
       pays: [{ asset: lp, amount }],
       gets: [],
-      ...(staking && { label: t("Stake {amount}", { amount: formatRounded({ asset: lp, amount }) }) }),
       facts: staking ? stakes : [{ name: t("Rewards end"), value: t("Now; what you earned stays yours") }],
 
       calls: () =>

@@ -20,7 +20,7 @@ import { listOf, t } from "../i18n";
 import { type Foreign, isForeign, labelOf, localOf } from "../money/located";
 import { RELAY_TIME } from "./channels";
 import type { Fact, Outcome, Trading } from "./exchange";
-import { formatRounded } from "./preview";
+import { formatAmount, formatBalance } from "./preview";
 import { joinWarnings } from "./price-limits";
 import { exactIfFixed, outcomeOf, previewsOf, requestOf } from "./trade";
 
@@ -97,7 +97,7 @@ const plainTransfer = ({ pay, get, addresses }: Crossing, foreign: Foreign): Quo
       facts: deliveryFacts(addresses),
       valued: true,
       exact: true,
-      label: t("Send {amount}", { amount: formatRounded(paid) }),
+      label: t("Send {amount}", { amount: formatAmount(paid) }),
       calls: (signedBy) =>
         addresses
           ? [{ ...departure(paid, foreign, signedBy + RELAY_TIME), receiver: addresses.receiver }]
@@ -174,8 +174,8 @@ function betterHere(
     {
       way: direct.way,
       chain: chainName(network),
-      gets: listOf(direct.gets.map(formatRounded)),
-      pays: formatRounded(direct.pays),
+      gets: listOf(direct.gets.map(formatBalance)),
+      pays: formatBalance(direct.pays),
     },
   );
   return { text, severe: false };

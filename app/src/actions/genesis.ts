@@ -6,7 +6,7 @@ import type {
   TermsBaseOfAssetBaseOfAddr as Terms,
 } from "mars-sdk/schema/genesis";
 import { t } from "../i18n";
-import { format, formatExact, min } from "../money/amount";
+import { format, formatExact, min, roundUp } from "../money/amount";
 import type { Exchange, Fact, Outcome, Preview } from "./exchange";
 import { explain } from "./explain";
 import { refund, share } from "./raise";
@@ -105,7 +105,9 @@ export function deposit(
           const short = BigInt(terms.minimum) - BigInt(receipt.usdm);
           const warning =
             short > 0n
-              ? t("The launch still needs deposits for {amount} USDM.", { amount: format(short, 6, 0) })
+              ? t("The launch still needs deposits for {amount} USDM.", {
+                  amount: format(roundUp(short, 1_000_000n), 6, 0),
+                })
               : undefined;
           return { outcome: outcome(amount, facts, warning) };
         }),

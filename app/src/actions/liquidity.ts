@@ -16,10 +16,10 @@ import type {
   WithdrawReceipt,
 } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
-import { formatExact, formatShare, formatSignificant, min, parseDecimal } from "../money/amount";
+import { formatExact, formatShare, min, parseDecimal } from "../money/amount";
 import type { Backed } from "../money/dollars";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
-import { formatAmount, formatRounded } from "./preview";
+import { formatAmount } from "./preview";
 import { impactWarning } from "./price-limits";
 import { share } from "./raise";
 
@@ -83,8 +83,8 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
           )
         : undefined,
       label: staked
-        ? t("Provide and stake {amount}", { amount: list(paid, formatRounded) })
-        : t("Provide {amount}", { amount: list(paid, formatRounded) }),
+        ? t("Provide and stake {amount}", { amount: list(paid) })
+        : t("Provide {amount}", { amount: list(paid) }),
       calls: (deadline) => {
         const terms = { pool: pool.pool, amounts: receipt.amounts, min_lp: floor.toString(), deadline };
         return provided(contract, paid, { ...terms, ...(recipient !== undefined && { recipient }) });
@@ -97,6 +97,7 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
     atPar: alone,
     pays: assets,
     gets: [lp],
+    getLabel: staked ? t("Staked for you") : undefined,
     previews(typed) {
       const wanted = amounts(typed).map((amount) => amount.toString());
       const question = network.query("swap", { simulate_provide: { pool: pool.pool, amounts: wanted } });
@@ -172,7 +173,7 @@ export function withdraw(
       warning: alone
         ? impactWarning(atPoolPrices(pool, partOf(pool, typed.amount)), atPoolPrices(pool, outs))
         : undefined,
-      label: t("Withdraw {amount} LP", { amount: formatSignificant(typed.amount, lp.decimals) }),
+      label: t("Withdraw {amount} LP", { amount: formatExact(typed.amount, lp.decimals) }),
       calls: (deadline) => [...unstake, pay(contract, paid, terms(deadline))],
     };
   };
@@ -193,8 +194,7 @@ export function withdraw(
   };
 }
 
-const list = (all: AssetAmount[], format = formatAmount) =>
-  all.length === 0 ? t("None") : all.map(format).join(" + ");
+const list = (all: AssetAmount[]) => (all.length === 0 ? t("None") : all.map(formatAmount).join(" + "));
 
 /** An account's LP tokens of a pool: in its wallet, and staked for rewards. */
 export type Liquidity = { held: bigint; staked: bigint };

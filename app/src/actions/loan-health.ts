@@ -3,7 +3,7 @@
 import { type Asset, type LastPrices, type LoanHealth, loanHealth } from "mars-sdk";
 import type { CollateralTerms, Loan, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
-import { format, formatPrice, inDollars, percent, UNKNOWN } from "../money/amount";
+import { format, formatPrice, inDollars, percent, roundUp, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import type { Fact, Outcome } from "./exchange";
 
@@ -14,14 +14,15 @@ const DUE_SOON = 7 * 86_400;
 /** An asset as collateral for one maturity. `current` is the loan that it already secures. */
 export type Collateral = { asset: Asset; terms: CollateralTerms; prices: LastPrices; current?: LoanResponse };
 
-/** Late fees count as debt, as they do in a liquidation. */
-export function healthOf({ asset, terms, prices, current }: Collateral, loan: Loan): LoanHealth {
-  const debt =
-    current && current.loan.debt !== "0"
-      ? String((BigInt(loan.debt) * BigInt(current.due)) / BigInt(current.loan.debt))
-      : loan.debt;
-  return loanHealth(prices, asset, terms, { ...loan, debt });
+/** What is due for `loan`, which is the `current` one after a change. */
+export function withLateFee(current: LoanResponse | undefined, { debt }: Loan): bigint {
+  const face = BigInt(current?.loan.debt ?? 0);
+  return current && face > 0n ? roundUp(BigInt(debt) * BigInt(current.due), face) / face : BigInt(debt);
 }
+
+/** Late fees count as debt, as they do in a liquidation. */
+export const healthOf = ({ asset, terms, prices, current }: Collateral, loan: Loan): LoanHealth =>
+  loanHealth(prices, asset, terms, { ...loan, debt: String(withLateFee(current, loan)) });
 
 /** A price in units of 10^-18 dollars. */
 export const dollars = (price: bigint | undefined): string =>

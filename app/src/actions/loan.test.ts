@@ -63,6 +63,7 @@ test("collateral and loan determine each other", () => {
     now: NOW,
     borrower: "mars1me",
     share: 5_000n,
+    minimum: "100000000",
   });
   const receipt = {
     notes: "1020000000",
@@ -176,6 +177,7 @@ test("a borrower is warned when the amount raises the rate, also when moving a l
     now: NOW,
     borrower: "mars1me",
     share: 5_000n,
+    minimum: "100000000",
   });
   const loan = { collateral: "4761905", debt: "1000000000" };
   const old = { loan, due: loan.debt } as LoanResponse;

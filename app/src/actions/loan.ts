@@ -1,20 +1,29 @@
 // Loans in USDM against collateral.
 
 import { mapQuery, type Network, pay, type Query } from "mars-sdk";
-import type { DateResponse, ExecuteMsg, LoanResponse, RollReceipt } from "mars-sdk/schema/fixed-income";
+import type {
+  DateResponse,
+  ExecuteMsg,
+  LoanResponse,
+  RepayReceipt,
+  RollReceipt,
+  Size,
+} from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
-import { min, percent } from "../money/amount";
+import { CENT, max, min, percent, roundUp } from "../money/amount";
 import { formatTime } from "../money/time";
 import type { Outcome, Preview } from "./exchange";
 import { type Exchange, preview } from "./exchange";
-import { type Collateral, healthWarning, loanFacts } from "./loan-health";
+import { type Collateral, healthWarning, loanFacts, withLateFee } from "./loan-health";
 import { aprOf, borrowApr, discounted, earlySaving } from "./note-pool";
-import { tolerated, usdm } from "./notes";
+import { tolerated } from "./notes";
+import { usdm } from "./preview";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
+import { share } from "./raise";
 
 const BPS = 10_000n;
-/** The highest daily late fee that the contract allows, in bp. */
-const MAX_LATE_FEE = 50n;
+/** A repayment allows for the interest and late fees of this many seconds. */
+const SIGNING_TIME = 3_600;
 
 type Terms = {
   date: number;
@@ -24,21 +33,22 @@ type Terms = {
   borrower: string;
   /** Part of the maximum debt to borrow, in bp. Links the two amounts. */
   share: bigint;
+  /** The market's `min_debt`. */
+  minimum: string;
 };
 
 /** Borrows USDM. */
 export function borrow(
   network: Network,
   all: Collateral[],
-  { date, rate, now, borrower, share }: Terms,
+  { date, rate, now, borrower, share: chosen, minimum }: Terms,
 ): Exchange {
   const get = network.asset("USDM");
-  const part = ({ terms }: Collateral) => (BigInt(terms.factor) * share) / BPS;
+  const part = ({ terms }: Collateral) => (BigInt(terms.factor) * chosen) / BPS;
   return {
     verb: t("Borrow"),
     fixedTolerance: true,
     payLabel: t("You lock"),
-    capped: () => true,
     pays: all.map(({ asset }) => asset),
     gets: [get],
     exactOut: true,
@@ -59,40 +69,49 @@ export function borrow(
         },
       });
       return [
-        preview(question, ({ notes, usdm: out, yearly, loan }) => {
-          const interest = BigInt(notes) - BigInt(out);
-          const least = BigInt(out) - tolerated(interest);
-          const terms = { date, notes, min_out: least.toString() };
-          return {
-            pays: [{ asset, amount: collateral }],
-            gets: [{ asset: get, amount: BigInt(out) }],
-            facts: [
-              { name: t("You owe on {time}", { time: formatTime(date, now) }), value: usdm(loan.debt) },
-              {
-                name: t("Interest"),
-                value: t("{amount}, {percent} a year", {
-                  amount: usdm(interest),
-                  percent: percent(BigInt(yearly)),
-                }),
-              },
-              ...loanFacts(priced, loan, collateral, BigInt(notes)),
-            ],
-            quoted: [interest],
-            warning: joinWarnings(
-              impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
-                rateWarning(borrowApr(rate, date - now), BigInt(yearly)),
-              healthWarning(priced, loan),
-            ),
-            calls: (deadline) => [
-              pay(
-                network.address("fixed-income"),
-                { asset, amount: collateral },
-                { borrow: { ...terms, deadline, asset: asset.id } } satisfies ExecuteMsg,
-                { borrow: { ...terms, deadline } },
+        preview(
+          question,
+          ({ notes, usdm: out, yearly, loan }) => {
+            const interest = BigInt(notes) - BigInt(out);
+            const least = BigInt(out) - tolerated(interest);
+            const terms = { date, notes, min_out: least.toString() };
+            return {
+              pays: [{ asset, amount: collateral }],
+              gets: [{ asset: get, amount: BigInt(out) }],
+              facts: [
+                {
+                  name: t("You owe on {time}", { time: formatTime(date, now) }),
+                  value: usdm.debt(loan.debt),
+                },
+                {
+                  name: t("Interest"),
+                  value: t("{amount}, {percent} a year", {
+                    amount: usdm.debt(interest),
+                    percent: percent(BigInt(yearly)),
+                  }),
+                },
+                ...loanFacts(priced, loan, collateral, BigInt(notes)),
+              ],
+              quoted: [interest],
+              warning: joinWarnings(
+                impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
+                  rateWarning(borrowApr(rate, date - now), BigInt(yearly)),
+                healthWarning(priced, loan),
               ),
-            ],
-          };
-        }),
+              calls: (deadline) => [
+                pay(
+                  network.address("fixed-income"),
+                  { asset, amount: collateral },
+                  { borrow: { ...terms, deadline, asset: asset.id } } satisfies ExecuteMsg,
+                  { borrow: { ...terms, deadline } },
+                ),
+              ],
+            };
+          },
+          t("Borrow at least {amount}.", {
+            amount: usdm.debt(discounted(BigInt(minimum), rate, date - now)),
+          }),
+        ),
       ];
     },
   };
@@ -108,80 +127,109 @@ function lostInterest(notes: bigint, market: DateResponse, now: number): Outcome
   return {
     text: t(
       "This market is closed, so repaying early saves no interest. While it is open, you would save up to {amount}.",
-      { amount: usdm(saving) },
+      { amount: usdm.balance(saving) },
     ),
     severe: false,
   };
 }
 
-/** Repays a part of a loan, or all of it and then withdraws the collateral. No loss limit applies. */
+/** How much the late fee on `notes` of a loan can grow before a transaction reaches its block. */
+const lateFeeAhead = ({ late_after }: LoanResponse, { terms }: DateResponse, notes: bigint, now: number) =>
+  late_after == null || now + SIGNING_TIME < late_after
+    ? 0n
+    : (notes * BigInt(terms.late) * BigInt(SIGNING_TIME)) / (BPS * 86_400n) + 1n;
+
+/** The USDM with which repaying the whole loan cannot fail. */
+export const payoff = (owed: LoanResponse, market: DateResponse, now: number): bigint =>
+  BigInt(owed.due) + lateFeeAhead(owed, market, BigInt(owed.loan.debt), now);
+
+/**
+ * Repays a part of a loan, or all of it and then withdraws the collateral. No loss limit applies. The contract retires
+ * exactly the notes that are signed for, and returns the USDM that they do not cost.
+ */
 export function repay(
   network: Network,
   priced: Collateral,
-  { asset, borrower }: LoanResponse,
+  owed: LoanResponse,
   market: DateResponse,
   now: number,
 ): Exchange {
+  const { asset, borrower } = owed;
   const { date, closed, lend_rate } = market;
   // Early repayment buys notes from the pool.
   const trades = now < date && !closed;
   const get = network.asset("USDM");
+  const simulate = (size: Size) =>
+    network.query("fixed-income", { simulate_repay: { date, asset, borrower, size } });
+  /** What the cost grows by with time alone. */
+  const accrual = (notes: bigint, cost: bigint) =>
+    cost < notes
+      ? share(notes - cost, BigInt(SIGNING_TIME), BigInt(Math.max(SIGNING_TIME, date - now))) + 1n
+      : lateFeeAhead(owed, market, notes, now);
+
+  const outcome = (amount: bigint, receipt: RepayReceipt): Outcome => {
+    const [notes, cost] = [BigInt(receipt.notes), BigInt(receipt.cost)];
+    const whole = receipt.loan.debt === "0";
+    const margin = max(accrual(notes, cost), tolerated(notes - cost));
+    const repaid = whole ? notes : notes - margin;
+    const expected = share(cost, repaid, notes);
+    const sent = whole ? min(cost + margin, max(amount, cost + accrual(notes, cost))) : amount;
+    const collateral = { asset: network.assetOf(asset), amount: BigInt(receipt.loan.collateral) };
+    const left = { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) };
+    const take = { date, asset, amount: receipt.loan.collateral };
+    const takes = whole && collateral.amount > 0n;
+    const loss = trades
+      ? impactWarning(cost, discounted(notes, lend_rate, date - now))
+      : lostInterest(notes, market, now);
+    return {
+      pays: [{ asset: get, amount: expected }],
+      gets: takes ? [collateral] : [],
+      quoted: [repaid],
+      facts: [
+        { name: t("Debt repaid"), value: usdm.payment(repaid) },
+        ...(expected < repaid ? [{ name: t("Interest saved"), value: usdm.payment(repaid - expected) }] : []),
+        ...(expected > repaid ? [{ name: t("Late fee"), value: usdm.payment(expected - repaid) }] : []),
+        { name: t("You still owe"), value: usdm.debt(withLateFee(owed, left)) },
+        ...loanFacts(priced, left, 0n, -repaid),
+        ...(sent > expected ? [{ name: t("Maximum cost"), value: usdm.payment(sent) }] : []),
+      ],
+      warning: joinWarnings(loss && { ...loss, severe: false }, healthWarning(priced, left)),
+      label: whole
+        ? t("Repay all for {amount}", { amount: usdm.payment(cost) })
+        : t("Repay {amount}", { amount: usdm.payment(amount) }),
+      calls: (deadline) => [
+        pay(
+          network.address("fixed-income"),
+          { asset: get, amount: sent },
+          { repay: { date, asset, borrower, notes: repaid.toString(), deadline } },
+        ),
+        ...(takes ? [network.call("fixed-income", { take })] : []),
+      ],
+    };
+  };
+
   return {
     verb: t("Repay"),
     payLabel: t("You repay with"),
     fixedTolerance: true,
+    most: roundUp(BigInt(owed.due), CENT),
     pays: [get],
     gets: [],
     previews: ({ amount }) => [
       preview(
-        network.query("fixed-income", {
-          simulate_repay: { date, asset, borrower, size: { usdm: amount.toString() } },
+        simulate({ usdm: amount.toString() }),
+        (receipt) => outcome(amount, receipt),
+        t("Repay the whole loan, or leave a debt of at least {amount}.", {
+          amount: usdm.debt(market.terms.min_debt),
         }),
-        (receipt) => {
-          const [notes, cost] = [BigInt(receipt.notes), BigInt(receipt.cost)];
-          const whole = receipt.loan.debt === "0";
-          // Until it is executed, a hundredth of the saved interest may be lost, or a late fee may grow by an hour's
-          // worth at most. What is not needed comes back.
-          const margin = cost < notes ? tolerated(notes - cost) : (notes * MAX_LATE_FEE) / BPS / 24n;
-          const repaid = whole ? notes : notes - margin - 1n;
-          const sent = whole ? min(cost + margin, amount) : amount;
-          const collateral = { asset: network.assetOf(asset), amount: BigInt(receipt.loan.collateral) };
-          const left = { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) };
-          const take = { date, asset, amount: receipt.loan.collateral };
-          const takes = whole && collateral.amount > 0n;
-          const loss = trades
-            ? impactWarning(cost, discounted(notes, lend_rate, date - now))
-            : lostInterest(notes, market, now);
-          return {
-            pays: [{ asset: get, amount: whole ? cost : amount }],
-            gets: takes ? [collateral] : [],
-            quoted: [repaid],
-            facts: [
-              { name: t("Debt repaid"), value: usdm(repaid) },
-              ...(cost < repaid ? [{ name: t("Interest saved"), value: usdm(repaid - cost) }] : []),
-              { name: t("You still owe"), value: usdm(left.debt) },
-              ...loanFacts(priced, left, 0n, -repaid),
-              ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),
-            ],
-            warning: joinWarnings(loss && { ...loss, severe: false }, healthWarning(priced, left)),
-            label: whole
-              ? t("Repay all for {amount}", { amount: usdm(cost) })
-              : t("Repay {amount}", { amount: usdm(amount) }),
-            calls: (deadline) => [
-              pay(
-                network.address("fixed-income"),
-                { asset: get, amount: sent },
-                {
-                  repay: { date, asset, borrower, notes: repaid.toString(), deadline },
-                },
-              ),
-              ...(takes
-                ? [{ contract: network.address("fixed-income"), msg: { take } satisfies ExecuteMsg }]
-                : []),
-            ],
-          };
-        },
       ),
+      // The cost may have grown since it was shown. Whoever entered it still means the whole loan.
+      mapQuery(simulate({ notes: owed.loan.debt }), ({ receipt }): Preview => {
+        if (!receipt) return {};
+        const cost = BigInt(receipt.cost);
+        const isNear = cost - amount <= accrual(BigInt(receipt.notes), cost) + CENT;
+        return isNear ? { outcome: outcome(amount, receipt) } : {};
+      }),
     ],
   };
 }
@@ -224,8 +272,9 @@ export function extend(
       gets: [],
       quoted: [notes],
       facts: [
-        { name: t("You owe on {time}", { time: formatTime(to.date, now) }), value: usdm(debt) },
-        { name: t("Added to your debt"), value: usdm(notes - BigInt(owed.due)) },
+        { name: t("You owe on {time}", { time: formatTime(to.date, now) }), value: usdm.debt(debt) },
+        { name: t("Added to your debt"), value: usdm.debt(notes - BigInt(owed.due)) },
+        { name: t("Yearly rate"), value: percent(aprOf(BigInt(receipt.usdm), notes, to.date - now)) },
         ...loanFacts(priced, after, BigInt(after.collateral), debt),
       ],
       warning: joinWarnings(rollWarning(owed, from, to, receipt, now), healthWarning(priced, after)),
@@ -281,7 +330,6 @@ export function takeCollateral(network: Network, priced: Collateral, { date, bor
   return {
     verb: t("Withdraw"),
     payLabel: t("You withdraw"),
-    capped: () => true,
     pays: [asset],
     gets: [],
     available: () =>

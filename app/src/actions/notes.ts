@@ -3,16 +3,16 @@
 import { type Asset, mapQuery, type Network, pay, type Query, type Simulation } from "mars-sdk";
 import type { DateResponse, ProvideReceipt } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
-import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
+import { formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, preview } from "./exchange";
 import { afterLosses, aprOf, discounted, lendApr } from "./note-pool";
+import { formatAmount, usdm } from "./preview";
 import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
+import { share } from "./raise";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);
-
-export const usdm = (amount: bigint | string) => `${format(BigInt(amount), 6)} USDM`;
 
 /** What is counted in a date, beside USDM. */
 const counted = (network: Network, date: number, symbol: string): Asset => ({
@@ -34,10 +34,12 @@ export function lend(network: Network, market: DateResponse, now: number): Excha
       preview(
         network.query("fixed-income", { simulate_lend: { date, size: { usdm: amount.toString() } } }),
         ({ notes, cost }) => {
-          const repaid = afterLosses(market, BigInt(notes));
-          const interest = repaid - BigInt(cost);
-          const yearly = aprOf(BigInt(cost), repaid, date - now);
+          // The contract sells exactly the notes that are signed for, and returns the USDM that they do not cost.
           const least = BigInt(notes) - tolerated(BigInt(notes) - BigInt(cost));
+          const expected = share(BigInt(cost), least, BigInt(notes));
+          const repaid = afterLosses(market, least);
+          const interest = repaid - expected;
+          const yearly = aprOf(expected, repaid, date - now);
           // The pool may have fewer notes than the amount would buy.
           const partly = BigInt(cost) + 1n < amount;
           const paid = { asset, amount: partly ? BigInt(cost) : amount };
@@ -45,23 +47,24 @@ export function lend(network: Network, market: DateResponse, now: number): Excha
             impactWarning(BigInt(cost), discounted(BigInt(notes), lend_rate, date - now)) ??
             rateWarning(lendApr(market, now), yearly);
           const rest = t("Borrowers need only {amount} now. You can provide the rest.", {
-            amount: usdm(cost),
+            amount: usdm.payment(cost),
           });
           return {
-            pays: [paid],
+            pays: [{ asset, amount: expected }],
             quoted: [interest],
             warning: partly ? joinWarnings({ text: rest, severe: false }, impact) : impact,
-            ...(partly && { label: t("Lend {amount}", { amount: usdm(cost) }) }),
+            label: t("Lend {amount}", { amount: formatAmount(paid) }),
             gets: [],
             facts: [
-              { name: t("You get on {time}", { time: formatTime(date, now) }), value: usdm(repaid) },
+              { name: t("You get on {time}", { time: formatTime(date, now) }), value: usdm.balance(repaid) },
               {
                 name: t("Interest"),
                 value: t("{amount}, {percent} a year", {
-                  amount: usdm(interest),
+                  amount: usdm.balance(interest),
                   percent: percent(yearly),
                 }),
               },
+              { name: t("Maximum cost"), value: usdm.payment(paid.amount) },
               {
                 name: t("If you need it earlier"),
                 value: t("Sell at the market rate, if the pool has USDM left"),
@@ -108,11 +111,11 @@ export function sellNotes(
             pays: [{ asset: notes, amount }],
             gets: [{ asset: network.asset("USDM"), amount: out }],
             facts: [
-              { name: t("Discount to face value"), value: usdm(amount - out) },
-              { name: t("Minimum received"), value: usdm(least) },
+              { name: t("Discount to face value"), value: usdm.payment(amount - out) },
+              { name: t("Minimum received"), value: usdm.payment(least) },
             ],
             warning: impactWarning(discounted(amount, borrow_rate, date - now), out),
-            label: t("Sell for {amount}", { amount: usdm(out) }),
+            label: t("Sell for {amount}", { amount: usdm.payment(out) }),
             calls: (deadline) => [
               { contract: network.address("fixed-income"), msg: { sell: { ...sell, deadline } } },
             ],
@@ -196,7 +199,9 @@ export function provideTerm(
               name: t("Your notes that this takes"),
               value: most === 0n ? t("None") : t("At most {amount}", { amount: formatExact(most, 6) }),
             },
-            ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
+            ...(bought > 0n
+              ? [{ name: t("Spent on notes for the pool"), value: usdm.payment(receipt.cost) }]
+              : []),
             { name: t("Your share of the pool"), value: formatShare(got, BigInt(units) + got) },
             { name: t("Minimum received"), value: `${formatExact(BigInt(min_units), 6)} ${t("units")}` },
             {
@@ -238,7 +243,7 @@ export function withdrawTerm(network: Network, date: number, address: string): E
         (receipt) => ({
           pays: [{ asset: units, amount }],
           gets: [{ asset: network.asset("USDM"), amount: BigInt(receipt.usdm) }],
-          facts: [{ name: t("Plus notes, paid at maturity"), value: usdm(receipt.notes) }],
+          facts: [{ name: t("Plus notes, paid at maturity"), value: usdm.payment(receipt.notes) }],
           label: t("Withdraw {amount} units", { amount: formatExact(amount, 6) }),
           calls: () => [
             {

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 
 import { network } from "../test/network";
 import type { Exchange, Outcome } from "./exchange";
-import { buttonLabel, choosePreview, insufficientBalance, maxPayable, usedOfLimits } from "./preview";
+import { buttonLabel, choosePreview, insufficientBalance, usedOfLimits } from "./preview";
 
-const [usdc, usdm, mars, btc] = ["USDC", "USDM", "MARS", "BTC"].map((symbol) => network.asset(symbol));
-if (!usdc || !usdm || !mars || !btc) throw new Error("the network of the tests lacks an asset");
+const [usdc, usdm, btc] = ["USDC", "USDM", "BTC"].map((symbol) => network.asset(symbol));
+if (!usdc || !usdm || !btc) throw new Error("the network of the tests lacks an asset");
 
 const outcome = (paid: bigint, got: bigint): Outcome => ({
   pays: [{ asset: usdc, amount: paid }],
@@ -47,16 +47,6 @@ test("an account cannot pay more than it has", () => {
   });
   expect(insufficientBalance(outcome(2n, 1n), 2n, usdc)).toBeUndefined();
   expect(insufficientBalance(outcome(2n, 1n), undefined, usdc)).toBeUndefined();
-});
-
-test("Max leaves the fee, and stays within limits of the same unit", () => {
-  const limits = [{ name: "Today", total: 10n, left: 7n, note: "" }];
-  expect(maxPayable(900_000n, mars, [])).toBe(900_000n);
-  expect(maxPayable(-50_000n, mars, [])).toBe(0n);
-  expect(maxPayable(100n, usdm, limits)).toBe(7n);
-  expect(maxPayable(100n, btc, limits)).toBe(100n);
-  const cap = { name: "Cap", asset: btc, total: 50n, left: 20n, note: "" };
-  expect(maxPayable(100n, btc, [...limits, cap])).toBe(20n);
 });
 
 test("the button says what happens", () => {

@@ -2,21 +2,32 @@
 
 import type { Asset, AssetAmount, Way } from "mars-sdk";
 import { t } from "../i18n";
-import { formatExact, formatSignificant, min } from "../money/amount";
+import { CENT, format, formatExact, formatSignificant, roundUp } from "../money/amount";
 import { labelOf } from "../money/located";
 import type { Exchange, Outcome, Preview } from "./exchange";
 import type { Explanation } from "./explain";
-import { bindingLimit, type Limit, type Used } from "./limit";
+import type { Used } from "./limit";
 
+// An amount's role decides how it is shown: payments are exact, balances round down, and debts round up.
+
+/** Anything that was or will be paid, on buttons too. */
 export const formatAmount = ({ asset, amount }: AssetAmount) =>
   `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
-/** For buttons and lists. A review shows every digit. */
-export const formatRounded = ({ asset, amount }: AssetAmount) =>
+
+/** What is held, or only estimated. A negative amount is a debt. */
+export const formatBalance = ({ asset, amount }: AssetAmount) =>
   `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`;
+
+/** The three roles for uusdm, with cents. */
+export const usdm = {
+  payment: (units: bigint | string) => `${formatExact(BigInt(units), 6, 2)} USDM`,
+  balance: (units: bigint | string) => `${format(BigInt(units), 6)} USDM`,
+  /** Whoever pays what this shows has paid enough. */
+  debt: (units: bigint | string) => `${format(roundUp(BigInt(units), CENT), 6)} USDM`,
+};
+
 export const amountOf = (sums: AssetAmount[] | undefined, asset: Asset | undefined) =>
   sums?.find((sum) => sum.asset.key === asset?.key)?.amount;
-
-const usdm = (sums: AssetAmount[]) => sums.find(({ asset }) => asset.symbol === "USDM");
 
 /** The first outcome, or else the first refusal. Among ways, only the `chosen` one counts, or without it the best. */
 export function choosePreview(previews: Preview[], chosen?: Way): Preview {
@@ -57,20 +68,12 @@ export function usedOfLimits({ outcome, refusal }: Preview, pay: Asset | undefin
   return used;
 }
 
-/** The most that can be paid: the balance less fees, and within the limits where these are in the same unit. */
-export function maxPayable(free: bigint, pay: Asset, limits: Limit[]): bigint {
-  const dollars = pay.symbol === "USDM";
-  const own = limits.find((limit) => limit.asset?.symbol === pay.symbol);
-  const left = [dollars ? bindingLimit(limits) : undefined, own].flatMap((limit) => limit?.left ?? []);
-  const maximum = min(free, ...left);
-  return maximum > 0n ? maximum : 0n;
-}
-
 /** "Mint 100 USDM". */
 export function buttonLabel({ verb }: Exchange, outcome: Outcome | undefined): string {
   if (outcome === undefined) return verb;
-  const sum = usdm([...outcome.gets, ...outcome.pays]) ?? outcome.pays[0];
+  const sum =
+    [...outcome.gets, ...outcome.pays].find(({ asset }) => asset.symbol === "USDM") ?? outcome.pays[0];
   return (
-    outcome.label ?? (sum === undefined ? verb : t("{verb} {amount}", { verb, amount: formatRounded(sum) }))
+    outcome.label ?? (sum === undefined ? verb : t("{verb} {amount}", { verb, amount: formatAmount(sum) }))
   );
 }

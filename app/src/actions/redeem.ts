@@ -1,7 +1,7 @@
 import { minOut, type Network, redeemCall, redemptionDeal } from "mars-sdk";
 import type { EpochResponse, RedeemReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
-import { format, formatExact, formatPrice, inDollars, parseDecimal } from "../money/amount";
+import { formatExact, formatPrice, inDollars, parseDecimal } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
 
@@ -50,8 +50,8 @@ export function redeem(network: Network): Exchange {
 
 const waiting = (now: bigint, waits: bigint) =>
   now === 0n
-    ? t("Queue {amount} USDM", { amount: format(waits, 6, 0) })
-    : t("Redeem {now} now, queue {waits}", { now: format(now, 6, 0), waits: format(waits, 6, 0) });
+    ? t("Queue {amount} USDM", { amount: formatExact(waits, 6) })
+    : t("Redeem {now} now, queue {waits}", { now: formatExact(now, 6), waits: formatExact(waits, 6) });
 
 /** `reserve`: the XMS that redemptions are paid from, in uxms. */
 export function redeemLimits(epoch: EpochResponse, reserve: string | undefined): Limit[] {

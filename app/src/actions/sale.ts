@@ -1,7 +1,7 @@
 import { mapQuery, type Network, pay } from "mars-sdk";
 import type { DepositResponse, TermsBaseOfAssetBaseOfAddr as Terms } from "mars-sdk/schema/sale";
 import { t } from "../i18n";
-import { format, formatExact, min, parseDecimal } from "../money/amount";
+import { format, formatExact, max, min, parseDecimal } from "../money/amount";
 import { formatDuration } from "../money/time";
 import type { Exchange, Preview } from "./exchange";
 import { refund, share } from "./raise";
@@ -34,6 +34,7 @@ export function buy(network: Network, terms: Terms, had: DepositResponse | undef
   const cap = BigInt(terms.account_cap);
   return {
     verb: t("Buy"),
+    ...(cap > 0n && { most: max(0n, cap - before) }),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [

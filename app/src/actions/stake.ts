@@ -1,9 +1,9 @@
 import { mapQuery, type Network, stakeCall, unstakeCall } from "mars-sdk";
 import { t } from "../i18n";
-import { format } from "../money/amount";
+import { formatExact } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
 import type { Exchange, Preview } from "./exchange";
-import { formatRounded } from "./preview";
+import { formatAmount } from "./preview";
 
 /** Locks XMS to earn rewards and to vote. */
 export function stake(network: Network): Exchange {
@@ -19,7 +19,7 @@ export function stake(network: Network): Exchange {
         return {
           outcome: {
             pays: [paid],
-            label: t("Stake {amount}", { amount: formatRounded(paid) }),
+            label: t("Stake {amount}", { amount: formatAmount(paid) }),
             gets: [],
             facts: [
               { name: t("Takes effect"), value: t("With the next block") },
@@ -54,7 +54,7 @@ export function unstake(network: Network, now: number): Exchange {
             pays: [{ asset: xms, amount }],
             gets: [],
             facts,
-            label: t("Unstake {amount} XMS", { amount: format(amount, xms.decimals) }),
+            label: t("Unstake {amount} XMS", { amount: formatExact(amount, xms.decimals) }),
             calls: () => [unstakeCall(network, amount)],
           },
         };

@@ -19,7 +19,7 @@ import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
 import type { Exchange, Fact, Input, Outcome, Preview } from "./exchange";
 import { exit } from "./exit";
 import { mint } from "./mint";
-import { formatAmount, formatRounded } from "./preview";
+import { formatAmount } from "./preview";
 import { joinWarnings, quoteWarning } from "./price-limits";
 import { redeem } from "./redeem";
 
@@ -31,7 +31,7 @@ export const WAY_NAMES: Record<Way, string> = {
 };
 export const WAY_VERBS: Record<Way, string> = {
   mint: t("Mint"),
-  exit: t("Exit"),
+  exit: t("Cash out"),
   redeem: t("Redeem"),
   swap: t("Swap"),
 };
@@ -54,10 +54,10 @@ export function trade(
     gets: assets,
     exactOut: true,
     atPar: true,
-    // Only a mint is worth a smaller amount, and only if it was chosen or the whole amount has no fair quote.
+    // The treasury's limits count if it was chosen, or if the whole amount has no fair quote for USDM.
     async capped(whole, chain) {
+      if (way !== undefined) return way !== "swap";
       if (whole.get.symbol !== "USDM") return false;
-      if (way !== undefined) return way === "mint";
       const ways = await compareWays(chain, network, requestOf(whole)).catch(() => undefined);
       return ways?.quotes[0]?.warnings.some((each) => each === "loss" || each === "unpriced") ?? true;
     },
@@ -153,13 +153,10 @@ export function outcomeOf(
     gets,
     facts,
     valued: true,
-    label:
-      way === "exit"
-        ? t("Exit {amount}", { amount: formatRounded(pays) })
-        : t("{verb} {amount}", {
-            verb: WAY_VERBS[way],
-            amount: formatRounded(way === "mint" && got ? got : pays),
-          }),
+    label: t("{verb} {amount}", {
+      verb: WAY_VERBS[way],
+      amount: formatAmount(way === "mint" && got ? got : pays),
+    }),
     calls: (deadline) => (Array.isArray(calls) ? calls : calls(deadline)),
   };
 }

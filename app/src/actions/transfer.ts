@@ -17,7 +17,7 @@ import { formatTime } from "../money/time";
 import { carriesCoins, coinAt, RELAY_TIME, turned, voucherOf } from "./channels";
 import { type Exchange, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
-import { formatRounded } from "./preview";
+import { formatAmount } from "./preview";
 
 /** An asset with the channel that it takes. */
 export type Sendable = { asset: Asset; channel: Channel };
@@ -102,7 +102,7 @@ export function transfer(
       { name: t("Arrives"), value: t("Usually within a minute") },
       { name: t("Otherwise refunded after"), value: formatTime(timeout, now) },
     ],
-    label: t("Send {amount}", { amount: formatRounded(paid) }),
+    label: t("Send {amount}", { amount: formatAmount(paid) }),
     calls,
   });
   return {

@@ -4,7 +4,7 @@ import type { Network } from "mars-sdk";
 import { type RemoteRoute, type SendQuote, simulateSend } from "mars-sdk/hyperlane";
 import { type Exchange, type Outcome, preview } from "../actions/exchange";
 import type { Limit } from "../actions/limit";
-import { formatAmount, formatRounded } from "../actions/preview";
+import { formatAmount } from "../actions/preview";
 import { titleCase } from "../chain/words";
 import { t } from "../i18n";
 import { max } from "../money/amount";
@@ -31,7 +31,7 @@ export function sendOver(network: Network, route: RemoteRoute, recipient: string
             severe: true,
           }
         : undefined,
-      label: t("Send {amount}", { amount: formatRounded(arrives) }),
+      label: t("Send {amount}", { amount: formatAmount(arrives) }),
       calls: () => quote.calls,
     };
   };
@@ -41,6 +41,7 @@ export function sendOver(network: Network, route: RemoteRoute, recipient: string
     pays: [network.asset("USDM")],
     gets: [],
     fixedTolerance: true,
+    surcharge: route.fee,
     warning: {
       text: t("There are no refunds. Check that the address can use USDM on {to}.", { to }),
       severe: false,

@@ -1,4 +1,4 @@
-// Amounts are whole numbers of base units, never floats. They are rounded down, and formatted only here.
+// Amounts are whole numbers of base units, never floats. They are formatted only here.
 
 import { numberLocale } from "../i18n/language";
 
@@ -24,12 +24,20 @@ export function formatExact(units: bigint, decimals: number, places = 0): string
   return formatCount(BigInt(whole)) + (padded && MARK + padded);
 }
 
-/** Rounded down to `places`, so that the amount shown can always be paid: 1,234.50, or `<0.01`. */
+const floorDiv = (units: bigint, step: bigint) => (units < 0n ? units - step + 1n : units) / step;
+
+/** Rounded down to `places`, so that a balance can be spent and a negative one repaid: 1,234.50, or `<0.01`. */
 export function format(units: bigint, decimals: number, places = 2): string {
   const kept = Math.min(places, decimals);
-  const cut = units / 10n ** BigInt(decimals - kept);
+  const cut = floorDiv(units, 10n ** BigInt(decimals - kept));
   return cut === 0n && units > 0n ? `<${formatExact(1n, kept)}` : formatExact(cut, kept, kept);
 }
+
+/** In uusdm. */
+export const CENT = 10_000n;
+
+/** The next multiple of `step`. */
+export const roundUp = (units: bigint, step: bigint) => -floorDiv(-units, step) * step;
 
 /** Stands for a figure that is not known, which must never look like 0. */
 export const UNKNOWN = "–";
@@ -63,9 +71,9 @@ export const formatFloat = (value: number, places: number) =>
 
 /** Rounded down to six significant digits, but not to fewer decimals than `places`. */
 export function formatSignificant(units: bigint, decimals: number, places = 2): string {
-  const digits = units.toString().length;
+  const digits = max(units, -units).toString().length;
   const cut = 10n ** BigInt(Math.max(0, Math.min(digits - 6, decimals - places)));
-  return formatExact((units / cut) * cut, decimals);
+  return formatExact(floorDiv(units, cut) * cut, decimals);
 }
 
 /** `part` divided by `whole`, 0 to 1. For drawing only. */

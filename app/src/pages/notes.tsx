@@ -232,6 +232,7 @@ function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
     now: minute,
     borrower: address,
     share: SHARES[risk],
+    minimum: terms.terms.min_debt,
   });
   return (
     <ExchangeForm

@@ -11,13 +11,13 @@ import { ExchangeForm } from "../features/forms/exchange";
 import { PoolFigures, PoolMethods } from "../features/pools/pool-figures";
 import { PoolPrices } from "../features/pools/pool-prices";
 import { useLiquidity } from "../features/pools/use-liquidity";
+import { useValues } from "../features/treasury/use-values";
 import { t } from "../i18n";
 import { format, formatDollars, formatSignificant, parseDecimal, percent } from "../money/amount";
 import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp, useFarms, useNow, useTitle } from "../state/hooks";
 import { useChoice, useWay } from "../state/use-choice";
-import { usePrices } from "../state/use-prices";
 import { Missing, usePageNumber } from "../ui/missing";
 import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
@@ -183,7 +183,7 @@ function Rewards({ farm }: { farm: Farm }) {
 
 function Yours({ pool, mine: { held, staked } }: { pool: PoolResponse; mine: Liquidity }) {
   const amounts = underlying(useApp().network, pool, held + staked);
-  const prices = usePrices().value;
+  const prices = useValues().value;
   return (
     <section>
       <h2>{t("Your liquidity")}</h2>

@@ -10,6 +10,7 @@ import UnseenTokens from "../features/forms/unseen-tokens";
 import { YourLoans } from "../features/loans/your-loans";
 import { Outbox } from "../features/transfers/outbox";
 import { UsdmNotice } from "../features/treasury/usdm-card";
+import { useValues } from "../features/treasury/use-values";
 import { HoldingList } from "../features/wallet/holding-list";
 import { Uncounted, useHasUnlisted } from "../features/wallet/uncounted";
 import { t } from "../i18n";
@@ -20,7 +21,6 @@ import type { Holding } from "../portfolio/holdings";
 import { useRemoteBalances } from "../portfolio/use-balances";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
-import { usePrices } from "../state/use-prices";
 import { lazy } from "../ui/lazy";
 import { Row } from "../ui/row";
 
@@ -44,7 +44,7 @@ function Yours({ address }: { address: string }) {
   const { network } = useApp();
   const hasUnlisted = useHasUnlisted(address);
   const remote = useRemoteBalances();
-  const prices = usePrices().value;
+  const prices = useValues().value;
   const sections = usePortfolio(address, remote.amounts);
   const all = sections.flatMap(({ holdings }) => holdings.value ?? []);
   const assets = new Map(all.flatMap(({ amounts }) => amounts).map(({ asset }) => [asset.key, asset]));

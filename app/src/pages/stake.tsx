@@ -4,7 +4,7 @@ import { useMemo } from "preact/compat";
 import { Link } from "wouter-preact";
 import { xmsClaim } from "../actions/claim";
 import type { Terms } from "../actions/exchange";
-import { formatRounded } from "../actions/preview";
+import { formatBalance } from "../actions/preview";
 import { stake, unstake } from "../actions/stake";
 import { Delegate } from "../features/dao/delegate";
 import { Answer, together } from "../features/figures/answer";
@@ -187,7 +187,7 @@ function WithValidators() {
         {(holdings) => (
           <dl className="facts-list">
             {holdings.map(({ name, amounts }) => (
-              <Row key={name} name={name} value={amounts.map(formatRounded).join()} />
+              <Row key={name} name={name} value={amounts.map(formatBalance).join()} />
             ))}
           </dl>
         )}

@@ -9,6 +9,7 @@ import UnseenTokens from "../features/forms/unseen-tokens";
 import { YourLoans } from "../features/loans/your-loans";
 import { Outbox } from "../features/transfers/outbox";
 import { UsdmNotice } from "../features/treasury/usdm-card";
+import { useValues } from "../features/treasury/use-values";
 import { HoldingList } from "../features/wallet/holding-list";
 import { Uncounted, useHasUnlisted } from "../features/wallet/uncounted";
 import { t } from "../i18n";
@@ -17,7 +18,6 @@ import { sellLink, tradesRemotely } from "../money/located";
 import { spendable } from "../portfolio/holdings";
 import { useBalances, useRemoteBalances } from "../portfolio/use-balances";
 import { useApp, useTitle } from "../state/hooks";
-import { usePrices } from "../state/use-prices";
 import { lazy } from "../ui/lazy";
 import { Icon } from "../ui/marks";
 
@@ -36,7 +36,7 @@ export default function Wallet({ address }: { address: string }) {
   const amounts = [...local, ...foreign].flatMap((each) => each.amounts);
   const assets = amounts.map(({ asset }) => asset);
   const hasUsdm = assets.some(({ symbol }) => symbol === "USDM");
-  const prices = usePrices(assets).value;
+  const prices = useValues(assets).value;
   const total = here.value && prices && totalValue(prices, amounts);
   const isWhole = remote.complete && total?.unpriced.length === 0;
   const dollars = total?.value ?? (isWhole ? 0n : undefined);

@@ -85,8 +85,8 @@ export function useLoad<T>(
   return useQueries({ queries }, live.cache)[0]?.data ?? NOTHING;
 }
 
-export function useAnswer<T>(question: Query<T> | undefined): Answered<T> {
-  const [answer] = useAnswers(question === undefined ? [] : [question]);
+export function useAnswer<T>(question: Query<T> | undefined, chain?: Live): Answered<T> {
+  const [answer] = useAnswers(question === undefined ? [] : [question], chain);
   return answer ?? NOTHING;
 }
 

@@ -3,11 +3,11 @@ import { balance } from "mars-sdk";
 import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "preact/compat";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
-import { amountOf, buttonLabel, formatRounded, maxPayable, usedOfLimits } from "../../actions/preview";
+import { feeDenom } from "../../actions/maximum";
+import { amountOf, buttonLabel, formatAmount, usedOfLimits } from "../../actions/preview";
 import { joinWarnings, readTolerance } from "../../actions/price-limits";
 import { WAY_NAMES, WAY_VERBS } from "../../actions/trade";
 import { t } from "../../i18n";
-import { min } from "../../money/amount";
 import { chainOf } from "../../money/located";
 import { formatTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useProgress } from "../../state/hooks";
@@ -17,7 +17,7 @@ import { AccountGate } from "../account/account-gate";
 import { GetAsset } from "../account/get-asset";
 import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
-import { NetworkFee, useFeeReserve, useRehearsal } from "./network-fee";
+import { NetworkFee, useRehearsal } from "./network-fee";
 import { OnItsChain } from "./on-its-chain";
 import { Review } from "./review";
 import { Sums } from "./sums";
@@ -58,10 +58,16 @@ export function ExchangeForm({
   gate,
   children,
 }: Props) {
-  const { transactions } = useApp();
+  const { network, transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
-  const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done", search);
+  const it = useExchange(
+    exchange,
+    secondary,
+    step?.stage === "waiting" || step?.stage === "done",
+    search,
+    limits,
+  );
   const { problem, pay, get, had, stale, way } = it;
   const valued = useValued(exchange.atPar ? it.outcome : undefined);
   const quote = valued ?? it.outcome;
@@ -115,14 +121,8 @@ export function ExchangeForm({
     await transactions.send(place, sender, calls, prices, memo);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const reserve = useFeeReserve(exchange.available ? undefined : pay, exchange.gas);
-  const maximum =
-    had !== undefined &&
-    reserve !== undefined &&
-    pay &&
-    maxPayable(min(had - reserve, exchange.most ?? had), pay, limits);
   const paid = amountOf(outcome?.pays, pay);
-  const fits = stale ? undefined : it.ways.find((each) => each.fits)?.fits;
+  const fits = stale ? undefined : (it.ways.find((each) => each.fits)?.fits ?? it.maximum);
   const canExit = !outcome && it.ways.some((each) => each.way === "exit" && each.outcome);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
@@ -141,10 +141,10 @@ export function ExchangeForm({
         routes={exchange.trade && "back"}
         stale={stale}
         invalid={problem !== undefined}
-        {...(maximum && {
+        {...(had && {
           useMaximum: () => {
             type("pay")("");
-            void it.fill(maximum);
+            void it.fill();
           },
         })}
       >
@@ -170,7 +170,7 @@ export function ExchangeForm({
       )}
       {exchange.gets.length > 0 && (
         <AmountField
-          label={t("You get")}
+          label={exchange.getLabel ?? t("You get")}
           value={it.shown("get")}
           blank={it.blank}
           amount={it.side === "get" ? it.amount : amountOf(outcome?.gets, get)}
@@ -181,7 +181,7 @@ export function ExchangeForm({
           routes={exchange.trade && "out"}
           stale={stale}
         >
-          {get && (
+          {get && !exchange.getLabel && (
             <OnItsChain asset={get}>
               <HadOf
                 asset={get}
@@ -208,10 +208,14 @@ export function ExchangeForm({
             )}
           </div>
         )}
-        {canExit && <p className="note">{t("You can still exit: select it below.")}</p>}
+        {canExit && <p className="note">{t("You can still cash out: select it below.")}</p>}
         {fits && (
           <p className="note">
-            <b>{t("The treasury still takes {amount}.", { amount: formatRounded(fits) })}</b>{" "}
+            <b>
+              {it.maximum
+                ? t("The maximum is {amount}.", { amount: formatAmount(fits) })
+                : t("The treasury still takes {amount}.", { amount: formatAmount(fits) })}
+            </b>{" "}
             <button
               type="button"
               className="plain"
@@ -225,7 +229,14 @@ export function ExchangeForm({
         {possible && (
           <Warning of={possible} verb={way ? WAY_VERBS[way] : exchange.verb} agreed={agreed} agree={agree} />
         )}
-        {rehearsal.failure?.kind === "no fee" && Boolean(reserve && maximum) && (
+        {it.kept && (
+          <p className="note">
+            {t("Max keeps {amount} for network fees, since you have no other coin to pay them.", {
+              amount: formatAmount(it.kept),
+            })}
+          </p>
+        )}
+        {rehearsal.failure?.kind === "no fee" && pay && feeDenom(network, pay) && !it.kept && (
           <p className="note">{t("Max enters an amount that leaves enough for network fees.")}</p>
         )}
         {rehearsal.failure && <Failed why={rehearsal.failure} />}
@@ -275,6 +286,7 @@ export function ExchangeForm({
             possible && {
               ...possible,
               payLabel: exchange.payLabel,
+              getLabel: exchange.getLabel,
               facts: [...(way ? [{ name: t("Way"), value: WAY_NAMES[way] }] : []), ...possible.facts],
             }
           }

@@ -1,11 +1,14 @@
 import type { AssetAmount, GasPrice } from "mars-sdk";
-import { type Asset, balance, bankBalances, type Calls, feeFor, feeReserve, gasPrices } from "mars-sdk";
+import { type Asset, balance, bankBalances, type Calls, feeReserve, gasPrices } from "mars-sdk";
 import { useEffect, useRef, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
+import { feeDenom } from "../../actions/maximum";
 import { amountOf, formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
+import { dollarValue } from "../../money/dollars";
 import { ownKey } from "../../money/located";
-import { useAccount, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
+import { type App, useAccount, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
+import { usePrices } from "../../state/use-prices";
 import { Row } from "../../ui/row";
 import type { Failure } from "../../wallet/failure";
 import { useUnfunded } from "../account/account-gate";
@@ -21,6 +24,22 @@ const FEES_LEFT = 3n;
 /** The result of simulating a transaction. If the node could not say, it has neither `fee` nor `failure`. */
 export type Rehearsal = { pending: boolean; fee?: AssetAmount; prices?: GasPrice[]; failure?: Failure };
 
+export async function rehearse(
+  { network, live }: App,
+  sender: string,
+  calls: Calls,
+  memo?: string,
+): Promise<Rehearsal> {
+  const { plan, extraGas, calledContract, failure, willRecur } = await import("../../wallet/sign");
+  try {
+    const planned = await plan({ network, rpc: live.rpc }, sender, calls, { memo, extraGas });
+    return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
+  } catch (error) {
+    const why = failure(error, calledContract(network, calls));
+    return { pending: false, ...(willRecur(why) && { failure: why }) };
+  }
+}
+
 /** Simulates these messages for the connected account, and again after `every` milliseconds. */
 export function useRehearsal(
   calls: Calls | undefined,
@@ -28,7 +47,7 @@ export function useRehearsal(
 ): Rehearsal {
   // Everything that signs comes by here.
   useClosePace();
-  const { network, live } = useApp();
+  const app = useApp();
   const address = useAccount()?.address;
   const unfunded = useUnfunded();
   const key = JSON.stringify([typeof calls === "function" ? calls(0) : calls, memo]);
@@ -37,16 +56,7 @@ export function useRehearsal(
     const timer = setTimeout(() => settle(key), SETTLED);
     return () => clearTimeout(timer);
   }, [key]);
-  const simulate = async (): Promise<Rehearsal> => {
-    const { plan, extraGas, calledContract, failure, willRecur } = await import("../../wallet/sign");
-    try {
-      const planned = await plan({ network, rpc: live.rpc }, address ?? "", calls ?? [], { memo, extraGas });
-      return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
-    } catch (error) {
-      const why = failure(error, calledContract(network, calls ?? []));
-      return { pending: false, ...(willRecur(why) && { failure: why }) };
-    }
-  };
+  const simulate = () => rehearse(app, address ?? "", calls ?? [], memo);
   const wanted = address !== undefined && calls !== undefined && !unfunded;
   // The last result stays until the next, because some quotes change with every block.
   const last = useRef<Rehearsal>(undefined);
@@ -58,14 +68,17 @@ export function useRehearsal(
   return last.current;
 }
 
-type Props = { of: Rehearsal; terms?: Pick<Terms, "pays" | "gets"> | undefined };
+type Props = { of: Rehearsal; terms?: Pick<Terms, "pays" | "gets" | "accrues"> | undefined };
 
 /** What the chain would charge, or why the transaction would fail. */
 export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
   const account = useAccount();
   const unfunded = useUnfunded();
   const had = useAnswer(account && fee && balance(account.address, fee.asset)).value;
-  const lastFeeCoin = Boolean(useFeeReserve(fee?.asset));
+  const lastFeeCoin = useIsLastFeeCoin(fee?.asset);
+  const claim = fee && terms?.accrues && terms.gets.length > 0 ? [terms.gets, [fee]] : [];
+  const prices = usePrices(claim.flat().map(({ asset }) => asset)).value;
+  const [reward, cost] = claim.map((each) => prices && dollarValue(each, prices));
   if (account === undefined || unfunded) return null;
   if (failure) return <Failed why={failure} />;
   const change =
@@ -76,6 +89,9 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
       <dl className="facts-list">
         <Row name={t("Network fee")} value={fee ? formatAmount(fee) : pending ? "…" : t("Unavailable")} />
       </dl>
+      {reward !== undefined && cost !== undefined && reward < cost && (
+        <p className="note warn">{t("The network fee is worth more than what you collect.")}</p>
+      )}
       {fee && lastFeeCoin && had !== undefined && had + change - fee.amount < FEES_LEFT * fee.amount && (
         <p className="note warn">
           {t("After this you will have almost no {symbol} left for network fees.", {
@@ -87,19 +103,12 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
   );
 }
 
-/** What the account must keep of an asset to pay the fee; undefined until that is known. */
-export function useFeeReserve(asset: Asset | undefined, gas?: number): bigint | undefined {
+/** Whether the account has no other coin to pay fees with. */
+function useIsLastFeeCoin(asset: Asset | undefined): boolean {
   const { network, live } = useApp();
   const account = useAccount();
-  const denom = network.feeCoins.find(
-    (fee) => network.assetOfCoin(fee.denom).key === (asset && ownKey(asset)),
-  )?.denom;
-  const asked = account !== undefined && denom !== undefined;
-  const coins = useAnswer(asked ? bankBalances(account.address, network) : undefined).value;
-  const prices = useLoad(["gas prices"], asked ? () => gasPrices(live, network) : undefined, {
-    every: CURRENT,
-  }).value;
-  const reserve = denom === undefined ? 0n : coins && prices && feeReserve(prices, coins, denom);
-  const price = prices?.find((each) => each.denom === denom);
-  return reserve && gas && price ? feeFor(gas, price) : reserve;
+  const denom = account && asset && feeDenom(network, asset);
+  const coins = useAnswer(denom ? bankBalances(account.address, network) : undefined).value;
+  const prices = useLoad(["gas prices"], denom ? () => gasPrices(live, network) : undefined).value;
+  return Boolean(denom && coins && prices && feeReserve(prices, coins, denom));
 }

@@ -47,7 +47,7 @@ export function Review({ action, current, consented, confirm, close }: Props) {
       {title && <h3>{title}</h3>}
       {shown.picture && <img className="picture" src={shown.picture} alt="" width="144" height="144" />}
       <Sums label={shown.payLabel ?? t("You pay")} of={shown.pays} />
-      <Sums label={t("You get")} of={shown.gets} />
+      <Sums label={shown.getLabel ?? t("You get")} of={shown.gets} />
       <div className="says">
         <dl className="facts-list">
           {shown.facts.map(({ name, value }) => (

@@ -1,28 +1,42 @@
 import { type Asset, balance } from "mars-sdk";
 import { useEffect, useRef, useState } from "preact/compat";
-import type { Exchange, Input } from "../../actions/exchange";
+import type { Exchange, Input, Outcome } from "../../actions/exchange";
 import { type Explanation, explain } from "../../actions/explain";
-import { largestAccepted } from "../../actions/largest";
+import type { Limit } from "../../actions/limit";
+import { type Maximum, maximumOf } from "../../actions/maximum";
 import { amountOf, choosePreview, insufficientBalance } from "../../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../../actions/price-limits";
 import { t } from "../../i18n";
 import { formatExact, formatPlain, UNKNOWN } from "../../money/amount";
 import { linkName } from "../../money/located";
 import { formatTyped, parseTyped } from "../../money/typed";
-import { useAccount, useAnswer, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
+import { useAccount, useAnswer, useApp, useLoad, useNow, useSteadyAnswers } from "../../state/hooks";
 import { readAddress, writeAddress } from "./form-address";
+import { rehearse } from "./network-fee";
 import { useQuote } from "./use-trade";
 
 export type Side = "pay" | "get";
 
+/** Refusals that a smaller amount avoids, and whose own figure is not that amount. */
+const TOO_MUCH = ["collateral_short", "debt_cap", "liquidity_short", "share_limit", "account_cap"];
+
 /** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`, or being `sent`. */
-export function useExchange(exchange: Exchange, secondary: boolean, sent: boolean, search = location.search) {
-  const { live, network } = useApp();
+export function useExchange(
+  exchange: Exchange,
+  secondary: boolean,
+  sent: boolean,
+  search = location.search,
+  limits: Limit[] = [],
+) {
+  const app = useApp();
+  const { live, network } = app;
   const account = useAccount();
   const now = useNow();
   const [before] = useState(() => readAddress(secondary ? "" : search, exchange.pays, exchange.gets));
   const [side, setSide] = useState<Side>(exchange.exactOut ? before.side : "pay");
-  const [text, setText] = useState(before.text);
+  const [text, setText] = useState(
+    exchange.start && before.pay ? formatTyped(exchange.start, before.pay.decimals) : before.text,
+  );
   const [keys, setKeys] = useState({ pay: before.pay?.key, get: before.get?.key });
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
 
@@ -73,8 +87,13 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       writeAddress(side, linked, paid, got);
   }, [side, linked, paid, got, secondary]);
 
+  const [filled, setFilled] = useState<Maximum | "pending">();
+  const edit = () => {
+    setFilled(undefined);
+    return ++edits.current;
+  };
   const type = (where: Side, value: string) => {
-    edits.current++;
+    edit();
     setSide(where);
     setText(value);
   };
@@ -82,7 +101,25 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   const wrong: Explanation | undefined =
     typeof parsed === "string" ? { problem: parsed, advice: "" } : undefined;
   const contract = network.contractAt(previews[0]?.shownAs.contract ?? "");
-  const refused = settled.refusal && explain(settled.refusal, now, contract);
+  const refused = settled.refusal && {
+    ...explain(settled.refusal, now, contract),
+    ...(settled.advice && { advice: settled.advice }),
+  };
+  const lacksOther = insufficientBalance(settled.outcome, hadOther, other);
+  const findMaximum =
+    account &&
+    typed &&
+    (() => {
+      const { address } = account;
+      const affords = async (outcome: Outcome) =>
+        !(await rehearse(app, address, outcome.calls, outcome.memo)).failure;
+      return maximumOf({ chain: live, network, address, affords }, exchange, typed, limits);
+    });
+  const isTooMuch = !trade && (lacksOther || TOO_MUCH.includes(settled.refusal?.code ?? ""));
+  const maximum = useLoad(
+    ["maximum", account?.address, previews[0]?.key],
+    isTooMuch ? findMaximum : undefined,
+  ).value;
   const failure = [traded, ...answers].find((answer) => answer.error !== undefined)?.error;
   const unquoted =
     asked &&
@@ -113,16 +150,16 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
     setTolerance,
     stale,
     /** What a field without an amount shows. A quote that is missing is not one of 0. */
-    blank: !asked ? "0" : waiting ? "…" : UNKNOWN,
+    blank: filled === "pending" ? "…" : !asked ? "0" : waiting ? "…" : UNKNOWN,
+    /** The largest payment that would be accepted, once this one is too large. */
+    maximum: maximum?.isAccepted && pay ? { asset: pay, amount: maximum.amount } : undefined,
+    /** What Max has left for network fees. */
+    kept: filled !== "pending" && filled?.keeps && pay ? { asset: pay, amount: filled.keeps } : undefined,
     /** Why the exchange is impossible; nothing before something is entered. */
     problem:
       text === ""
         ? undefined
-        : (wrong ??
-          insufficientBalance(settled.outcome, had, pay) ??
-          insufficientBalance(settled.outcome, hadOther, other) ??
-          refused ??
-          unquoted),
+        : (wrong ?? insufficientBalance(settled.outcome, had, pay) ?? lacksOther ?? refused ?? unquoted),
     /** The text of a field: the input, or the amount that the chain gives. */
     shown(where: Side): string {
       if (side === where) return text;
@@ -133,25 +170,20 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       return (exchange.exactOut ? formatTyped : formatExact)(told, asset.decimals);
     },
     type,
-    /** Enters `most` as the amount to pay, and then lowers it if a contract limits it. */
-    async fill(most: bigint): Promise<void> {
-      if (typed === undefined) return;
-      const enter = (units: bigint) => type("pay", formatTyped(units, typed.pay.decimals));
-      enter(most);
-      const edit = edits.current;
-      const paying = (amount: bigint): Input => ({ ...typed, side: "pay", amount });
-      if (!(await exchange.capped?.(paying(most), live))) return;
-      const accepts = async (amount: bigint) => {
-        const found = await Promise.all(exchange.previews(paying(amount)).map((each) => live.query(each)));
-        return found.some(({ outcome }) => outcome !== undefined);
-      };
-      // If the node fails, the preview of `most` says so.
-      const accepted = await largestAccepted(most, accepts).catch(() => 0n);
-      if (accepted > 0n && edit === edits.current) enter(accepted);
+    /** Enters the maximum as the amount to pay. */
+    async fill(): Promise<void> {
+      if (!findMaximum || !pay || filled === "pending") return;
+      const started = edit();
+      setFilled("pending");
+      // If the node fails, the preview of the whole balance says so.
+      const found = await findMaximum().catch(() => ({ amount: had ?? 0n, keeps: 0n, isAccepted: false }));
+      if (started !== edits.current) return;
+      type("pay", formatTyped(found.amount, pay.decimals));
+      setFilled(found);
     },
     /** Choosing the asset of the other field swaps the two, and the amount stays with its asset. */
     choose(where: Side, key: string): void {
-      edits.current++;
+      edit();
       const other = where === "pay" ? "get" : "pay";
       if (keys[other] === key) {
         if (exchange.exactOut) setSide(side === "pay" ? "get" : "pay");

@@ -1,6 +1,6 @@
 import { checkReturnRecipient, type RemoteRoute } from "mars-sdk/hyperlane";
 import { type FormEvent, useState } from "preact/compat";
-import { formatRounded } from "../../actions/preview";
+import { formatAmount } from "../../actions/preview";
 import { chainName } from "../../chain/name";
 import { titleCase } from "../../chain/words";
 import { type Ends, quoteReturn, type ReturnQuote, sendReturn } from "../../hyperlane/return";
@@ -133,7 +133,7 @@ export function ReturnDesk({ route, evm }: Props) {
         </div>
         {from ? (
           <button type="submit" className="button main" disabled={!ready}>
-            {busy ?? missing ?? t("Send {amount}", { amount: formatRounded({ asset, amount }) })}
+            {busy ?? missing ?? t("Send {amount}", { amount: formatAmount({ asset, amount }) })}
           </button>
         ) : (
           <EvmConnection route={route} evm={evm} className="button main" />

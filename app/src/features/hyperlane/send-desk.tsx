@@ -1,4 +1,4 @@
-import { balance, type Network } from "mars-sdk";
+import type { Network } from "mars-sdk";
 import { type RemoteRoute, returnOutlook, showRemoteAddress, simulateSend } from "mars-sdk/hyperlane";
 import { useState } from "preact/compat";
 import type { Used } from "../../actions/limit";
@@ -6,9 +6,8 @@ import { titleCase } from "../../chain/words";
 import { sendLimits, sendOver } from "../../hyperlane/send";
 import { formatUsdm, problemOf } from "../../hyperlane/words";
 import { t } from "../../i18n";
-import { useAccount, useAnswer, useApp } from "../../state/hooks";
+import { useAccount, useApp } from "../../state/hooks";
 import { ExchangeForm } from "../forms/exchange";
-import { useFeeReserve } from "../forms/network-fee";
 import { Rulers } from "../forms/ruler";
 import { ReceiverField } from "../transfers/receiver-field";
 import { EvmConnection } from "./evm-connection";
@@ -45,9 +44,6 @@ function Deficit({ route, evm }: Props) {
 export function SendDesk({ route, evm }: Props) {
   const { network } = useApp();
   const account = useAccount();
-  const usdm = network.asset("USDM");
-  const had = useAnswer(account && balance(account.address, usdm)).value ?? 0n;
-  const reserve = useFeeReserve(usdm) ?? 0n;
   const [typed, type] = useState<string>();
   const [used, setUsed] = useState<Used>({});
   // A smart account on one chain need not exist on another.
@@ -60,7 +56,7 @@ export function SendDesk({ route, evm }: Props) {
   return (
     <div className="desk">
       <ExchangeForm
-        exchange={{ ...exchange, most: had - reserve - route.fee }}
+        exchange={exchange}
         place="transfer"
         limits={limits}
         using={setUsed}

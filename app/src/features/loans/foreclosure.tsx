@@ -6,8 +6,7 @@ import type { ReactNode } from "preact/compat";
 import { useState } from "preact/compat";
 import { claimTerms } from "../../actions/claim";
 import { explain } from "../../actions/explain";
-import { usdm } from "../../actions/notes";
-import { formatAmount } from "../../actions/preview";
+import { formatAmount, usdm } from "../../actions/preview";
 import { t } from "../../i18n";
 import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
 import { useForeclosesPausedCollateral } from "../../state/use-older";
@@ -73,7 +72,7 @@ export function Foreclosable({
         const facts = [
           { name: t("Borrower"), value: key.borrower },
           { name: t("Shared by all lenders"), value: amount },
-          { name: t("Debt written off"), value: usdm(receipt.written_off) },
+          { name: t("Debt written off"), value: usdm.payment(receipt.written_off) },
         ];
         return (
           <ActionButton

@@ -1,9 +1,8 @@
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import type { Collateral } from "../../actions/loan-health";
 import { dateAlert, dollars, formatHealth, healthOf, priceAlert, priceFact } from "../../actions/loan-health";
-import { formatRounded } from "../../actions/preview";
+import { formatBalance, usdm } from "../../actions/preview";
 import { t } from "../../i18n";
-import { format } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { useClosePace, useNow } from "../../state/hooks";
 import { AssetMark } from "../../ui/marks";
@@ -62,8 +61,8 @@ export function LoanCard({ of, act }: { of: Position; act: (action: Action) => v
         </p>
       ))}
       <dl className="figures">
-        {owes && <Row name={t("You owe")} value={`${format(BigInt(owed.due), 6)} USDM`} />}
-        <Row name={t("Collateral")} value={formatRounded({ asset, amount: BigInt(owed.loan.collateral) })} />
+        {owes && <Row name={t("You owe")} value={usdm.debt(owed.due)} />}
+        <Row name={t("Collateral")} value={formatBalance({ asset, amount: BigInt(owed.loan.collateral) })} />
         {owes && <Row name={t("{symbol} liquidation price", { symbol })} value={dollars(liquidationPrice)} />}
         {owes && <Row {...priceFact(collateral)} />}
       </dl>

@@ -1,29 +1,21 @@
 import { balance } from "mars-sdk";
-import type { LoanResponse } from "mars-sdk/schema/fixed-income";
-import { addCollateral, repay, takeCollateral } from "../../actions/loan";
-import { usdm } from "../../actions/notes";
+import { addCollateral, payoff, repay, takeCollateral } from "../../actions/loan";
+import { usdm } from "../../actions/preview";
 import { t } from "../../i18n";
 import { useAnswer, useApp, useNow } from "../../state/hooks";
 import { GetAsset } from "../account/get-asset";
+import { Answer } from "../figures/answer";
 import { ExchangeForm } from "../forms/exchange";
 import { Extend } from "./extend";
 import type { Action, Position } from "./loan-card";
 
 export default function LoanForm({ of, action, place }: { of: Position; action: Action; place: string }) {
   const { network } = useApp();
-  const now = useNow();
   const { market, owed, collateral } = of;
   const key = { date: market.date, borrower: owed.borrower };
   switch (action) {
     case "repay":
-      return (
-        <ExchangeForm
-          exchange={repay(network, collateral, owed, market, now)}
-          place={place}
-          secondary
-          above={<Shortfall of={owed} />}
-        />
-      );
+      return <Repay of={of} place={place} />;
     case "add":
       return <ExchangeForm exchange={addCollateral(network, collateral, key)} place={place} secondary />;
     case "withdraw":
@@ -33,15 +25,25 @@ export default function LoanForm({ of, action, place }: { of: Position; action: 
   }
 }
 
-/** The USDM that a borrower lacks, and where to get it. */
-function Shortfall({ of: { borrower, due } }: { of: LoanResponse }) {
-  const asset = useApp().network.asset("USDM");
-  const had = useAnswer(balance(borrower, asset)).value;
-  if (had === undefined || had >= BigInt(due)) return null;
+/** Opens with the whole debt, or else with what the borrower lacks and where to get it. */
+function Repay({ of: { market, owed, collateral }, place }: { of: Position; place: string }) {
+  const { network } = useApp();
+  const now = useNow();
+  const asset = network.asset("USDM");
+  const exchange = repay(network, collateral, owed, market, now);
   return (
-    <div className="note">
-      {t("You need up to {amount} more to repay in full.", { amount: usdm(BigInt(due) - had) })}
-      <GetAsset asset={asset} />
-    </div>
+    <Answer of={useAnswer(balance(owed.borrower, asset))}>
+      {(had) => {
+        const lacks = payoff(owed, market, now) - had;
+        const shortfall = lacks > 0n && (
+          <div className="note">
+            {t("You need up to {amount} more to repay in full.", { amount: usdm.debt(lacks) })}
+            <GetAsset asset={asset} />
+          </div>
+        );
+        const start = shortfall ? undefined : exchange.most;
+        return <ExchangeForm exchange={{ ...exchange, start }} place={place} secondary above={shortfall} />;
+      }}
+    </Answer>
   );
 }

@@ -1,6 +1,7 @@
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
 import { claimTerms } from "../../actions/claim";
-import { sellNotes, usdm, withdrawTerm } from "../../actions/notes";
+import { sellNotes, withdrawTerm } from "../../actions/notes";
+import { usdm } from "../../actions/preview";
 import { rich, t } from "../../i18n";
 import { formatShare } from "../../money/amount";
 import { formatDate, formatTime } from "../../money/time";
@@ -45,7 +46,10 @@ function Lent({ date: market, notes, units, address }: LentProps) {
       <p>
         {notes > 0n && (
           <>
-            {rich("<b>You get {amount}</b> on {time}.", { amount: usdm(notes), time: formatTime(date, now) })}{" "}
+            {rich("<b>You get {amount}</b> on {time}.", {
+              amount: usdm.balance(notes),
+              time: formatTime(date, now),
+            })}{" "}
             {short &&
               `${t("Only {percent} of it is covered.", { percent: formatShare(BigInt(payout), 10_000n) })} `}
           </>
@@ -75,7 +79,7 @@ function Lent({ date: market, notes, units, address }: LentProps) {
             review={claimTerms([{ asset: network.asset("USDM"), amount: pays }])}
             calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
           >
-            {t("Collect {amount}", { amount: usdm(pays) })}
+            {t("Collect {amount}", { amount: usdm.payment(pays) })}
           </ActionButton>
         )}
         {due && <Foreclosed date={date} address={address} />}

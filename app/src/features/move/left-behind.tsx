@@ -1,6 +1,6 @@
 import { bankBalances, tokensOf } from "mars-sdk";
 import { Link } from "wouter-preact";
-import { formatRounded } from "../../actions/preview";
+import { formatBalance } from "../../actions/preview";
 import { listOf, t } from "../../i18n";
 import { formatCount } from "../../money/amount";
 import { type Holding, spendable } from "../../portfolio/holdings";
@@ -16,7 +16,7 @@ import { Uncounted } from "../wallet/uncounted";
 type Item = { text: string; href: string };
 
 const itemOf = ({ name, href, amounts }: Holding): Item => ({
-  text: `${name}: ${listOf(amounts.map(formatRounded))}`,
+  text: `${name}: ${listOf(amounts.map(formatBalance))}`,
   href,
 });
 

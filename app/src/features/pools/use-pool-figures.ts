@@ -8,7 +8,7 @@ import { canLast, format, formatDollars, max, percent, UNKNOWN } from "../../mon
 import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useApp, useFarms, useLoad, useNow } from "../../state/hooks";
-import { usePrices } from "../../state/use-prices";
+import { useValues } from "../treasury/use-values";
 
 const DAY = 86_400;
 /** $1,000 in µUSD. Rates are for a new deposit of this size, which in a small pool earns far less than the others did. */
@@ -32,7 +32,7 @@ type Figures = Record<"size" | "volume" | "feeApr", string> & {
 export function usePoolFigures(pool: PoolResponse): Figures {
   const { live, network } = useApp();
   const now = useNow();
-  const prices = usePrices().value;
+  const prices = useValues().value;
   const worth = (amounts: AssetAmount[] | undefined) => prices && amounts && dollarValue(amounts, prices);
   const size = worth(underlying(network, pool));
   // Anybody can create pools of tokens without a price. Their trades would give no figure.

@@ -3,7 +3,7 @@ import type { ClaimEntry } from "mars-sdk/schema/treasury";
 import { claimTerms } from "../../actions/claim";
 
 import { exitClaim } from "../../actions/exit";
-import { formatAmount, formatRounded } from "../../actions/preview";
+import { formatAmount } from "../../actions/preview";
 import { listOf, rich, t } from "../../i18n";
 import { format, formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
@@ -113,7 +113,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
           review={exitTerms}
           calls={(deadline) => [exit.call(deadline)]}
         >
-          {t("Exit with {list}", { list: listOf(exit.paid.map(formatRounded)) })}
+          {t("Cash out for {list}", { list: listOf(exit.paid.map(formatAmount)) })}
         </ActionButton>
       )}
     </div>

@@ -1,6 +1,6 @@
 import type { Prices } from "mars-sdk";
 import { Link } from "wouter-preact";
-import { formatRounded } from "../../actions/preview";
+import { formatBalance } from "../../actions/preview";
 import { formatDollars } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import type { Holding } from "../../portfolio/holdings";
@@ -18,7 +18,7 @@ export const HoldingList = ({ of, prices }: { of: Holding[]; prices: Prices | un
           </span>
           <span className="row-text">
             <b>{name}</b>
-            <span className="dim">{amounts.map(formatRounded).join(" + ")}</span>
+            <span className="dim">{amounts.map(formatBalance).join(" + ")}</span>
           </span>
           <b>{formatDollars(prices && dollarValue(amounts, prices))}</b>
         </Link>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { largestAccepted } from "./largest";
+import { largestAccepted } from "./maximum";
 
 test.each([
   [123_456_789n, 200_000_000n, 123_456_789n],
