@@ -142,7 +142,7 @@ function testDay(number: 1 | 2, day: Day): void {
     await sees(page, "Fee and shortfall");
     await sees(page, number === 1 ? "does not make up the difference" : "at most 0.6 XMS per USDM");
     await photograph(page, number, day, "trade");
-    await press(page, "Exit 1,000,000 USDM");
+    await press(page, "Cash out 1,000,000 USDM");
     const review = page.getByRole("dialog");
     expect(await figure(review, /Fee and shortfall\s*<?\s*\$([\d,.]+)/)).toBeCloseTo(
       SALE - Number(getsValue) / 1e6,

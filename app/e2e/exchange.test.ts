@@ -32,7 +32,7 @@ test("an exit pays a share of every asset", async () => {
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "1000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/mint?way=exit&pay=1000");
-  await sign(page, "Exit 1,000 USDM");
+  await sign(page, "Cash out 1,000 USDM");
   await sees(page, /You exchanged 1,000 USDM for 999\.\d+ USDC/);
 });
 

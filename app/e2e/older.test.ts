@@ -59,13 +59,13 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
 
     await page.getByRole("link", { name: "exit", exact: true }).first().click();
     await type(page, "You pay", "100");
-    await sees(page, "Exit 100 USDM");
+    await sees(page, "Cash out 100 USDM");
     expect(await page.locator("main").innerText()).not.toContain("cannot pause");
   });
 
   test("an exit signs the minimums that it shows, and the treasury enforces them", async () => {
     const [page, before] = [await stage.open(EXIT), await held("USDC")];
-    await press(page, "Exit 1,000 USDM");
+    await press(page, "Cash out 1,000 USDM");
     const review = await page.getByRole("dialog").innerText();
     const shown = /Minimum received.*?([\d,.]+ USDC)/s.exec(review)?.[1] ?? expect.unreachable(review);
     const least = mars.network.amount(shown.replaceAll(",", "")).amount;
@@ -90,9 +90,9 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
     await marsd("tx oracle feed USDC=0.8 --from feeder1 --from feeder2 --from feeder3 --yes");
     const page = await stage.open(EXIT);
     await sees(page, /You lose [\d.]+\s% at the oracle's prices/);
-    expect(await page.getByRole("button", { name: "Exit 1,000 USDM" }).isDisabled()).toBe(true);
+    expect(await page.getByRole("button", { name: "Cash out 1,000 USDM" }).isDisabled()).toBe(true);
     await page.getByRole("checkbox").check();
-    await sign(page, "Exit 1,000 USDM");
+    await sign(page, "Cash out 1,000 USDM");
     await sees(page, /You exchanged 1,000 USDM for/);
   });
 
@@ -101,7 +101,7 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
     await stage.chain.dev("mine", { blocks: 1 });
     const page = await stage.open(EXIT);
     await sees(page, /is not current, so the dollar values shown may be wrong/);
-    await sign(page, "Exit 1,000 USDM");
+    await sign(page, "Cash out 1,000 USDM");
     await sees(page, /You exchanged 1,000 USDM for/);
   });
 

@@ -39,7 +39,7 @@ const SHOTS: Shot[] = [
   { name: "mint", path: "/mint?pay=100USDC", ready: "Mint 100 USDM" },
   { name: "refused", path: "/mint?way=mint&pay=2000000USDC", ready: "more can be minted" },
   { name: "redeem", path: "/mint?way=redeem&pay=8000USDM", ready: /queue [\d,]+/ },
-  { name: "exit", path: "/mint?way=exit&pay=1000USDM", ready: "Exit 1,000 USDM" },
+  { name: "exit", path: "/mint?way=exit&pay=1000USDM", ready: "Cash out 1,000 USDM" },
   { name: "swap", path: "/swap?pay=50USDM&get=XMS", ready: "Minimum received" },
   {
     name: "review",

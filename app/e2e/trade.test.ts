@@ -18,7 +18,7 @@ test("a newcomer on a phone gets USDM and cashes out, each by the best way", asy
   await press(page, "Sell USDM");
   await press(page, "Max");
   await page.getByRole("button", { name: /^Swap in the pools.* 9,99[0-4]/ }).waitFor();
-  await sign(page, "Exit 10,000 USDM");
+  await sign(page, "Cash out 10,000 USDM");
   await sees(page, "You exchanged 10,000 USDM for 9,995 USDC");
 });
 
@@ -105,7 +105,7 @@ test("a pause is announced, and its banner leads to the exit", async () => {
   await sees(page, /Paused until \d+ \w+.*: minting/);
   await page.getByRole("link", { name: "The exit is open" }).click();
   await type(page, "You pay", "100");
-  await sees(page, "Exit 100 USDM");
+  await sees(page, "Cash out 100 USDM");
 });
 
 test("the app works without storage, and under a page translator", async () => {

@@ -45,7 +45,7 @@ test.each(["direct", "amino"])(
     await press(page, "Sell USDM");
     await type(page, "You pay", "20");
     await press(page, /^Cash out at the treasury/);
-    await sign(page, "Exit 20 USDM");
+    await sign(page, "Cash out 20 USDM");
     await page.locator(".note.good").getByText("20 USDM").waitFor();
     await type(page, "You pay", "10");
     await pick(page, "You get", "XMS");

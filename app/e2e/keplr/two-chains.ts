@@ -150,7 +150,7 @@ test("cashes out for no more than the exit fee and gas", async () => {
   await visit("/gateway");
   await press(page, "Sell USDM");
   await type(page, "You pay", "900");
-  const fee = await order(/^(Exit|Swap) 900 USDM$/, "mars-local-1", reload);
+  const fee = await order(/^(Cash out|Swap) 900 USDM$/, "mars-local-1", reload);
   await sees(page, /[\d.]+ USDC arrived on Orbit Local/);
   const exit = await mars.query(mars.network.query("treasury", { exit_window: {} }));
   expect((await usdc()) - before).toBeGreaterThanOrEqual(90_000n * BigInt(10_000 - exit.fee));
@@ -165,7 +165,7 @@ test("keeps USDM on the other chain, and exits from there", async () => {
   await press(page, "Sell USDM");
   await type(page, "You pay", "200");
   await press(page, /^Cash out at the treasury/);
-  const fee = await order("Exit 200 USDM", "orbit-local-1", reload);
+  const fee = await order("Cash out 200 USDM", "orbit-local-1", reload);
   await sees(page, "199.9 USDC arrived on Orbit Local");
   expect(await usdc()).toBe(before + 199_900_000n - fee);
 });
@@ -200,7 +200,7 @@ test.each(["en-US", "es-MX", "zh-CN"])(
 
     if (locale === "en-US") {
       await phone.goto(`${stage.namedUrl}/mint?pay=50USDM&get=USDC@orbit-local-1`);
-      await sign(phone, /^(Exit|Swap) 50 USDM$/);
+      await sign(phone, /^(Cash out|Swap) 50 USDM$/);
       await sees(phone, /[\d.]+ USDC arrived on Orbit Local/);
       await phone.goto(`${stage.namedUrl}/mint?pay=20USDC@orbit-local-1&get=USDM`);
       await sign(phone, "Mint 20 USDM");

@@ -3,6 +3,7 @@
 import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { fromHex, toHex } from "mars-sdk/wire";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 
 /** Reads a JSON file of the list by its path, such as `summary.json`. */
 export type ReadFile = (path: string) => Promise<unknown>;
@@ -32,7 +33,7 @@ export async function findEntitlement(
   const summary = (await read("summary.json")) as Summary;
   const { label, root, leaves } = campaign;
   if (summary.contract !== contract || summary.label !== label || summary.root !== root) {
-    throw new Error(t("This is not the list of {label}.", { label }));
+    throw new UserError(t("This is not the list of {label}.", { label }));
   }
   const number = summary.first.filter((first) => first <= account).length - 1;
   if (number < 0) return undefined;
@@ -82,18 +83,18 @@ function parse(text: string, path: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new Error(t("{path} is not a file of a published list.", { path }));
+    throw new UserError(t("{path} is not a file of a published list.", { path }));
   }
 }
 
 /** Reads a list that is published on this site. */
 export function readSite(typed: string): ReadFile {
   const folder = new URL(typed.endsWith("/") ? typed : `${typed}/`, location.origin);
-  if (folder.origin !== location.origin) throw new Error(t("The list must be on this site."));
+  if (folder.origin !== location.origin) throw new UserError(t("The list must be on this site."));
   return async (path) => {
     const response = await fetch(new URL(path, folder), { redirect: "error" });
     if (!response.ok)
-      throw new Error(t("There is no {path} in {pathname}.", { path, pathname: folder.pathname }));
+      throw new UserError(t("There is no {path} in {pathname}.", { path, pathname: folder.pathname }));
     return parse(await response.text(), path);
   };
 }
@@ -102,7 +103,7 @@ export function readSite(typed: string): ReadFile {
 export function readFolder(files: File[]): ReadFile {
   return async (path) => {
     const file = files.find((each) => each.webkitRelativePath.endsWith(`/${path}`));
-    if (file === undefined) throw new Error(t("There is no {path} in this folder.", { path }));
+    if (file === undefined) throw new UserError(t("There is no {path} in this folder.", { path }));
     return parse(await file.text(), path);
   };
 }

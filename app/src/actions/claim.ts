@@ -3,6 +3,7 @@
 import type { AssetAmount, Network } from "mars-sdk";
 import { t } from "../i18n";
 import type { Fact, Terms } from "./exchange";
+import { formatAmount } from "./preview";
 
 export const claimTerms = (gets: AssetAmount[], ...facts: Fact[]): Terms => ({
   pays: [],
@@ -17,6 +18,9 @@ export const xmsClaim = (network: Network, amount: bigint | string, ...facts: Fa
 /** For a claim of which `part` goes into vesting. */
 export const vests = (part: string): Fact => ({ name: t("Released over time"), value: part });
 
-/** Rewards for liquidity and trades. */
-export const rewardClaim = (network: Network, amount: bigint): Terms =>
-  xmsClaim(network, amount, vests(t("All but one sixtieth")));
+/** Rewards for liquidity and trades, which come in sixty parts. The first gets what rounding leaves. */
+export function rewardClaim(network: Network, amount: bigint): Terms {
+  const later = (amount / 60n) * 59n;
+  const xms = (amount: bigint) => formatAmount({ asset: network.asset("XMS"), amount });
+  return xmsClaim(network, amount, { name: t("Paid now"), value: xms(amount - later) }, vests(xms(later)));
+}

@@ -2,6 +2,7 @@
 
 import { toHex } from "mars-sdk/wire";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 
 type DropList = {
   chain_id: string;
@@ -27,7 +28,7 @@ export async function findListed(
 ): Promise<Listed | undefined> {
   const list = file as DropList;
   if (list.contract !== contract || list.drop !== drop || list.root !== root) {
-    throw new Error(t("This is not the allowlist for this drop."));
+    throw new UserError(t("This is not the allowlist for this drop."));
   }
   const limit = list.limits[account];
   if (limit === undefined) return undefined;

@@ -17,6 +17,7 @@ import {
 } from "mars-sdk";
 import { chainName } from "../chain/name";
 import { listOf, t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import { type Foreign, isForeign, labelOf, localOf } from "../money/located";
 import { RELAY_TIME } from "./channels";
 import type { Fact, Outcome, Trading } from "./exchange";
@@ -149,10 +150,10 @@ function throughGateway(
 
   return {
     async quote(chain, _, request) {
-      if (!buys && !sells) throw new Error(twoSteps);
+      if (!buys && !sells) throw new UserError(twoSteps);
       // The form asks for consent to a poor price, so it needs every quote.
       const found = await quoteGateway(chain, network, { ...request, maxLoss: 10_000n });
-      if (!found.best && found.direct) throw new Error(twoSteps);
+      if (!found.best && found.direct) throw new UserError(twoSteps);
       return found;
     },
     read: (ways) => previewsOf(ways, way, (quote, warning) => outcome(quote, ways.direct, warning)),

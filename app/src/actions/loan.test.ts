@@ -24,7 +24,7 @@ const market = {
   lost: "0",
   cash: "1620000000",
   notes: "1080000000",
-  terms: { floor: 200, slope: 1_500, fee: 500 },
+  terms: { floor: 200, slope: 1_500, fee: 500, late: 10, min_debt: "100000000" },
 } as DateResponse;
 const price = 60_000n * 10n ** 18n;
 const gold: Collateral = {
@@ -32,6 +32,9 @@ const gold: Collateral = {
   terms: { factor: 7_000, line: 8_000 },
   prices: new Map([[btc.key, { ...USDM_PRICE, usd: price, low: price, decimals: 8 }]]),
 };
+
+const owing = (debt: string, due = debt, late_after = DATE + 86_400) =>
+  ({ asset: btc.id, borrower: "mars1me", loan: { debt }, due, late_after }) as LoanResponse;
 
 function outcome(exchange: Exchange, typed: Partial<Input>, receipt: unknown) {
   const input: Input = { side: "pay", amount: 0n, pay: usdm, get: usdm, tolerance: 50n, ...typed };
@@ -99,16 +102,17 @@ test("extending shows the whole loan at the new maturity, and signs for the part
     loan: { collateral: "10000000", debt: "2399800000" },
   };
   const { facts, calls } = answered(query, { receipt }).outcome ?? expect.unreachable();
-  expect(facts.slice(0, 3).map(({ value }) => value)).toEqual(["2,400.00 USDM", "20.20 USDM", "2.00"]);
+  expect(facts.slice(0, 4).map(({ value }) => value)).toEqual([
+    "2,400.00 USDM",
+    "20.20 USDM",
+    "8.19\u00a0%",
+    "2.00",
+  ]);
   expect(calls(5)).toMatchObject([{ msg: { roll: { from: NOW, to: DATE, notes: "1020200000" } } }]);
 });
 
 test("whoever repays everything risks a hundredth of the saved interest, and gets the collateral back", () => {
-  const loan = {
-    asset: btc.id,
-    borrower: "mars1me",
-    loan: { debt: "1200000000" },
-  } as unknown as LoanResponse;
+  const loan = owing("1200000000");
   const all = { notes: "1200000000", cost: "1178000000", loan: { collateral: "5", debt: "0" } };
   const whole = outcome(repay(network, gold, loan, market, NOW), { amount: 2_000n * ONE }, all);
   expect(whole.label).toBe("Repay all for 1,178.00 USDM");
@@ -121,12 +125,12 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
   const part = outcome(repay(network, gold, loan, market, NOW), { amount: 100n * ONE }, some);
   expect(hookOf(part.calls(5)[0])).toMatchObject({
     amount: "100000000",
-    msg: { repay: { notes: "101979999" } },
+    msg: { repay: { notes: "101980000" } },
   });
 });
 
-test("early repayment only warns of its price impact, and sends no more than was entered", () => {
-  const loan = { asset: btc.id, borrower: "mars1me" } as LoanResponse;
+test("early repayment only warns of its price impact, and sends only an hour's interest more than it costs", () => {
+  const loan = owing("1100000000");
   const exchange = repay(network, gold, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400);
   const at = (cost: bigint) =>
     outcome(
@@ -135,7 +139,20 @@ test("early repayment only warns of its price impact, and sends no more than was
       { notes: "1100000000", cost: `${cost * ONE}`, loan: { collateral: "0", debt: "0" } },
     );
   expect([995n, 1_010n, 1_050n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, false]);
-  expect(hookOf(at(995n).calls(5)[0]).amount).toBe("995000000");
+  expect(hookOf(at(995n).calls(5)[0]).amount).toBe("995011987");
+});
+
+test("a late repayment shows the late fee on what it retires and on what is left", () => {
+  const exchange = repay(network, gold, owing("3000000000", "3030000001"), market, DATE + 11 * 86_400);
+  const receipt = { notes: "990099009", cost: "1000000000", loan: { collateral: "5", debt: "2009900991" } };
+  const { facts, pays } = outcome(exchange, { amount: 1_000n * ONE }, receipt);
+  expect(facts.slice(0, 3).map(({ value }) => value)).toEqual([
+    "990.057754 USDM",
+    "9.900578 USDM",
+    "2,030.05 USDM",
+  ]);
+  expect(pays[0]?.amount).toBe(999_958_332n);
+  expect(exchange.most).toBe(3_030_010_000n);
 });
 
 test("a lender is warned when the amount lowers the rate", () => {
@@ -149,8 +166,8 @@ test("a lender's interest leaves out the bad debt so far", () => {
   const exchange = lend(network, { ...market, lost: "1080000" }, NOW);
   const { facts } = outcome(exchange, { amount: 980n * ONE }, { notes: "1000000000", cost: "980000000" });
   expect(facts.slice(0, 2).map(({ value }) => value)).toEqual([
-    "999.00 USDM",
-    "19.00 USDM, 7.86\u00a0% a year",
+    "998.80 USDM",
+    "18.99 USDM, 7.86\u00a0% a year",
   ]);
 });
 
@@ -205,7 +222,7 @@ test("health and liquidation price are shown before and after", () => {
 
 test("repaying early in a closed market warns of the lost interest, and needs no confirmation", () => {
   const closed = { ...market, closed: { code: "no_price" } } as DateResponse;
-  const exchange = repay(network, gold, { asset: btc.id } as LoanResponse, closed, DATE - 365 * 86_400);
+  const exchange = repay(network, gold, owing("1080000000"), closed, DATE - 365 * 86_400);
   const receipt = { notes: "1080000000", cost: "1080000000", loan: { collateral: "0", debt: "0" } };
   expect(outcome(exchange, { amount: 1_080n * ONE }, receipt).warning).toEqual({
     text: expect.stringContaining("51.30 USDM"),

@@ -2,6 +2,7 @@
 
 import {
   type Asset,
+  type AssetAmount,
   balance,
   bankBalances,
   feeFor,
@@ -27,8 +28,7 @@ export type Payer = {
   affords(outcome: Outcome): Promise<boolean>;
 };
 
-export type Maximum = {
-  amount: bigint;
+export type Maximum = AssetAmount & {
   /** What stays for network fees, if that is why `amount` is not more. */
   keeps: bigint;
   /** Whether a preview has shown that. Where no amount is accepted, the preview of this one says why. */
@@ -86,11 +86,16 @@ export async function maximumOf(
   const free = max(0n, min(all, held - surcharge - reserve));
   // Settling a debt or a refund matters more than the fees of later transactions.
   const settled = free < all && most !== undefined && (await outcomeAt(all));
-  if (settled && (await affords(settled))) return { amount: all, keeps: 0n, isAccepted: true };
+  if (settled && (await affords(settled))) return { asset: pay, amount: all, keeps: 0n, isAccepted: true };
   const isCapped = free > 0n && ((await exchange.capped?.(paying(free), chain)) ?? true);
   const accepted = isCapped && (await largestAccepted(free, async (each) => !!(await outcomeAt(each))));
   const amount = accepted || free;
-  return { amount, keeps: amount === free && free < all ? reserve : 0n, isAccepted: Boolean(accepted) };
+  return {
+    asset: pay,
+    amount,
+    keeps: amount === free && free < all ? reserve : 0n,
+    isAccepted: Boolean(accepted),
+  };
 }
 
 /** `most` if it is accepted, or else the largest round amount below it that is; 0 if there is none. */

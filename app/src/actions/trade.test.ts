@@ -115,10 +115,10 @@ test("a mint warns of a low or unknown coverage", () => {
   expect(quoteWarning(losing(0n, { way: "mint", coverage: "unknown" }))?.text).toContain("is unknown");
 });
 
-test("the button rounds, and the limit that is signed does not", () => {
+test("neither the button nor the limit that is signed is rounded", () => {
   const long = network.amount("292629.858828USDM");
   const { label, facts } = outcomeOf(network, { ...quote, pays: long, maxPaid: long }, "get");
-  expect(label).toBe("Swap 292,629.85 USDM");
+  expect(label).toBe("Swap 292,629.858828 USDM");
   expect(facts).toContainEqual({ name: "Maximum paid", value: "292,629.858828 USDM" });
 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { usdm } from "../actions/preview";
 
 import { format, formatExact, formatPrice, formatSignificant, parseDecimal, percent, ratio } from "./amount";
 import { parseTyped } from "./typed";
@@ -35,6 +36,15 @@ test("amounts are rounded down", () => {
   expect(format(0n, 6)).toBe("0.00");
   expect(formatSignificant(123_456_789n, 6)).toBe("123.456");
   expect(formatSignificant(1_234_567_890_123n, 6)).toBe("1,234,567.89");
+});
+
+test("debts are rounded up", () => {
+  expect([1n, 2_545_520_000n, 2_545_523_384n].map(usdm.debt)).toEqual([
+    "0.01 USDM",
+    "2,545.52 USDM",
+    "2,545.53 USDM",
+  ]);
+  expect([format(-1_001_000n, 6), formatSignificant(-100_523_384n, 6)]).toEqual(["-1.01", "-100.524"]);
 });
 
 test("prices and percents", () => {

@@ -24,8 +24,9 @@ const date = (days: number, rate: number) => ({
   ...{ date: NOW + days * DAY, lend_rate: `${rate - 30}`, borrow_rate: `${rate + 30}`, rate: `${rate}` },
   ...{
     units: "100000000",
-    issued: "100000000",
+    issued: "1200000000",
     lost: "0",
+    paid: "0",
     payout: "10000",
     terms: {
       levels,
@@ -71,6 +72,27 @@ test("every maturity shows its rate, and every position what happens next", () =
   );
 });
 
+test("after the maturity, a lender sees what was collected, what can be, and what is still to come", () => {
+  const shown = (paid: number, debt: number, received: number) => {
+    const dates = {
+      dates: [{ ...date(-2, 580), paid: `${paid}000000`, debt: `${debt}000000` }],
+      can_open: [],
+    };
+    const account = { notes: "600000000", units: "0", received: `${received}000000` };
+    return textOf(<Notes />, {
+      answers: { "fixed-income": { ...income, dates, account } },
+      now: NOW,
+      address: YOU,
+    });
+  };
+  expect(shown(400, 800, 50)).toMatch(
+    /collected 50\.00 USDM.* 400\.00 USDM will follow.*Collect 150\.00 USDM/,
+  );
+  expect(shown(1200, 0, 600)).toContain("No USDM is left to collect.");
+  // The rest was foreclosed, and is paid in collateral.
+  expect(shown(400, 0, 200)).toContain("No USDM is left to collect.");
+});
+
 test("a new wallet warns of the loans that stayed in the old one", () => {
   const shown = (loan: object) => {
     const answers = { "fixed-income": { ...income, loan }, oracle: oracleOf({ BTC: inspection("31000") }) };
@@ -107,9 +129,9 @@ test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) 
     const answers = { "fixed-income": { ...income, loans, reserve }, oracle };
     return textOf(<Notes />, { answers, now: NOW, path: `/notes?way=${way}` });
   };
-  expect(page("20000")).toContain("owe 224.39 USDM more than their collateral would fetch");
+  expect(page("20000")).toContain("owe 224.40 USDM more than their collateral would fetch");
   // Collateral that is worth exactly the debt leaves nothing for the liquidator's bonus of 2.5%.
-  expect(page("24000")).toContain("owe 29.26 USDM more");
+  expect(page("24000")).toContain("owe 29.27 USDM more");
   expect(page("24600")).not.toContain("Insolvent");
 });
 

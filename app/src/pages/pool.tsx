@@ -1,13 +1,12 @@
 import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
 import type { PoolResponse } from "mars-sdk/schema/swap";
-import { useState } from "preact/compat";
 import { Link } from "wouter-preact";
-
 import { farm, fundedPerDay, waits } from "../actions/farm";
 import { type Liquidity, provide, underlying, withdraw } from "../actions/liquidity";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ExchangeForm } from "../features/forms/exchange";
+import { Harvest } from "../features/pools/harvest";
 import { PoolFigures, PoolMethods } from "../features/pools/pool-figures";
 import { PoolPrices } from "../features/pools/pool-prices";
 import { useLiquidity } from "../features/pools/use-liquidity";
@@ -53,12 +52,15 @@ function Page({ pool }: { pool: PoolResponse }) {
   useTitle(name);
   const [base, quote] = symbols;
   const price = pool.prices[0]?.low;
-  const [way, setWay] = useWay(WITH_FARM, "provide");
-  const found = useFarms()?.find((each) => each.pool === pool.pool);
+  const [asked, setWay] = useWay(WITH_FARM, "provide");
+  const farms = useFarms();
+  const found = farms?.find((each) => each.pool === pool.pool);
   const liquidity = useLiquidity([pool]);
   const mine = liquidity.value?.[0];
   // The DAO may have taken the pool off the list since.
-  const hasStake = mine !== undefined && mine.staked > 0n;
+  const hasFarm = found !== undefined || (mine !== undefined && mine.staked + mine.earned > 0n);
+  const way = asked === "farm" && !hasFarm ? "provide" : asked;
+  const isKnown = farms !== undefined || asked !== "farm" || !network.has("incentives");
   return (
     <>
       <div className="lead">
@@ -79,29 +81,29 @@ function Page({ pool }: { pool: PoolResponse }) {
                 })}
           </p>
         </div>
-        {found || hasStake ? (
-          <Tabs name={t("Direction")} of={WITH_FARM} chosen={way} choose={setWay} />
-        ) : (
-          <Tabs name={t("Direction")} of={WAYS} chosen={way === "farm" ? "provide" : way} choose={setWay} />
-        )}
+        <Tabs
+          name={t("Direction")}
+          of={(hasFarm ? WITH_FARM : WAYS) as typeof WITH_FARM}
+          chosen={way}
+          choose={setWay}
+        />
       </div>
       <div className="desk">
-        {way === "farm" ? (
-          <FarmForms pool={pool} />
-        ) : (
-          <Answer of={liquidity} height="24rem">
-            {([mine]) =>
-              mine && (
-                <Forms
-                  pool={pool}
-                  mine={mine}
-                  way={way}
-                  earns={found !== undefined && fundedPerDay(found) > 0n}
-                />
-              )
-            }
-          </Answer>
-        )}
+        <Answer of={isKnown ? liquidity : {}} height="24rem">
+          {([mine]) =>
+            mine &&
+            (way === "farm" ? (
+              <FarmForms pool={pool} earned={mine.earned} isListed={found !== undefined} />
+            ) : (
+              <Forms
+                pool={pool}
+                mine={mine}
+                way={way}
+                earns={found !== undefined && fundedPerDay(found) > 0n}
+              />
+            ))
+          }
+        </Answer>
         <section className="limits">
           {mine && mine.held + mine.staked > 0n && <Yours pool={pool} mine={mine} />}
           <div>
@@ -121,11 +123,11 @@ type FormsProps = { mine: Liquidity; pool: PoolResponse; way: keyof typeof WAYS;
 
 function Forms({ pool, mine, way, earns }: FormsProps) {
   const { network } = useApp();
-  const [stake, setStake] = useState(true);
+  const [stake, setStake] = useChoice("stake", { yes: true, no: false }, "yes");
   const [form, setForm] = useChoice("assets", FORMS, "both");
   const exchange =
     way === "provide"
-      ? provide(network, pool, form === "one", earns && stake)
+      ? provide(network, pool, form === "one", earns && stake === "yes")
       : withdraw(network, pool, form === "one", mine);
   return (
     <div className="stack">
@@ -134,8 +136,8 @@ function Forms({ pool, mine, way, earns }: FormsProps) {
         <label>
           <input
             type="checkbox"
-            checked={stake}
-            onChange={(event) => setStake(event.currentTarget.checked)}
+            checked={stake === "yes"}
+            onChange={(event) => setStake(event.currentTarget.checked ? "yes" : "no")}
           />{" "}
           {t("Stake it as well, to earn XMS")}
         </label>
@@ -145,14 +147,16 @@ function Forms({ pool, mine, way, earns }: FormsProps) {
   );
 }
 
-function FarmForms({ pool }: { pool: PoolResponse }) {
+function FarmForms({ pool, earned, isListed }: { pool: PoolResponse; earned: bigint; isListed: boolean }) {
   const { network } = useApp();
-  const [way, setWay] = useState<keyof typeof FARM>("stake");
-  const exchange = farm(network, pool, way);
+  const [chosen, setWay] = useChoice("farm", FARM, "stake");
+  const way = isListed ? chosen : "unstake";
   return (
     <div className="stack">
-      <Tabs name={t("Stake or unstake")} of={FARM} chosen={way} choose={setWay} />
-      <ExchangeForm key={way} exchange={exchange} secondary place={`${way} ${pool.pool}`} />
+      {isListed && <Tabs name={t("Stake or unstake")} of={FARM} chosen={way} choose={setWay} />}
+      <ExchangeForm key={way} exchange={farm(network, pool, way)} secondary place={`${way} ${pool.pool}`} />
+      {earned > 0n && <p>{t("You earned {amount} XMS", { amount: format(earned, 6) })}</p>}
+      <Harvest stakes={[{ pool: pool.pool, owed: String(earned) }]} />
     </div>
   );
 }

@@ -24,6 +24,8 @@ const income = {
         date: NOW + 86_400,
         units: "1",
         issued: "1",
+        paid: "0",
+        debt: "1",
         cash: "0",
         notes: "0",
         payout: "10000",

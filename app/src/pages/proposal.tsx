@@ -12,10 +12,10 @@ import { Trial } from "../features/dao/trial";
 import { UnsafeBacking } from "../features/dao/unsafe-backing";
 import { useReader } from "../features/dao/use-reading";
 import { Voters } from "../features/dao/voters";
-import { Answer } from "../features/figures/answer";
+import { Answer, together } from "../features/figures/answer";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { rich, t } from "../i18n";
-import { format, UNKNOWN } from "../money/amount";
+import { format } from "../money/amount";
 import { formatTime } from "../money/time";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
@@ -82,7 +82,9 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
           <h2>
             {proposal.status === "defeated"
               ? whyDefeated(proposal.tally, proposal.quorum)
-              : standing(proposal.tally, proposal.quorum, circulating)}
+              : proposal.status === "pending" || proposal.status === "active"
+                ? standing(proposal.tally, proposal.quorum, circulating)
+                : statusText(proposal, now)}
           </h2>
           <Tally tally={proposal.tally} quorum={proposal.quorum} />
           <Sides proposal={proposal} />
@@ -141,9 +143,12 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   const address = useAccount()?.address;
   const governance = network.address("governance");
   const vote = useAnswer(address ? voteOf(network, proposal, address) : undefined);
-  const power = useAnswer(
-    address ? network.query("governance", { power: { address, height: snapshot_height } }) : undefined,
-  ).value?.power;
+  const known = together(
+    vote,
+    useAnswer(
+      address ? network.query("governance", { power: { address, height: snapshot_height } }) : undefined,
+    ),
+  );
   const given = vote.value?.vote;
   if (given) {
     return (
@@ -157,7 +162,9 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   }
   if (status !== "active") return null;
   if (address === undefined) return <AccountGate>{null}</AccountGate>;
-  const votes = power === undefined ? UNKNOWN : format(BigInt(power), 6, 0);
+  if (known.value === undefined) return <Answer of={known}>{() => null}</Answer>;
+  const [, { power }] = known.value;
+  const votes = format(BigInt(power), 6, 0);
   if (power === "0")
     return (
       <p>
@@ -168,6 +175,9 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   return (
     <section className="stack">
       <p>{rich("You have <b>{votes}</b> votes. A vote cannot be changed.", { votes })}</p>
+      <p className="dim">
+        {t("Only the XMS that you had staked or in vesting when this was proposed counts.")}
+      </p>
       <AccountGate>
         <div className="votes">
           {CHOICES.map(({ choice, name }) => (

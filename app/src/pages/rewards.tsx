@@ -1,11 +1,10 @@
 import { knownPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter-preact";
-import { rewardClaim } from "../actions/claim";
 import { fundedPerDay, waits } from "../actions/farm";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
-import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { Harvest } from "../features/pools/harvest";
 import { TradeRewards } from "../features/pools/trade-rewards";
 import { listOf, rich, t } from "../i18n";
 import { format } from "../money/amount";
@@ -117,32 +116,9 @@ function Unlisted({ stakes, names }: { stakes: StakeResponse[]; names: (pool: nu
       <p key={pool} className="dim">
         {rich("{name} no longer earns rewards. <link>Unstake your {amount} LP</link>", {
           name: names(pool),
-          link: <Link href={`/pools/${pool}`} />,
+          link: <Link href={`/pools/${pool}?way=farm`} />,
           amount: format(BigInt(lp), 6),
         })}
       </p>
     ));
-}
-
-function Harvest({ stakes }: { stakes: StakeResponse[] }) {
-  const { network } = useApp();
-  const earned = stakes.filter((stake) => stake.owed !== "0");
-  const owed = earned.reduce((sum, stake) => sum + BigInt(stake.owed), 0n);
-  const msg = { harvest: { pools: earned.map((stake) => stake.pool) } };
-  return (
-    <>
-      {owed > 0n && (
-        <ActionButton
-          place="harvest"
-          statusElsewhere
-          quiet
-          review={rewardClaim(network, owed)}
-          calls={[{ contract: network.address("incentives"), msg }]}
-        >
-          {t("Collect {amount} XMS", { amount: format(owed, 6) })}
-        </ActionButton>
-      )}
-      <ActionStatus place="harvest" />
-    </>
-  );
 }

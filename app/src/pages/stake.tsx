@@ -21,6 +21,7 @@ import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { stake: t("Stake"), unstake: t("Unstake") };
+const PLACE = "own stake";
 const DAY = 86_400n;
 
 export default function Stake() {
@@ -115,6 +116,11 @@ function Yours() {
   const account = useAccount();
   const question = account && network.query("staking", { staker: { address: account.address } });
   const answer = useAnswer(question);
+  const vested = useAnswer(
+    account && network.has("vesting")
+      ? network.query("vesting", { account: { address: account.address } })
+      : undefined,
+  ).value?.power;
   const staking = network.address("staking");
   if (account === undefined) return null;
   const empty = t("You have nothing staked.");
@@ -149,7 +155,8 @@ function Yours() {
             {BigInt(owed) > 0n && (
               <div className="row">
                 <ActionButton
-                  place="claim"
+                  place={PLACE}
+                  statusElsewhere
                   quiet
                   review={xmsClaim(network, owed)}
                   calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
@@ -157,7 +164,8 @@ function Yours() {
                   {t("Claim rewards")}
                 </ActionButton>
                 <ActionButton
-                  place="restake"
+                  place={PLACE}
+                  statusElsewhere
                   quiet
                   review={xmsClaim(network, owed, { name: t("Goes to"), value: t("Your stake") })}
                   calls={[{ contract: staking, msg: { claim: { restake: true } } }]}
@@ -167,12 +175,17 @@ function Yours() {
               </div>
             )}
             {unbonding.length > 0 && <Unbondings parts={unbonding} />}
-            <ActionStatus place="unbonding" />
             <Delegate contract="staking" to={delegate ?? undefined} />
             <Link href="/dao">{t("See proposals")}</Link>
           </div>
         )}
       </Answer>
+      {vested !== undefined && vested !== "0" && (
+        <Link href="/vesting">
+          {t("You also have {votes} votes from XMS in vesting.", { votes: format(BigInt(vested), 6, 0) })}
+        </Link>
+      )}
+      <ActionStatus place={PLACE} />
     </section>
   );
 }
@@ -207,10 +220,22 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
   const now = useNow();
   const staking = network.address("staking");
   const ready = parts.reduce((sum, { amount, release }) => (release <= now ? sum + BigInt(amount) : sum), 0n);
+  const total = parts.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
+  const rebond = (amount: string, label: string) => (
+    <ActionButton
+      place={PLACE}
+      statusElsewhere
+      quiet
+      review={staked(network, amount)}
+      calls={[{ contract: staking, msg: { rebond: { amount } } }]}
+    >
+      {label}
+    </ActionButton>
+  );
   return (
     <>
       <ul className="parts">
-        {parts.map(({ amount, release }) => (
+        {parts.map(({ amount, release }, at) => (
           <li key={release}>
             <span>
               {release <= now
@@ -220,21 +245,19 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
                     time: formatTime(release, now),
                   })}
             </span>
-            <ActionButton
-              place="unbonding"
-              statusElsewhere
-              quiet
-              review={staked(network, amount)}
-              calls={[{ contract: staking, msg: { rebond: { amount } } }]}
-            >
-              {t("Stake again")}
-            </ActionButton>
+            {at === parts.length - 1 && rebond(amount, t("Stake again"))}
           </li>
         ))}
       </ul>
+      {parts.length > 1 && (
+        <>
+          <p className="dim">{t("Staking again always takes the newest part first.")}</p>
+          {rebond(String(total), t("Stake all of them again"))}
+        </>
+      )}
       {ready > 0n && (
         <ActionButton
-          place="unbonding"
+          place={PLACE}
           statusElsewhere
           quiet
           review={xmsClaim(network, ready)}

@@ -133,7 +133,7 @@ function Desk({ held, pools, foreign }: { held: AssetEntry[]; pools: PoolRespons
     navigate(`${path}?${next}`, { replace: true });
   };
   const way = chosen ?? quoted ?? ({ get: "mint", sell: "exit", swap: "swap" } as const)[goal];
-  const warning = useTreasuryWarning(way);
+  const warning = useTreasuryWarning(goal === "get" ? "mint" : way);
   const lead = (
     <div className="lead">
       <h1>{GOALS[goal]}</h1>

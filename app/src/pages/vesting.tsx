@@ -1,4 +1,5 @@
 import type { AccountResponse, GrantResponse } from "mars-sdk/schema/vesting";
+import { Link } from "wouter-preact";
 import { xmsClaim } from "../actions/claim";
 
 import { allReleased, releases } from "../actions/vesting";
@@ -69,6 +70,7 @@ function Yours({ account, launchedAt }: Props) {
         </div>
         <ActionStatus place="vesting" />
         <p>{t("Your launch bonus, XMS from the sale, and liquidity and trading rewards appear here.")}</p>
+        {network.has("incentives") && <Link href="/rewards">{t("See your rewards")}</Link>}
       </>
     );
   }

@@ -54,28 +54,31 @@ export const vesting = (xms: Asset, { claimable, locked }: Vesting): Holding[] =
   { name: t("Not released yet"), href: "/vesting", amounts: some(xms, locked) },
 ];
 
-type Lent = { date: DateResponse; notes: bigint; units: bigint; received: bigint };
+export type Lent = { date: DateResponse; notes: bigint; units: bigint; received: bigint };
 
-/** Notes count as what they still pay at their date, after the losses so far. */
-export function lent(usdm: Asset, { date: market, notes, units, received }: Lent, now: number): Holding[] {
-  const paid = (face: bigint) => share(face, BigInt(market.payout), 10_000n);
-  const pool = BigInt(market.cash) + paid(BigInt(market.notes));
-  const date = formatDate(market.date, now);
+/** What is left of an account's lending in one maturity, in uusdm, after the losses and foreclosures so far. */
+export function lendingOf({ date: market, notes, units, received }: Lent, now: number) {
+  const [issued, paid, debt] = [BigInt(market.issued), BigInt(market.paid), BigInt(market.debt)];
+  const ofPool = (amount: string) => share(BigInt(amount), units, BigInt(market.units));
+  /** What the account would get if borrowers had paid `total`. */
+  const after = (total: bigint) =>
+    ofPool(market.cash) + max(0n, share(notes + ofPool(market.notes), total, issued) - received);
+  const left = after(paid + debt);
+  const lent = max(0n, share(notes, paid + debt, issued) - received);
+  const collectable = now < market.date ? 0n : after(paid);
+  return { lent, provided: left - lent, collectable, awaited: left - collectable };
+}
+
+export function lent(usdm: Asset, position: Lent, now: number): Holding[] {
+  const { lent, provided, collectable } = lendingOf(position, now);
+  const date = formatDate(position.date.date, now);
   const common = {
     href: "/notes",
-    attention: now >= market.date && t("Your notes due {date} have matured.", { date }),
+    attention: collectable > 0n && t("Your notes due {date} have matured.", { date }),
   };
   return [
-    {
-      ...common,
-      name: t("Lent until {date}", { date }),
-      amounts: some(usdm, max(0n, paid(notes) - received)),
-    },
-    {
-      ...common,
-      name: t("Provided for loans until {date}", { date }),
-      amounts: some(usdm, share(pool, units, BigInt(market.units))),
-    },
+    { ...common, name: t("Lent until {date}", { date }), amounts: some(usdm, lent) },
+    { ...common, name: t("Provided for loans until {date}", { date }), amounts: some(usdm, provided) },
   ];
 }
 

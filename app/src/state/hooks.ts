@@ -52,7 +52,7 @@ export function useAnswers<T>(questions: Query<T>[], chain?: Live): Answered<T>[
     try {
       return { ...answer, value: turn(answer.value) };
     } catch (error) {
-      return { error: (error as Error).message };
+      return { error: (error as Error).message, cause: error };
     }
   });
 }

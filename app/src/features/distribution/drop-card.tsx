@@ -1,14 +1,16 @@
 import type { Boosts, DropResponse, RewardRound } from "mars-sdk/schema/membership";
 import { useState } from "preact/compat";
-
 import { findListed, type Listed } from "../../actions/drop-list";
 import { explain } from "../../actions/explain";
 import { artOf, mintCall, priceOf } from "../../actions/membership";
 import { formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { formatCount, percent } from "../../money/amount";
 import { formatDate, formatTime } from "../../money/time";
 import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
+import { useTask } from "../../ui/use-task";
+import { ErrorNote } from "../figures/error-note";
 import { ActionButton } from "../forms/action-button";
 import { useDropDetails } from "./use-drops";
 
@@ -117,20 +119,16 @@ type Props = { root: string; drop: number; account: string; found: (listed: List
 /** Looks for the account in the published list, which is a file. */
 function OnList({ root, drop, account, found }: Props) {
   const contract = useApp().network.address("membership");
-  const [problem, say] = useState("");
-  const read = async (file: File | undefined) => {
+  const read = useTask(async (file: File | undefined) => {
+    const text = (await file?.text()) ?? "";
     try {
-      const listed = await findListed(
-        JSON.parse((await file?.text()) ?? ""),
-        { contract, drop, root },
-        account,
-      );
-      if (listed) found(listed);
-      else say(t("You are not on this list."));
+      const listed = await findListed(JSON.parse(text), { contract, drop, root }, account);
+      if (!listed) throw new UserError(t("You are not on this list."));
+      found(listed);
     } catch (error) {
-      say(error instanceof SyntaxError ? t("This is not a list.") : (error as Error).message);
+      throw error instanceof SyntaxError ? new UserError(t("This is not a list.")) : error;
     }
-  };
+  });
   return (
     <details>
       <summary>{t("I am on the allowlist")}</summary>
@@ -140,9 +138,9 @@ function OnList({ root, drop, account, found }: Props) {
           id={`list-${drop}`}
           type="file"
           accept=".json"
-          onChange={(event) => void read(event.currentTarget.files?.[0])}
+          onChange={(event) => void read.run(event.currentTarget.files?.[0])}
         />
-        <p role="alert">{problem}</p>
+        <ErrorNote of={read.error} />
       </div>
     </details>
   );

@@ -1,12 +1,13 @@
 // Hands all vesting XMS of an account to another one, which has to accept it.
 
-import { useId, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { vests, xmsClaim } from "../../actions/claim";
 import { rich, t } from "../../i18n";
-import { format } from "../../money/amount";
+import { formatExact } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
 import { Answer } from "../figures/answer";
 import { ActionButton } from "../forms/action-button";
+import { AddressField, useAddress } from "../forms/address-field";
 import { AddressForm } from "../forms/address-form";
 
 export function Offer({ to, amount }: { to: string | undefined; amount: bigint }) {
@@ -49,18 +50,21 @@ export function Offer({ to, amount }: { to: string | undefined; amount: bigint }
 /** Finds an offer by the account that made it. */
 export function Accept({ you }: { you: string }) {
   const { network } = useApp();
-  const id = useId();
-  const [from, type] = useState("");
-  const named = network.isAddress(from) && from !== you;
-  const offer = useAnswer(named ? network.query("vesting", { account: { address: from } }) : undefined);
+  const [typed, type] = useState("");
+  const checked = useAddress(typed, "lookup");
+  const from = checked.address;
+  const offer = useAnswer(from ? network.query("vesting", { account: { address: from } }) : undefined);
   return (
     <details>
       <summary>{t("Accept the vesting XMS of another account")}</summary>
-      <div className="input">
-        <label htmlFor={id}>{t("Address of the other account")}</label>
-        <input id={id} value={from} onChange={(event) => type(event.currentTarget.value.trim())} />
-      </div>
-      {named && (
+      <AddressField
+        plain
+        label={t("Address of the other account")}
+        value={typed}
+        type={type}
+        checked={checked}
+      />
+      {from && (
         <Answer of={offer} height="3rem">
           {({ offered_to, claimable, locked }) =>
             offered_to === you ? (
@@ -72,11 +76,11 @@ export function Accept({ you }: { you: string }) {
                   network,
                   BigInt(claimable) + BigInt(locked),
                   { name: t("Sender"), value: from },
-                  vests(`${format(BigInt(locked), 6)} XMS`),
+                  vests(`${formatExact(BigInt(locked), 6)} XMS`),
                 )}
                 calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
               >
-                {t("Accept {amount} XMS", { amount: format(BigInt(claimable) + BigInt(locked), 6) })}
+                {t("Accept {amount} XMS", { amount: formatExact(BigInt(claimable) + BigInt(locked), 6) })}
               </ActionButton>
             ) : (
               <p className="dim">{t("This account has not offered you anything.")}</p>

@@ -13,6 +13,7 @@ import { formatTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";
 import { Icon } from "../../ui/marks";
+import { Details } from "../../ui/problem";
 import { AccountGate } from "../account/account-gate";
 import { GetAsset } from "../account/get-asset";
 import { AmountField, BalanceAfter } from "./amount-field";
@@ -71,8 +72,10 @@ export function ExchangeForm({
   const { problem, pay, get, had, stale, way } = it;
   const valued = useValued(exchange.atPar ? it.outcome : undefined);
   const quote = valued ?? it.outcome;
+  // The package's own quotes have the same warning only for a mint.
+  const isWarned = quote?.valued && (way === "mint" || way === undefined);
   const outcome =
-    quote && !quote.valued ? { ...quote, warning: joinWarnings(quote.warning, exchange.warning) } : quote;
+    quote && !isWarned ? { ...quote, warning: joinWarnings(quote.warning, exchange.warning) } : quote;
   const [agreed, agree] = useConsent(outcome?.warning);
   const [reviewer, setReviewer] = useState<string>();
 
@@ -122,7 +125,7 @@ export function ExchangeForm({
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
   const paid = amountOf(outcome?.pays, pay);
-  const fits = stale ? undefined : (it.ways.find((each) => each.fits)?.fits ?? it.maximum);
+  const fits = stale || busy(step) ? undefined : (it.ways.find((each) => each.fits)?.fits ?? it.maximum);
   const canExit = !outcome && it.ways.some((each) => each.way === "exit" && each.outcome);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
@@ -200,12 +203,15 @@ export function ExchangeForm({
       {children}
 
       <div className="problem" aria-live="polite">
-        {problem !== undefined && (
+        {/* Once the transaction is in a block, the same amount may be refused. */}
+        {problem !== undefined && !busy(step) && (
           <div className="note bad">
             <b>{problem.problem}</b> {problem.advice}
             {had !== undefined && had < (paid ?? 1n) && pay && !exchange.available && (
               <GetAsset asset={pay} />
             )}
+            {it.lacking && <GetAsset asset={it.lacking} />}
+            <Details of={problem.details} />
           </div>
         )}
         {canExit && <p className="note">{t("You can still cash out: select it below.")}</p>}

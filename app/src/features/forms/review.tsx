@@ -90,9 +90,7 @@ export function Review({ action, current, consented, confirm, close }: Props) {
           type="button"
           className="button main"
           disabled={!ready}
-          onClick={({ detail: clicks }) => {
-            // The second half of a double click on the form's button can land here.
-            if (clicks > 1) return;
+          onClick={() => {
             close();
             confirm(shown.calls, rehearsal.prices, shown.memo);
           }}

@@ -1,7 +1,7 @@
 import { type Asset, balance } from "mars-sdk";
 import { useEffect, useRef, useState } from "preact/compat";
 import type { Exchange, Input, Outcome } from "../../actions/exchange";
-import { type Explanation, explain } from "../../actions/explain";
+import { type Explanation, explain, explainError } from "../../actions/explain";
 import type { Limit } from "../../actions/limit";
 import { type Maximum, maximumOf } from "../../actions/maximum";
 import { amountOf, choosePreview, insufficientBalance } from "../../actions/preview";
@@ -11,6 +11,7 @@ import { formatExact, formatPlain, UNKNOWN } from "../../money/amount";
 import { linkName } from "../../money/located";
 import { formatTyped, parseTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useLoad, useNow, useSteadyAnswers } from "../../state/hooks";
+import { useTask } from "../../ui/use-task";
 import { readAddress, writeAddress } from "./form-address";
 import { rehearse } from "./network-fee";
 import { useQuote } from "./use-trade";
@@ -18,7 +19,14 @@ import { useQuote } from "./use-trade";
 export type Side = "pay" | "get";
 
 /** Refusals that a smaller amount avoids, and whose own figure is not that amount. */
-const TOO_MUCH = ["collateral_short", "debt_cap", "liquidity_short", "share_limit", "account_cap"];
+const TOO_MUCH = [
+  "collateral_short",
+  "debt_cap",
+  "liquidity_short",
+  "share_limit",
+  "account_cap",
+  "refund_limit",
+];
 
 /** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`, or being `sent`. */
 export function useExchange(
@@ -77,20 +85,28 @@ export function useExchange(
     account && pay && (exchange.available?.(account.address) ?? balance(account.address, pay)),
   ).value;
 
-  /** Counts what the user does, so that a slow maximum overwrites nothing. */
-  const edits = useRef(0);
+  const isEdited = useRef(false);
   // A reload must not offer an amount again that is on its way.
   const linked = amount > 0n && !sent ? formatPlain(amount, field?.decimals ?? 0) : "";
   const [paid, got] = [pay && linkName(pay), get && linkName(get)];
   useEffect(() => {
-    if (!secondary && (linked !== "" || location.search !== "" || edits.current > 0))
+    if (!secondary && (linked !== "" || location.search !== "" || isEdited.current))
       writeAddress(side, linked, paid, got);
   }, [side, linked, paid, got, secondary]);
 
-  const [filled, setFilled] = useState<Maximum | "pending">();
+  const findMaximum = async (): Promise<Maximum | undefined> => {
+    if (!account || !typed) return undefined;
+    const { address } = account;
+    const affords = async ({ calls, memo }: Outcome) => !(await rehearse(app, address, calls, memo)).failure;
+    return maximumOf({ chain: live, network, address, affords }, exchange, typed, limits);
+  };
+  const filling = useTask(findMaximum);
+  const filled = filling.value;
+  useEffect(() => filled && setText(formatTyped(filled.amount, filled.asset.decimals)), [filled]);
   const edit = () => {
-    setFilled(undefined);
-    return ++edits.current;
+    isEdited.current = true;
+    // A slow Max must overwrite nothing.
+    filling.reset();
   };
   const type = (where: Side, value: string) => {
     edit();
@@ -106,34 +122,27 @@ export function useExchange(
     ...(settled.advice && { advice: settled.advice }),
   };
   const lacksOther = insufficientBalance(settled.outcome, hadOther, other);
-  const findMaximum =
-    account &&
-    typed &&
-    (() => {
-      const { address } = account;
-      const affords = async (outcome: Outcome) =>
-        !(await rehearse(app, address, outcome.calls, outcome.memo)).failure;
-      return maximumOf({ chain: live, network, address, affords }, exchange, typed, limits);
-    });
   const isTooMuch = !trade && (lacksOther || TOO_MUCH.includes(settled.refusal?.code ?? ""));
   const maximum = useLoad(
     ["maximum", account?.address, previews[0]?.key],
     isTooMuch ? findMaximum : undefined,
   ).value;
-  const failure = [traded, ...answers].find((answer) => answer.error !== undefined)?.error;
-  const unquoted =
+  const failed = [traded, ...answers].find((answer) => answer.error !== undefined);
+  const failure = failed && explainError(failed.cause ?? failed.error, now, contract);
+  const unquoted: Explanation | undefined =
     asked &&
     !settled.outcome &&
     (failure !== undefined || (exchange.trade ? !quoting : previews.length === 0 && get !== undefined))
       ? {
           problem: t("There is no quote for this."),
-          advice:
-            failure ??
-            (settled.tooLarge
+          details: failure?.details,
+          advice: failure
+            ? `${failure.problem} ${failure.advice}`
+            : settled.tooLarge
               ? t("Enter a smaller amount.")
               : settled.way === "swap"
                 ? t("No pools connect these two assets.")
-                : ""),
+                : "",
         }
       : undefined;
   const stale = [traded, ...answers].some((answer) => answer.stale);
@@ -145,20 +154,24 @@ export function useExchange(
     pay,
     get,
     had,
+    /** The second asset to pay, if the account has too little of it. */
+    lacking: lacksOther && other,
     amount,
     tolerance,
     setTolerance,
     stale,
     /** What a field without an amount shows. A quote that is missing is not one of 0. */
-    blank: filled === "pending" ? "…" : !asked ? "0" : waiting ? "…" : UNKNOWN,
+    blank: filling.busy ? "…" : !asked ? "0" : waiting ? "…" : UNKNOWN,
     /** The largest payment that would be accepted, once this one is too large. */
-    maximum: maximum?.isAccepted && pay ? { asset: pay, amount: maximum.amount } : undefined,
+    maximum: maximum?.isAccepted ? maximum : undefined,
     /** What Max has left for network fees. */
-    kept: filled !== "pending" && filled?.keeps && pay ? { asset: pay, amount: filled.keeps } : undefined,
+    kept: filled?.keeps ? { asset: filled.asset, amount: filled.keeps } : undefined,
     /** Why the exchange is impossible; nothing before something is entered. */
     problem:
       text === ""
-        ? undefined
+        ? filling.error === undefined
+          ? undefined
+          : explainError(filling.error, now)
         : (wrong ?? insufficientBalance(settled.outcome, had, pay) ?? lacksOther ?? refused ?? unquoted),
     /** The text of a field: the input, or the amount that the chain gives. */
     shown(where: Side): string {
@@ -170,17 +183,8 @@ export function useExchange(
       return (exchange.exactOut ? formatTyped : formatExact)(told, asset.decimals);
     },
     type,
-    /** Enters the maximum as the amount to pay. */
-    async fill(): Promise<void> {
-      if (!findMaximum || !pay || filled === "pending") return;
-      const started = edit();
-      setFilled("pending");
-      // If the node fails, the preview of the whole balance says so.
-      const found = await findMaximum().catch(() => ({ amount: had ?? 0n, keeps: 0n, isAccepted: false }));
-      if (started !== edits.current) return;
-      type("pay", formatTyped(found.amount, pay.decimals));
-      setFilled(found);
-    },
+    /** Enters the maximum in the field to pay, which must be the current one. */
+    fill: filling.run,
     /** Choosing the asset of the other field swaps the two, and the amount stays with its asset. */
     choose(where: Side, key: string): void {
       edit();

@@ -16,5 +16,5 @@ export function useQuote<Q>(
   const key = JSON.stringify(inputs, (_, value) => (typeof value === "bigint" ? String(value) : value));
   const queries = (quote ? [quote] : []).map((each) => live.followed(key, () => each(live, network)));
   const [answer = {}] = useSteady<Q>(useQueries({ queries }, live.cache).map(({ data }) => data ?? {}));
-  return answer.error === undefined ? answer : { error: answer.error };
+  return answer.error === undefined ? answer : { error: answer.error, cause: answer.cause };
 }

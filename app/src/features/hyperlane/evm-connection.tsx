@@ -1,9 +1,10 @@
 import { type RemoteRoute, showRemoteAddress } from "mars-sdk/hyperlane";
-import { useState } from "preact/compat";
 import { titleCase } from "../../chain/words";
 import { switchChain } from "../../hyperlane/wallet";
-import { problemOf } from "../../hyperlane/words";
+import { inWords } from "../../hyperlane/words";
 import { t } from "../../i18n";
+import { useTask } from "../../ui/use-task";
+import { ErrorNote } from "../figures/error-note";
 import type { Evm } from "./use-evm";
 
 type Props = { route: RemoteRoute; evm: Evm; className: string };
@@ -12,11 +13,8 @@ type Props = { route: RemoteRoute; evm: Evm; className: string };
 export function EvmConnection({ route, evm, className }: Props) {
   const { wallets, wallet, account } = evm;
   const chain = titleCase(route.name);
-  const [problem, setProblem] = useState<string>();
-  const attempt = (action: () => Promise<unknown>) => () => {
-    setProblem(undefined);
-    action().catch((error) => setProblem(problemOf(error, chain)));
-  };
+  const { run, error } = useTask((action: () => Promise<unknown>) => action().catch(inWords(chain)));
+  const attempt = (action: () => Promise<unknown>) => () => run(action);
   const token = { type: "ERC20", options: { address: route.token, symbol: "USDM", decimals: 6 } };
   if (wallets.length === 0)
     return (
@@ -24,11 +22,7 @@ export function EvmConnection({ route, evm, className }: Props) {
     );
   return (
     <div className="stack">
-      {problem && (
-        <p className="note bad" role="alert">
-          {problem}
-        </p>
-      )}
+      <ErrorNote of={error} />
       {wallet && account ? (
         <>
           {!evm.chain && (

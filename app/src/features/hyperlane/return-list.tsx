@@ -15,6 +15,7 @@ import { rich, t } from "../../i18n";
 import { formatCountdown } from "../../money/time";
 import { useApp, useLoad } from "../../state/hooks";
 import { Row } from "../../ui/row";
+import { ErrorNote } from "../figures/error-note";
 import { EVERY, type Evm } from "./use-evm";
 import type { Returns } from "./use-returns";
 
@@ -59,7 +60,7 @@ function useFollowed({ route, chain, returns }: Props, sent: Return) {
       : undefined,
     { every: EVERY },
   );
-  return { state: here.value, error: here.error ?? there.error };
+  return { state: here.value, error: here.cause ?? there.cause };
 }
 
 function Inbound({ sent, ...props }: Props & { sent: Return }) {
@@ -83,7 +84,7 @@ function Inbound({ sent, ...props }: Props & { sent: Return }) {
           STAGES[stage](names)
         )}
       </p>
-      {error && <p className="note bad">{`${t("This may be out of date.")} ${error}`}</p>}
+      <ErrorNote of={error} outcome={t("This may be out of date.")} />
       <dl className="facts-list">
         <Row name={t("Recipient")} value={sent.recipient} />
         {sent.hash && <Row name={t("Transaction")} value={sent.hash} />}

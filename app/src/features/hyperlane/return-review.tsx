@@ -34,13 +34,7 @@ export function ReturnReview({ quote: { route, supply, request, transaction }, c
         <Warning of={terms} verb={t("Continue")} agreed={agreed} agree={agree} />
       </div>
       <div className="sheet-foot stack">
-        <button
-          type="button"
-          className="button main"
-          disabled={!agreed}
-          // The second half of a double click on the form's button can land here.
-          onClick={({ detail: clicks }) => clicks <= 1 && confirm()}
-        >
+        <button type="button" className="button main" disabled={!agreed} onClick={confirm}>
           {t("Confirm")}
         </button>
       </div>

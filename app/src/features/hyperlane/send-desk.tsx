@@ -75,7 +75,7 @@ export function SendDesk({ route, evm }: Props) {
           value={recipient}
           own={own}
           placeholder="0x…"
-          problem={problem}
+          checked={problem === undefined ? { address: recipient } : recipient ? { problem } : {}}
           type={type}
         />
       </ExchangeForm>

@@ -9,6 +9,7 @@ import { formatUsdm, inWords } from "../../hyperlane/words";
 import { rich, t } from "../../i18n";
 import { type App, useApp, useLoad } from "../../state/hooks";
 import { Row } from "../../ui/row";
+import { ErrorNote } from "../figures/error-note";
 import { TransferList, useHistory } from "../transfers/transfers";
 import { EVERY, type Evm } from "./use-evm";
 
@@ -47,7 +48,7 @@ function Outbound({ route, evm: { chain }, sent }: Props & { sent: Sent }) {
   const { network } = useApp();
   const [amount, to] = [formatUsdm(sent.amount), titleCase(route.name)];
   const arrived = useRef(false);
-  const { value, error } = useLoad(
+  const { value, cause } = useLoad(
     ["delivered", sent.message_id],
     chain && !arrived.current ? () => chain.token.delivered(sent.message_id).catch(inWords(to)) : undefined,
     { every: EVERY },
@@ -62,9 +63,10 @@ function Outbound({ route, evm: { chain }, sent }: Props & { sent: Sent }) {
         ) : chain === undefined ? (
           rich("<b>Sent</b> Connect a wallet on {to} to see whether it has arrived.", { to })
         ) : (
-          (error ?? (value === undefined ? "…" : <b>{t("On its way")}</b>))
+          cause === undefined && (value === undefined ? "…" : <b>{t("On its way")}</b>)
         )}
       </p>
+      <ErrorNote of={cause} />
       <dl className="facts-list">
         <Row name={t("Recipient")} value={showRemoteAddress(sent.recipient)} />
         <Row name={t("Transaction")} value={sent.hash} />

@@ -6,6 +6,7 @@ import { extend } from "../../actions/loan";
 import { t } from "../../i18n";
 import { formatDate } from "../../money/time";
 import { useAnswer, useApp, useNow } from "../../state/hooks";
+import { Problem } from "../../ui/problem";
 import { Row } from "../../ui/row";
 import { Tabs } from "../../ui/tabs";
 import { Answer } from "../figures/answer";
@@ -31,7 +32,12 @@ export function Extend({ of, place }: Props) {
           later.find(({ closed }) => !closed) ??
           later[0];
         if (to === undefined)
-          return <p>{t("No later maturity is open yet, so this loan cannot be extended.")}</p>;
+          return (
+            <p>
+              {t("No later maturity is open yet, so this loan cannot be extended.")}{" "}
+              {t("The first liquidity provider opens one.")}
+            </p>
+          );
         const names = Object.fromEntries(later.map(({ date }) => [date, formatDate(date, now)]));
         return (
           <div className="stack">
@@ -54,16 +60,13 @@ function Offer({ of: { market, owed, collateral }, to, place }: Props & { to: Da
   const answer = useAnswer(extend(network, next ?? collateral, owed, market, to, now));
   const { outcome, refusal } = answer.value ?? {};
   const [agreed, agree] = useConsent(outcome?.warning);
-  const refused = refusal && explain(refusal, now, "fixed-income");
+  // Once the loan has moved, there is none to move.
+  const refused = refusal && refusal.code !== "not_found" && explain(refusal, now, "fixed-income");
   return (
     <Answer of={answer}>
       {() => (
         <>
-          {refused && (
-            <p className="note bad">
-              <b>{refused.problem}</b> {refused.advice}
-            </p>
-          )}
+          {refused && <Problem of={refused} />}
           {outcome && (
             <dl className="facts-list">
               {outcome.facts.map(({ name, value }) => (

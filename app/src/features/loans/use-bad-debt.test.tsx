@@ -56,6 +56,6 @@ test("another maturity's bad debt may take the reserve first", () => {
     shown([loan("1000000", "900000000")], { reserve, lost: "1" }, [
       { date: 2, debt: "900000000", terms: { least: 0 } },
     ]);
-  expect(beside("600000001")).toMatch(/^Mild: .* may first take 300\.00 USDM/);
+  expect(beside("600000001")).toMatch(/^Mild: .* may first take 300\.01 USDM/);
   expect(beside("600000000")).toMatch(/^Severe: /);
 });

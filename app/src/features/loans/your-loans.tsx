@@ -18,8 +18,9 @@ const keyOf = ({ market, collateral }: Position): string => `${market.date} ${co
 /** The account's loans, those in danger first. Shows nothing to an account that has none. */
 export function YourLoans({ address }: { address: string }) {
   const loans = useLoanPositions(address);
-  const positions = loans.value ?? [];
-  const [open, setOpen] = useState<{ key: string; action: Action }>();
+  const [open, setOpen] = useState<{ key: string; action: Action; known: string[] }>();
+  // Loans are read one by one, so one that is being extended could appear under both of its dates.
+  const positions = (loans.value ?? []).filter((each) => open?.known.includes(keyOf(each)) ?? true);
   const chosen = positions.find((each) => keyOf(each) === open?.key);
   // The loan was closed, and a new one with the same key must not reopen its form.
   if (open && !chosen) setOpen(undefined);
@@ -35,7 +36,7 @@ export function YourLoans({ address }: { address: string }) {
                   <LoanCard
                     key={keyOf(each)}
                     of={each}
-                    act={(action) => setOpen({ key: keyOf(each), action })}
+                    act={(action) => setOpen({ key: keyOf(each), action, known: positions.map(keyOf) })}
                   />
                 ))}
               </ul>

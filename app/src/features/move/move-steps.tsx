@@ -12,6 +12,7 @@ import { relatedWallets } from "../../wallet/passkey/succession";
 import BackupSteps from "../account/backup-steps";
 import { useSuccessor } from "../account/old-wallet-warning";
 import { Unfinished } from "../account/unfinished";
+import { ErrorNote } from "../figures/error-note";
 import { ActionStatus } from "../forms/action-button";
 import { LeftBehind } from "./left-behind";
 import { SendAll } from "./send-all";
@@ -35,14 +36,14 @@ export function MoveSteps({ old }: { old: Passkey }) {
   // After a second move, the first new wallet is no safer than this one.
   const begun = useSuccessor(address) ?? relatedWallets("successor", address)[0];
   const ready = useCheckedBackup(proved ? addressOf(proved) : "") ? proved : undefined;
-  const { asking, failure, ask } = usePrompt();
+  const { busy: asking, error, run: ask } = usePrompt();
   const draft = draftOf("derived");
-  const create = (): void => ask(() => createSuccessor(file, old).then(setProved));
-  const resume = (next: Passkey): void =>
+  const create = () => ask(() => createSuccessor(file, old).then(setProved));
+  const resume = (next: Passkey) =>
     ask(() => unlock(next, file, addressOf(next)).then(() => setProved(next)));
   const startOver = (): void => {
     dropDraft("derived");
-    create();
+    void create();
   };
   return (
     <>
@@ -65,7 +66,7 @@ export function MoveSteps({ old }: { old: Passkey }) {
             <button type="button" className="button main" disabled={asking} onClick={() => resume(begun)}>
               {t("Continue")}
             </button>
-            {failure}
+            <ErrorNote of={error} />
             <p>
               {t(
                 "Start over if that passkey is gone, or if somebody else may have it. Money that you already moved stays in that wallet, so keep its 24 words.",
@@ -88,7 +89,7 @@ export function MoveSteps({ old }: { old: Passkey }) {
               {t("Create a wallet")}
             </button>
             {draft && !asking && <Unfinished draft={draft} startOver={startOver} />}
-            {failure}
+            <ErrorNote of={error} />
           </>
         )}
         <ActionStatus place={place} />

@@ -1,6 +1,6 @@
 import { Link } from "wouter-preact";
+import { usdm } from "../../actions/preview";
 import { t } from "../../i18n";
-import { format } from "../../money/amount";
 import { useNow } from "../../state/hooks";
 import { alertsOf } from "../loans/loan-card";
 import { useLoanPositions } from "../loans/use-loan-positions";
@@ -9,7 +9,7 @@ import { useLoans } from "../loans/use-notes";
 /** What the account owes on all its loans, unless that is nothing or unknown. */
 export function useDebt(address: string): string | undefined {
   const due = useLoans(address).value?.reduce((sum, { owed }) => sum + BigInt(owed.due), 0n);
-  return due ? `${format(due, 6)} USDM` : undefined;
+  return due ? usdm.debt(due) : undefined;
 }
 
 /** Loans do not move, so the new wallet shows the warnings of those at the old `address`. `href` leads back to it. */

@@ -3,6 +3,7 @@ import { useApp } from "../../state/hooks";
 import { unlock } from "../../wallet/passkey/keys";
 import { keep } from "../../wallet/passkey/open";
 import { addressOf, type Passkey } from "../../wallet/passkey/store";
+import { ErrorNote } from "../figures/error-note";
 import { usePrompt } from "./use-prompt";
 
 type Props = { to: Passkey; href: string; className: string; children: string };
@@ -11,7 +12,7 @@ type Props = { to: Passkey; href: string; className: string; children: string };
 export function SwitchWallet({ to, href, className, children }: Props) {
   const { link, network } = useApp();
   const [, navigate] = useLocation();
-  const { asking, failure, ask } = usePrompt();
+  const { busy: asking, error, run: ask } = usePrompt();
   const open = async (): Promise<void> => {
     await unlock(to, network.file, addressOf(to));
     keep(to);
@@ -24,7 +25,7 @@ export function SwitchWallet({ to, href, className, children }: Props) {
       <button type="button" className={className} disabled={asking} onClick={() => ask(open)}>
         {children}
       </button>
-      {failure}
+      <ErrorNote of={error} />
     </>
   );
 }

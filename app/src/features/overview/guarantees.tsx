@@ -11,7 +11,9 @@ export function Guarantees() {
   if (isOlder) return null;
   const guarantees = [
     // Exits cannot reach assets that the DAO has put in a pool.
-    ...(positions?.length ? [] : [t("Everybody can cash out at once.")]),
+    ...(positions?.some(({ fair }) => fair.some((amount) => amount !== "0"))
+      ? []
+      : [t("Everybody can cash out at once.")]),
     t("A DAO vote to lower your payout waits seven days."),
     t("No transaction takes more than you allowed."),
   ];

@@ -51,8 +51,8 @@ test("the risks name the missing audit and each backing asset", () => {
 test("not everybody can cash out at once while the treasury has assets in a pool", () => {
   const shown = (positions: object[]) =>
     textOf(<Guarantees />, { answers: { treasury: { positions: { positions } } }, now });
-  expect(shown([])).toContain("Everybody can cash out");
-  expect(shown([{}])).not.toContain("Everybody can cash out");
+  expect(shown([{ fair: ["0", "0"] }])).toContain("Everybody can cash out");
+  expect(shown([{ fair: ["0", "1"] }])).not.toContain("Everybody can cash out");
 });
 
 test("nothing is guaranteed while one contract is older", () => {

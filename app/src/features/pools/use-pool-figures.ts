@@ -4,6 +4,7 @@ import { fundedPerDay, waits } from "../../actions/farm";
 import { underlying } from "../../actions/liquidity";
 import { tradesOf } from "../../chain/trades";
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { canLast, format, formatDollars, max, percent, UNKNOWN } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
@@ -70,7 +71,9 @@ export function usePoolFigures(pool: PoolResponse): Figures {
   function problem(): string | undefined {
     if (prices && size === undefined) return t("An asset of this pool has no price.");
     if (isPartial) return t("The app cannot read a whole day of this pool's trades.");
-    return trades.error;
+    return trades.cause instanceof UserError
+      ? trades.error
+      : trades.error && t("The trades of this pool could not be loaded.");
   }
 
   return {

@@ -1,11 +1,11 @@
 import type { Network } from "mars-sdk";
 import { type ReactNode, useState } from "preact/compat";
-import { addressOn, isAddressOf, sharesAddresses } from "../../actions/addresses";
+import { addressOn, sharesAddresses } from "../../actions/addresses";
 import type { Limit, Used } from "../../actions/limit";
-import { lossWarning } from "../../actions/loss";
 import { type Sendable, transfer } from "../../actions/transfer";
 import { t } from "../../i18n";
 import { useAccount, useApp, useNextTime } from "../../state/hooks";
+import { useAddress } from "../forms/address-field";
 import { ExchangeForm } from "../forms/exchange";
 import { Rulers } from "../forms/ruler";
 import { ReceiverField } from "./receiver-field";
@@ -39,12 +39,11 @@ export function TransferForm({ assets, to, there, prefix, own: named, limits, ch
       ? addressOn(there.file.bech32_prefix, account)
       : undefined);
   const receiver = typed ?? own ?? "";
-  const loss = lossWarning(there, receiver);
-  const valid = isAddressOf(receiver, prefix) && loss === undefined;
+  const checked = useAddress(receiver, "payee", { name: to, prefix, network: there });
   const exchange = transfer(network, assets, {
     to,
     sender: account ?? "",
-    receiver: valid ? receiver : undefined,
+    receiver: checked.address,
     now: minute,
     limits,
   });
@@ -56,7 +55,7 @@ export function TransferForm({ assets, to, there, prefix, own: named, limits, ch
           value={receiver}
           own={own}
           placeholder={`${prefix ?? ""}1…`}
-          problem={valid ? undefined : (loss ?? t("This is not an address on {to}.", { to }))}
+          checked={checked}
           note={
             prefix === undefined
               ? t("The app cannot check that this address belongs to {to}.", { to })

@@ -4,9 +4,11 @@ import type { ReactNode } from "preact/compat";
 import type { Verdict } from "../../chain/escrow/check";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { type Answered, AppContext, useAnswer, useApp, useLoad, useNow } from "../../state/hooks";
+import { Details } from "../../ui/problem";
 import { Row } from "../../ui/row";
 
 const MINUTE = 60_000;
@@ -85,7 +87,7 @@ export function Escrows({ held }: { held: AssetEntry[] }): ReactNode {
 
 function Escrow({ denom }: { denom: string }): ReactNode {
   const asset = useApp().network.assetOf({ native: denom });
-  const { value, error } = useVerdict(denom);
+  const { value, error, cause } = useVerdict(denom);
   // A failed check withdraws good news, but not a shortfall.
   const verdict = error === undefined || value?.shortfall ? value : undefined;
   return (
@@ -93,9 +95,9 @@ function Escrow({ denom }: { denom: string }): ReactNode {
       <h2>{t("{symbol} at its source", { symbol: asset.symbol })}</h2>
       {verdict && <Figures of={verdict} asset={asset} />}
       {error !== undefined && (
-        <p className="note">
-          <b>{t("Not checked.")}</b> {error}
-        </p>
+        <div className="note">
+          <b>{t("Not checked.")}</b> {cause instanceof UserError ? error : <Details of={error} />}
+        </div>
       )}
       {!verdict && error === undefined && <p className="dim">{t("Checking…")}</p>}
     </section>

@@ -54,7 +54,7 @@ export function Queue() {
           })}
           calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
         >
-          {t("Pay out {amount} USDM", { amount: format(pays, 6) })}
+          {t("Pay out {amount} USDM", { amount: formatExact(pays, 6) })}
         </ActionButton>
       )}
     </section>

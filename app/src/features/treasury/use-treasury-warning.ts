@@ -21,7 +21,7 @@ function redemptionWarning({ mint, twap_24h }: Pick<Market, "mint" | "twap_24h">
   };
 }
 
-/** The warning for minting or redeeming any amount now. */
+/** The warning for redeeming any amount now, or for buying USDM, which `way` names as a mint. */
 export function useTreasuryWarning(way: Way): Outcome["warning"] {
   const { network } = useApp();
   const asset = network.asset("XMS").id;
