@@ -152,7 +152,7 @@ function testDay(number: 1 | 2, day: Day): void {
     await expectProceeds(review, gets);
     const paid = await received(async () => {
       await press(page, "Confirm");
-      await sees(page, "You exchanged 1,000,000 USDM");
+      await sees(page, "You cashed out 1,000,000 USDM");
     });
     expect(paid).toEqual(tokens(gets));
   });

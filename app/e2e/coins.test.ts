@@ -61,7 +61,7 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   expect(await usdm(newcomer)).toBeLessThan(160_000n);
   await phone.getByRole("link", { name: /^Block/ }).click();
   await sees(phone, `Sender${newcomer}`);
-  expect(await phone.locator(".receipt").textContent()).toContain(
-    `Sender${newcomer}Recipient${friend}${reviewed?.replace("Network fee", "Fee paid")}`,
-  );
+  const receipt = await phone.locator(".receipt").textContent();
+  expect(receipt).toContain(`Sender${newcomer}Recipient${friend}Balance change−35.`);
+  expect(receipt).toContain(reviewed?.replace("Network fee", "Fee paid"));
 });

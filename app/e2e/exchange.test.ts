@@ -33,7 +33,7 @@ test("an exit pays a share of every asset", async () => {
   await chain.marsd("tx", "treasury", "mint", "1000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/mint?way=exit&pay=1000");
   await sign(page, "Cash out 1,000 USDM");
-  await sees(page, /You exchanged 1,000 USDM for 999\.\d+ USDC/);
+  await sees(page, /You cashed out 1,000 USDM for 999\.\d+ USDC/);
 });
 
 test("liquidity is added and staked with one signature, and removed with another", async () => {

@@ -61,7 +61,7 @@ test("accounts on the list mint before others, and two items become one of a hig
   await press(page, "Take off");
   await card(page, "Helmet #1").getByRole("button", { name: "Forge" }).click();
   await press(page, "Burn Helmet #2");
-  await sees(page, "You raised token 1 to level 2");
+  await sees(page, /You forged .* to level 2/);
   await sees(page, "Item, level 2");
   expect(await card(page, "Helmet #2").count()).toBe(0);
 

@@ -70,7 +70,7 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
     const shown = /Minimum received.*?([\d,.]+ USDC)/s.exec(review)?.[1] ?? expect.unreachable(review);
     const least = mars.network.amount(shown.replaceAll(",", "")).amount;
     const [{ send }] = await Promise.all([nextMessage(page), press(page, "Confirm")]);
-    await sees(page, /You exchanged 1,000 USDM for/);
+    await sees(page, /You cashed out 1,000 USDM for/);
     expect(least).toBeGreaterThan(0n);
     expect((await held("USDC")) - before).toBeGreaterThanOrEqual(least);
 
@@ -93,7 +93,7 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
     expect(await page.getByRole("button", { name: "Cash out 1,000 USDM" }).isDisabled()).toBe(true);
     await page.getByRole("checkbox").check();
     await sign(page, "Cash out 1,000 USDM");
-    await sees(page, /You exchanged 1,000 USDM for/);
+    await sees(page, /You cashed out 1,000 USDM for/);
   });
 
   test("an exit needs no current price", async () => {
@@ -102,7 +102,7 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
     const page = await stage.open(EXIT);
     await sees(page, /is not current, so the dollar values shown may be wrong/);
     await sign(page, "Cash out 1,000 USDM");
-    await sees(page, /You exchanged 1,000 USDM for/);
+    await sees(page, /You cashed out 1,000 USDM for/);
   });
 
   test("a staker votes", async () => {

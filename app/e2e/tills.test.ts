@@ -75,7 +75,7 @@ test("a change to a list that may be old needs the owner's consent", async () =>
   release();
   await owner.getByLabel("Continue anyway").check();
   await press(owner, "Confirm");
-  await sees(owner, "was opened or changed");
+  await sees(owner, "The tills of shop 1 are now: None");
   expect(await keys()).toEqual([]);
 });
 
@@ -84,7 +84,7 @@ test("an owner adds their own device with one press, beside the tills that stay"
   const owner = await stage().open("/till");
   await sees(owner, "1111-1111");
   await press(owner, "Add this device to Cafe");
-  await sees(owner, "Use it for Cafe");
+  await sees(owner, "Amount in USDM");
   expect(await keys()).toEqual([keyOf(1), expect.stringMatching(/^0[23][0-9a-f]{64}$/)]);
 });
 

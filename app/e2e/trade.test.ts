@@ -19,7 +19,7 @@ test("a newcomer on a phone gets USDM and cashes out, each by the best way", asy
   await press(page, "Max");
   await page.getByRole("button", { name: /^Swap in the pools.* 9,99[0-4]/ }).waitFor();
   await sign(page, "Cash out 10,000 USDM");
-  await sees(page, "You exchanged 10,000 USDM for 9,995 USDC");
+  await sees(page, "You cashed out 10,000 USDM for 9,995 USDC");
 });
 
 test("above the mint limit, the amount that still fits is offered", async () => {

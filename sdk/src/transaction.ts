@@ -4,7 +4,8 @@ import type { Events } from "./schema/events.js";
 
 export type Event = { type: string; attributes: readonly { key: string; value: string }[] };
 export type TxResult = { code: number; codespace?: string; log: string; events: Event[]; gas_used?: string };
-export type Transaction = { hash: string; height: string; tx_result: TxResult };
+/** `tx` has the signed bytes, in base64. */
+export type Transaction = { hash: string; height: string; tx_result: TxResult; tx?: string | undefined };
 
 /**
  * Whether a transaction used its sequence and paid its fee. Any other failure proves nothing: a proposer can list the

@@ -80,7 +80,7 @@ test("a buyer sees what they spent and a shop's owner their income, despite tran
   );
   await buyer.reload();
   await sees(buyer, /minted 6 USDM for 6 USDC.*\+6\.00 USDM/);
-  await sees(buyer, /Shop 1 refunded 2 USDM.*\+2\.00 USDM/);
+  await sees(buyer, /Refund from .*\(shop 1\).*\+2\.00 USDM/);
 });
 
 test("the history lists what somebody took under an allowance", async () => {

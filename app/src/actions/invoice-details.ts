@@ -2,6 +2,7 @@
 
 import { CheckoutError, type InvoiceDetails, type LocalPrice } from "mars-sdk";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import { formatExact, parseDecimal } from "../money/amount";
 import type { Fact } from "./exchange";
 
@@ -21,36 +22,36 @@ export function detailFacts({ price, description, reference, returnUrl }: Invoic
   ].flatMap(({ name, value }) => (value ? { name, value } : []));
 }
 
-/** Why a till cannot use what its user typed. */
-export function chargeProblem(error: unknown): string {
-  if (!(error instanceof CheckoutError)) return (error as Error).message;
-  switch (error.reason) {
-    case "number":
-      return t("Enter a number above zero, without a currency sign.");
-    case "ambiguous":
-      return t("This number is ambiguous. Write {large} or {small}.", error.values);
-    case "decimals":
-      return t("Too many decimals. The maximum is {decimals}.", error.values);
-    case "range":
-      return t("An invoice must be worth between one cent and a billion USDM.");
-    case "old_rate":
-      return t("This rate is out of date.");
-    case "length":
-      return t("A text has {length} characters. The maximum is {max}.", error.values);
-    case "character":
-      return t("A text has the invisible character U+{code}. Type it instead of pasting it.", error.values);
-    case "return_url":
-      return t("The return link must start with https:// and have no user name.");
-    default:
-      return error.message;
-  }
-}
+const invalid = () => t("A value is not allowed.");
+
+const PROBLEMS: Record<CheckoutError["reason"], (values: CheckoutError["values"]) => string> = {
+  number: () => t("Enter a number above zero, without a currency sign."),
+  ambiguous: (values) => t("This number is ambiguous. Write {large} or {small}.", values),
+  decimals: (values) => t("Too many decimals. The maximum is {decimals}.", values),
+  range: () => t("An invoice must be worth between one cent and a billion USDM."),
+  old_rate: () => t("This rate is out of date."),
+  source: () => t("The source gave no rate. You can type your own."),
+  length: (values) => t("A text has {length} characters. The maximum is {max}.", values),
+  character: (values) =>
+    t("A text has the invisible character U+{code}. Type it instead of pasting it.", values),
+  return_url: () => t("The return link must start with https:// and have no user name."),
+  currency: invalid,
+  id: invalid,
+  mismatch: invalid,
+  stripped: invalid,
+  altered: invalid,
+};
+
+/** Gives the package's errors about a price or an invoice the reader's language. */
+export const inWords = (error: unknown): unknown =>
+  error instanceof CheckoutError ? new UserError(PROBLEMS[error.reason](error.values)) : error;
 
 /** The result of reading typed text, or what is wrong with it. */
 export function attempt<T>(read: () => T): { value?: T; problem?: string } {
   try {
     return { value: read() };
   } catch (error) {
-    return { problem: chargeProblem(error) };
+    const worded = inWords(error);
+    return { problem: worded instanceof UserError ? worded.message : invalid() };
   }
 }

@@ -11,7 +11,7 @@ const TOKEN_TRANSFERS = ["transfer", "transfer_from", "send", "send_from"];
 export function describeTransfers(
   network: Network,
   events: Event[],
-  { who, whom, sum }: Formatters,
+  { who, whom, sum, item }: Formatters,
 ): string[] {
   const coins = (list = "") =>
     listOf([...list.matchAll(/(\d+)([^,]+)/g)].map(([, amount, denom]) => sum(`native:${denom}`, amount)));
@@ -48,7 +48,7 @@ export function describeTransfers(
       return t("{who} unstaked {amount}", { who: who(s.delegator), amount: coins(s.amount) });
     if (type !== "wasm") return [];
     if (s.action === "transfer_nft" && network.contractAt(s._contract_address ?? "") === "membership")
-      return say(s.sender, t("membership token {tokenId}", { tokenId: s.token_id }), s.recipient);
+      return say(s.sender, item(s), s.recipient);
     // A stranger's contract can claim any transfer, in anybody's name.
     if (!/^\d+$/.test(s.amount ?? "") || !(isToken(s._contract_address) || isSignedBy(events, s.from)))
       return [];

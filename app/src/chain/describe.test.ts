@@ -58,7 +58,7 @@ test("an exit lists the amount of each asset", () => {
   const told = describe(network, [
     event("mars_basket_claimed", { owner: "mars1me", usdm: "1000000000", paid }),
   ]);
-  expect(told).toEqual(["…rs1me exchanged 1,000 USDM for 995 USDC and 0.00421253 BTC"]);
+  expect(told).toEqual(["…rs1me cashed out 1,000 USDM for 995 USDC and 0.00421253 BTC"]);
 });
 
 test("plain transfers are told where nothing else happened", () => {
@@ -217,7 +217,7 @@ test("a sentence without an amount is followed by its contract's transfers, each
 
 test("an item is named once its drop is known", () => {
   const minted = event("mars_minted", { owner: ME, token_id: "7", drop: "3", number: "2", price: "0" });
-  expect(describe(network, [minted], ME, { 3: "Towel" })).toEqual(["You got \u2068Towel #2\u2069"]);
+  expect(describe(network, [minted], ME, { "drop 3": "Towel" })).toEqual(["You got \u2068Towel #2\u2069"]);
 });
 
 test("changing an item tells only the final boost", () => {

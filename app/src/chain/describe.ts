@@ -3,17 +3,20 @@
 import { type Asset, type AssetAmount, type Event, type Network, protocolEvents } from "mars-sdk";
 import { buyerOf, invoiceName } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
+import { tillTag } from "../actions/till";
 import { listOf, t, translate } from "../i18n";
-import { formatExact, formatSignificant, inDollars, percent } from "../money/amount";
+import { formatExact, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
 import { describeTransfers } from "./describe-transfers";
 import { type Move, movesOf } from "./moves";
 import meanings from "./schema/events.json";
-import { capitalize } from "./words";
+import type { SignedMessage } from "./signed";
+import { capitalize, humanize } from "./words";
 
 type Attributes = Record<string, string>;
-/** The names of membership drops, by their ids. */
-export type DropNames = Record<string, string | undefined>;
+/** The names of membership drops and tokens, by `drop 3` or `token 5`. */
+export type ItemNames = Record<string, string | undefined>;
+export type DropNames = ItemNames;
 export type Formatters = {
   /** "You", the name of a contract, or the end of an address. */
   who: (address?: string) => string;
@@ -29,14 +32,19 @@ export type Formatters = {
   /** Amounts, separated by commas, whose assets the event omits. The transfers to its contract have them. */
   paidIn: (event: Attributes, amounts?: string) => string;
   paidOut: (event: Attributes, amounts?: string) => string;
-  drop: (id?: string) => string | undefined;
+  /** A membership token by its name, once that has loaded. */
+  item: (event: Attributes) => string;
+  /** The signed message that caused an event, if it went straight to the event's contract. */
+  message: (event: Attributes) => SignedMessage | undefined;
 };
 
 const LP_DECIMALS = 6;
+/** Of a harvest, the vesting contract pays one part at once, and this many later. */
+const LATER_PARTS = 59n;
 
 const day = (date = "0") => formatDate(Number(date), Number(date));
 
-const inNotes = (units = "0"): string => t("{count} notes", { count: formatSignificant(BigInt(units), 6) });
+const inNotes = (units = "0"): string => t("{count} notes", { count: formatExact(BigInt(units), 6) });
 const withNotes = (usdm: string, notes?: string): string =>
   Number(notes) ? listOf([usdm, inNotes(notes)]) : usdm;
 
@@ -47,6 +55,15 @@ function switchName(name = ""): string {
   const of = t("Hyperlane domain {domain}", { domain });
   return way === "out" ? t("transfers to {of}", { of }) : t("deposits from {of}", { of });
 }
+
+const paidAtOnce = ({ amount = "0" }: Attributes): bigint =>
+  BigInt(amount) - (BigInt(amount) / (LATER_PARTS + 1n)) * LATER_PARTS;
+
+const ofSettings = (s: Attributes, { whom }: Formatters): string =>
+  t("The settings of {contract} were changed ({what})", {
+    contract: whom(s._contract_address),
+    what: humanize(s.what ?? ""),
+  });
 
 const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
   mars_gateway_order: (s, { who, sum }) => {
@@ -84,7 +101,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       return amount === undefined ? [] : [sum(asset?.trim(), amount)];
     });
     const assets = paid.length === 0 ? t("assets of the treasury") : listOf(paid);
-    return t("{who} exchanged {amount} for {assets}", { who: who(s.owner), amount: usdm(s.usdm), assets });
+    return t("{who} cashed out {amount} for {assets}", { who: who(s.owner), amount: usdm(s.usdm), assets });
   },
   mars_swap: (s, { who, sum }) =>
     t("{who} swapped {offered} for {received}", {
@@ -165,7 +182,9 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
           amount: (s.part === "usdm" ? usdm : xms)(s.amount),
         }),
   mars_grant: (s, { who, xms }) =>
-    t("{who} received {amount} in vesting", { who: who(s.account), amount: xms(s.amount) }),
+    s.repeats
+      ? t("It is released over time")
+      : t("{who} received {amount} in vesting", { who: who(s.account), amount: xms(s.amount) }),
   mars_vested: (s, { who, xms }) =>
     t("{who} received {amount} from vesting", { who: who(s.account), amount: xms(s.amount) }),
   mars_airdrop: (s, { who, xms }) =>
@@ -183,7 +202,14 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       pool: s.pool,
     }),
   mars_harvest: (s, { who, xms }) =>
-    t("{who} collected rewards of {amount}", { who: who(s.staker), amount: xms(s.amount) }),
+    t("{who} collected rewards of {amount}: {now} now, and {later} over time", {
+      who: who(s.staker),
+      amount: xms(s.amount),
+      now: xms(`${paidAtOnce(s)}`),
+      later: xms(`${BigInt(s.amount ?? 0) - paidAtOnce(s)}`),
+    }),
+  mars_limits: ofSettings,
+  mars_dao: ofSettings,
   mars_notes_bought: (s, { who, person, usdm }) =>
     t("{who} lent {amount}, and {person, select, you {get} other {gets}} {notes} on {date}", {
       who: who(s.account),
@@ -251,11 +277,21 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       who: who(s.account),
       amount: sum(s.asset, s.amount),
     }),
-  mars_merchant: (s) =>
-    t('Shop {merchant}, "{name}", was opened or changed', {
-      merchant: s.merchant,
-      name: `\u2068${s.name}\u2069`,
-    }),
+  mars_merchant: (s, { message, whom }) => {
+    const shop = { merchant: s.merchant, name: `\u2068${s.name}\u2069` };
+    const { name, fields: { merchant: _, keys, ...others } = {} } = message(s) ?? {};
+    if (name === "open_merchant") return t('Shop {merchant}, "{name}", was opened', shop);
+    if (Array.isArray(keys) && Object.values(others).every((each) => each === null))
+      return t("The tills of shop {merchant} are now: {tills}", {
+        ...shop,
+        tills: keys.map(tillTag).join(", ") || t("None"),
+      });
+    const parties = { owner: whom(s.owner), payout: whom(s.payout) };
+    return t('Shop {merchant} is now "{name}", belongs to {owner}, and pays {payout}', {
+      ...shop,
+      ...parties,
+    });
+  },
   mars_payment: (s, { who, buyer, usdm }) =>
     t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
       who: who(buyer(s)),
@@ -265,22 +301,14 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     }),
   mars_refund: (s, { usdm }) =>
     t("Shop {merchant} refunded {amount}", { merchant: s.merchant, amount: usdm(s.usdm) }),
-  mars_minted: (s, { who, drop, paidIn }) => {
-    const name = drop(s.drop);
-    const item =
-      name === undefined
-        ? t("membership token {tokenId}", { tokenId: s.token_id })
-        : `\u2068${name} #${s.number}\u2069`;
+  mars_minted: (s, { who, paidIn, ...format }) => {
+    const item = format.item(s);
     return Number(s.price)
       ? t("{who} bought {item} for {amount}", { who: who(s.owner), item, amount: paidIn(s, s.price) })
       : t("{who} got {item}", { who: who(s.owner), item });
   },
-  mars_forged: (s, { who }) =>
-    t("{who} raised token {tokenId} to level {level}", {
-      who: who(s.owner),
-      tokenId: s.token_id,
-      level: s.level,
-    }),
+  mars_forged: (s, { who, item }) =>
+    t("{who} forged {item} to level {level}", { who: who(s.owner), item: item(s), level: s.level }),
   mars_worn: (s, { who, person }) =>
     t("{who} now {person, select, you {earn} other {earns}} {percent} more", {
       who: who(s.account),
@@ -361,14 +389,20 @@ export const MEANINGS = new Map(
 );
 
 /** The sentences of a transaction, without full stops. `you` is the account of the reader. */
-export function describe(network: Network, events: Event[], you?: string, drops: DropNames = {}): string[] {
+export function describe(
+  network: Network,
+  events: Event[],
+  you?: string,
+  names: ItemNames = {},
+  messages: SignedMessage[] = [],
+): string[] {
   const moves = events.flatMap((event) => movesOf(network, event));
   /** The amounts that the sentences have named so far. */
   const named: AssetAmount[] = [];
   const amount = (asset: Asset, units?: string) => {
     if (units === undefined) return asset.symbol;
     named.push({ asset, amount: BigInt(units) });
-    return `${formatSignificant(BigInt(units), asset.decimals)} ${asset.symbol}`;
+    return formatAmount({ asset, amount: BigInt(units) });
   };
   const moved = (list: string, isMeant: (move: Move) => boolean): string => {
     const found: Asset[] = [];
@@ -396,10 +430,17 @@ export function describe(network: Network, events: Event[], you?: string, drops:
       ),
     usdm: (units) => amount(network.asset("USDM"), units),
     xms: (units) => amount(network.asset("XMS"), units),
-    lp: (units = "0") => formatSignificant(BigInt(units), LP_DECIMALS),
+    lp: (units = "0") => formatExact(BigInt(units), LP_DECIMALS),
     paidIn: (s, list = "") => moved(list, ({ to }) => to === s._contract_address),
     paidOut: (s, list = "") => moved(list, ({ from }) => from === s._contract_address),
-    drop: (id = "") => drops[id],
+    item: ({ drop, number, token_id }) => {
+      const series = names[`drop ${drop}`];
+      const name = series === undefined ? names[`token ${token_id}`] : `${series} #${number}`;
+      return name === undefined
+        ? t("membership token {tokenId}", { tokenId: token_id })
+        : `\u2068${name}\u2069`;
+    },
+    message: (s) => [messages[Number(s.msg_index)]].find((each) => each?.to === s._contract_address),
   };
   // Any contract can emit an event with one of the protocol's names.
   const own = protocolEvents(events).filter(({ attributes }) =>
@@ -407,12 +448,15 @@ export function describe(network: Network, events: Event[], you?: string, drops:
   );
   /** The contracts with a sentence that names no amount. */
   const vague = new Set<string | undefined>();
-  const told = own.filter(isWorthTelling).map(({ name, attributes: s }) => {
-    const before = named.length;
-    const sentence = SENTENCES[name]?.(s, formatters) ?? meaningOf(name, AMOUNTS[name]?.(s, formatters));
-    if (named.length === before) vague.add(s._contract_address);
-    return sentence;
-  });
+  const told = own
+    .filter(isWorthTelling)
+    .flatMap(withoutRepeats)
+    .map(({ name, attributes: s }) => {
+      const before = named.length;
+      const sentence = SENTENCES[name]?.(s, formatters) ?? meaningOf(name, AMOUNTS[name]?.(s, formatters));
+      if (named.length === before) vague.add(s._contract_address);
+      return sentence;
+    });
   if (told.length === 0) return describeTransfers(network, events, formatters);
   const untold = moves.filter(
     ({ asset, amount, from = "", to = "" }) =>
@@ -433,6 +477,66 @@ function isWorthTelling({ name, attributes: s }: Said, at: number, all: Said[]):
     return !all.slice(at + 1).some((next) => next.name === name && next.attributes.account === s.account);
   return !DETAILS.has(name);
 }
+
+/** Some amounts pass through two contracts, or two steps of one, and each reports them. */
+function withoutRepeats(said: Said, at: number, all: Said[]): Said[] {
+  const { name, attributes: s } = said;
+  const isTold = (...names: string[]) =>
+    all.some(
+      ({ name, attributes: { amount, staker, account = staker } }) =>
+        names.includes(name) && amount === s.amount && account === (s.account ?? s.staker),
+    );
+  if (
+    name === "mars_stake" &&
+    isTold("mars_claim") &&
+    all.some(({ attributes }) => attributes.restaked === "true")
+  )
+    return [];
+  if (name === "mars_grant" && isTold("mars_harvest")) return [];
+  if (name === "mars_grant" && isTold("mars_airdrop", "mars_raise_claim"))
+    return [{ name, attributes: { ...s, repeats: "true" } }];
+  const grant = all[at - 1]?.attributes;
+  if (name !== "mars_vested" || grant?.plan !== "harvest" || grant.account !== s.account) return [said];
+  // A harvest also pays out what earlier ones have released.
+  const earlier = BigInt(s.amount ?? 0) - paidAtOnce(grant);
+  return earlier > 0n ? [{ name, attributes: { ...s, amount: `${earlier}` } }] : [];
+}
+
+/** The names of actions, as on their buttons, by the names of their messages. */
+const VERBS: [messages: string, verb: string][] = [
+  ["transfer ibc_transfer transfer_nft", t("Send")],
+  ["swap swap_exact_out", t("Swap")],
+  ["mint", t("Mint")],
+  ["redeem", t("Redeem")],
+  ["claim_basket", t("Cash out")],
+  ["provide provide_up_to", t("Provide")],
+  ["withdraw withdraw_one take", t("Withdraw")],
+  ["stake rebond", t("Stake")],
+  ["unstake", t("Unstake")],
+  ["deposit", t("Deposit")],
+  ["claim claim_collateral claim_trades harvest", t("Claim")],
+  ["borrow", t("Borrow")],
+  ["repay", t("Repay")],
+  ["roll", t("Extend")],
+  ["lend", t("Lend")],
+  ["sell", t("Sell")],
+  ["buy", t("Buy")],
+  ["pay", t("Pay")],
+  ["refund", t("Refund")],
+  ["propose", t("Propose")],
+  ["vote", t("Vote")],
+  ["execute", t("Execute")],
+  ["delegate", t("Delegate")],
+  ["forge", t("Forge")],
+];
+
+/** What a transaction that failed was to do. It has no events, and its sender can put any text in a message's name. */
+export const describeAttempt = (messages: SignedMessage[]): string[] =>
+  messages.flatMap(({ name, pays }) => {
+    const verb = VERBS.find(([names]) => names.split(" ").includes(name))?.[1];
+    if (verb === undefined) return [];
+    return pays.length > 0 ? t("{verb} {amount}", { verb, amount: listOf(pays.map(formatAmount)) }) : verb;
+  });
 
 function meaningOf(name: string, amount: string | undefined): string {
   const meaning = translate(MEANINGS.get(name) ?? name);

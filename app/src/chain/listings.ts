@@ -6,14 +6,12 @@ import { decodeFields, decodeNumber, fromBase64, toBase64 } from "mars-sdk/wire"
 import type { Live } from "./live";
 import { searchIndex } from "./search";
 
-/** `tx` has the signed bytes, in base64. */
-type Listing = Transaction & { tx?: string };
 const BODY = 1;
 const SIGNATURES = 3;
 const TIMEOUT_HEIGHT = 3;
 
 /** The last block that can include a transaction; 0 if it does not expire. */
-export function lastBlockOf({ tx = "" }: Listing): number {
+export function lastBlockOf({ tx = "" }: Transaction): number {
   try {
     return decodeNumber(decodeFields(fromBase64(tx)).get(BODY)?.[0] ?? new Uint8Array(), TIMEOUT_HEIGHT);
   } catch {
@@ -23,7 +21,7 @@ export function lastBlockOf({ tx = "" }: Listing): number {
 }
 
 /** The listing of a transaction that paid its fee, or else the given one. */
-export async function paidListing(live: Live, listed: Listing): Promise<Transaction> {
+export async function paidListing(live: Live, listed: Transaction): Promise<Transaction> {
   if (usedItsSequence(listed.tx_result)) return listed;
   try {
     const beside = await inBlock(live, listed, listed.height);
@@ -34,7 +32,7 @@ export async function paidListing(live: Live, listed: Listing): Promise<Transact
   }
 }
 
-async function inBlock({ rpc }: Live, listed: Listing, height: string): Promise<Transaction | undefined> {
+async function inBlock({ rpc }: Live, listed: Transaction, height: string): Promise<Transaction | undefined> {
   const [{ block }, { txs_results }] = await Promise.all([
     rpc.batched<{ block: { data: { txs: string[] } } }>("block", { height }),
     rpc.batched<{ txs_results: TxResult[] }>("block_results", { height }),
@@ -44,7 +42,7 @@ async function inBlock({ rpc }: Live, listed: Listing, height: string): Promise<
 }
 
 /** The index still has the original's events under their own height, but only a search can reveal it. */
-async function heightOfEvents(live: Live, { tx = "", height }: Listing): Promise<string> {
+async function heightOfEvents(live: Live, { tx = "", height }: Transaction): Promise<string> {
   const signature = decodeFields(fromBase64(tx)).get(SIGNATURES)?.[0] ?? new Uint8Array();
   let [before, by] = [0, Number(height)];
   // The first search covers all earlier blocks, so it is the only one if there is no original.

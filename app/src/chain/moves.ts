@@ -1,6 +1,6 @@
 // The listed assets that a transaction moved. Any contract can emit events, so only the bank's and a token's own count.
 
-import { type AssetAmount, attributesOf, type Event, type Network } from "mars-sdk";
+import { type Asset, type AssetAmount, attributesOf, type Event, type Network } from "mars-sdk";
 
 /** A mint has no `from`, and a burn no `to`. */
 export type Move = AssetAmount & { from: string | undefined; to: string | undefined };
@@ -12,7 +12,8 @@ export const isSignedBy = (events: Event[], account: string | undefined): boolea
     .map(attributesOf)
     .some(({ action, sender }) => action !== undefined && sender === account);
 
-export function movesOf(network: Network, event: Event): Move[] {
+/** `unlisted`: further tokens that count. */
+export function movesOf(network: Network, event: Event, unlisted: Asset[] = []): Move[] {
   const said = attributesOf(event);
   const { sender = "", recipient = "", amount = "" } = said;
   // The payment of the fee belongs to no message.
@@ -24,7 +25,8 @@ export function movesOf(network: Network, event: Event): Move[] {
       return { asset, amount: BigInt(units), from: sender, to: recipient };
     });
   }
-  const asset = network.knownAsset({ cw20: said._contract_address ?? "" });
+  const cw20 = said._contract_address ?? "";
+  const asset = network.knownAsset({ cw20 }) ?? unlisted.find(({ key }) => key === `cw20:${cw20}`);
   if (!asset || !/^\d+$/.test(amount)) return [];
   const sum = { asset, amount: BigInt(amount) };
   if (event.type === "wasm-mars_to_coins") return [{ ...sum, from: said.owner, to: recipient }];
@@ -32,9 +34,9 @@ export function movesOf(network: Network, event: Event): Move[] {
 }
 
 /** What went between an account and others, without the network fee. */
-export const movesFor = (network: Network, events: Event[], address: string): Move[] =>
+export const movesFor = (network: Network, events: Event[], address: string, unlisted?: Asset[]): Move[] =>
   events
-    .flatMap((event) => movesOf(network, event))
+    .flatMap((event) => movesOf(network, event, unlisted))
     .filter(({ from, to, amount }) => amount > 0n && (from === address) !== (to === address));
 
 /** How an account's moves changed each of its balances. */

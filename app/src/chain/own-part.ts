@@ -52,13 +52,17 @@ function ofOrder(network: Network, event: Event, you: string): string[] {
   ];
 }
 
-/** Why a contract paid the account, if one of the `earlier` events says so. */
-function ofPayout(network: Network, move: Move, earlier: Event[], you: string): string | undefined {
-  const source = move.from ?? network.address("treasury");
-  const cause = earlier.findLast(
-    (event) => event.type in PAYOUTS && attributesOf(event)._contract_address === source,
+/** The last of the `earlier` events that may say why a contract made a payment. */
+const causeOf = (network: Network, { from }: Move, earlier: Event[]): Event | undefined =>
+  earlier.findLast(
+    (event) =>
+      event.type in PAYOUTS &&
+      attributesOf(event)._contract_address === (from ?? network.address("treasury")),
   );
-  if (!cause || move.to !== you) return undefined;
+
+/** Why a contract paid the account, if the `cause` says so. */
+function ofPayout(network: Network, move: Move, cause: Event, you: string): string | undefined {
+  if (move.to !== you) return undefined;
   const said = attributesOf(cause);
   if (said[PAYOUTS[cause.type] ?? ""] !== String(move.amount)) return undefined;
   // The network's file lists no outboxes, so this sentence takes nothing from the event.
@@ -66,7 +70,7 @@ function ofPayout(network: Network, move: Move, earlier: Event[], you: string): 
     const refund = { who: t("You"), amount: formatAmount(move) };
     return t("{who} got back {amount} that had not reached another chain", refund);
   }
-  if (cause.type !== "wasm-mars_payment" || !network.contractAt(source))
+  if (cause.type !== "wasm-mars_payment" || !network.contractAt(said._contract_address ?? ""))
     return describe(network, [cause], you)[0];
   const { payer = "", refund_to = "", usdm, merchant } = said;
   const who = capitalize(nameOf(network, buyerOf(network, { payer, refund_to })));
@@ -74,13 +78,14 @@ function ofPayout(network: Network, move: Move, earlier: Event[], you: string): 
 }
 
 /** Sentences about the account's orders, positions and payouts, and about transfers that have no known reason. */
-type Part = { stories: string[]; transfers: string[] };
+type Part = { stories: string[]; transfers: string[]; told: Set<Event> };
 
 export function ownPart(network: Network, events: Event[], you: string): Part {
   const orders = events.flatMap((event) => ofOrder(network, event, you));
   const held = events.filter((event) => attributesOf(event)[HOLDERS[event.type] ?? ""] === you);
   const positions = describe(network, held, you);
-  const part: Part = { stories: [...orders, ...positions], transfers: [] };
+  const told = new Set([...held, ...events.filter((event) => ofOrder(network, event, you).length > 0)]);
+  const part: Part = { stories: [...orders, ...positions], transfers: [], told };
   // The contracts whose payments those stories already tell.
   const tellers = [
     ...held.flatMap((event) => network.contractAt(attributesOf(event)._contract_address ?? "") ?? []),
@@ -88,7 +93,9 @@ export function ownPart(network: Network, events: Event[], you: string): Part {
   ];
   for (const [at, event] of events.entries()) {
     for (const move of movesFor(network, [event], you)) {
-      const payout = ofPayout(network, move, events.slice(0, at), you);
+      const cause = causeOf(network, move, events.slice(0, at));
+      const payout = cause && ofPayout(network, move, cause, you);
+      told.add(event).add(payout ? cause : event);
       if (payout) part.stories.push(payout);
       else if (!tellers.includes(network.contractAt(move.from ?? "") ?? ""))
         part.transfers.push(describeMove(network, move, you));

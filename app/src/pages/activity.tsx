@@ -1,17 +1,17 @@
-import { useState } from "preact/compat";
 import { accountSearches } from "../chain/history";
 import { capitalize } from "../chain/words";
 import { Connect } from "../features/account/connect";
 import { History } from "../features/activity/history";
 import { t } from "../i18n";
 import { useAccount, useApp, useTitle } from "../state/hooks";
+import { useChoice } from "../state/use-choice";
 
 export default function Activity() {
   useTitle(t("Activity"));
   const { network } = useApp();
   const you = useAccount()?.address;
-  const [contract, pick] = useState("");
   const names = Object.keys(network.file.mars.contracts);
+  const [contract, pick] = useChoice<string>("contract", network.file.mars.contracts, "");
   if (you === undefined)
     return (
       <div className="stack narrow">
@@ -43,7 +43,7 @@ export default function Activity() {
         queries={accountSearches(network, you)}
         pageSize={20}
         account={you}
-        contract={network.file.mars.contracts[contract]?.address}
+        contract={contract || undefined}
       />
     </>
   );

@@ -5,12 +5,16 @@ import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite 
 import { vests, xmsClaim } from "../actions/claim";
 import { explain } from "../actions/explain";
 import { Answer } from "../features/figures/answer";
+import { ErrorNote } from "../features/figures/error-note";
 import { Source } from "../features/figures/source";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { AddressField, useAddress } from "../features/forms/address-field";
 import { t } from "../i18n";
+import { UserError } from "../i18n/user-error";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
+import { useTask } from "../ui/use-task";
 
 export default function Airdrops() {
   useTitle(t("Airdrops"));
@@ -18,7 +22,8 @@ export default function Airdrops() {
   const account = useAccount()?.address ?? "";
   const [typed, type] = useState<string>();
   const question = allCampaigns(network);
-  const address = typed ?? account;
+  const checked = useAddress(typed ?? account, "lookup");
+  const { address = "" } = checked;
   return (
     <>
       <div className="lead">
@@ -26,9 +31,8 @@ export default function Airdrops() {
         <p className="dim">{t("XMS for the accounts on a published list.")}</p>
       </div>
       <div className="limits">
-        <div className="input narrow">
-          <label htmlFor="account">{t("Address")}</label>
-          <input id="account" value={address} onChange={(event) => type(event.currentTarget.value.trim())} />
+        <div className="narrow">
+          <AddressField label={t("Address")} value={typed ?? account} type={type} checked={checked} plain />
         </div>
         <Answer
           of={useAnswer(question)}
@@ -54,29 +58,21 @@ export default function Airdrops() {
 }
 
 type Props = { campaign: CampaignResponse; address: string };
-type Found = { address: string; claim?: Entitlement; problem?: string };
 
 function Campaign({ campaign, address }: Props) {
   const { network } = useApp();
   const now = useNow();
   const { label, left, start, end, schedule } = campaign;
   const [place, setPlace] = useState(`/airdrops/${encodeURIComponent(label)}/`);
-  const [last, set] = useState<Found>();
-  // What was found for another address no longer counts.
-  const found = last?.address === address ? last : undefined;
   const id = useId();
-
-  const find = async (open: () => ReadFile) => {
-    try {
-      const claim = await findEntitlement(open(), network.address("airdrop"), campaign, address);
-      set({
-        address,
-        ...(claim === undefined ? { problem: t("This address is not on the list.") } : { claim }),
-      });
-    } catch (error) {
-      set({ address, problem: (error as Error).message });
-    }
-  };
+  const search = useTask(async (open: () => ReadFile) => {
+    const claim = await findEntitlement(open(), network.address("airdrop"), campaign, address);
+    if (claim === undefined) throw new UserError(t("This address is not on the list."));
+    return { address, claim };
+  });
+  const { run: find, busy } = search;
+  // What was found for another address no longer counts.
+  const found = search.value?.address === address ? search.value : undefined;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void find(() => readSite(place));
@@ -85,6 +81,7 @@ function Campaign({ campaign, address }: Props) {
   const isConnected = useAccount()?.address === address;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each account, and not while the place is typed
   useEffect(() => {
+    search.reset();
     if (isConnected && now < end) void find(() => readSite(place));
   }, [address, isConnected]);
   const dates =
@@ -108,7 +105,7 @@ function Campaign({ campaign, address }: Props) {
           <form className="input" onSubmit={submit}>
             <label htmlFor={`${id}list`}>{t("Published list, on this site")}</label>
             <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.currentTarget.value)} />
-            <button type="submit" className="button quiet" disabled={address === ""}>
+            <button type="submit" className="button quiet" disabled={address === "" || busy}>
               {t("Find my claim")}
             </button>
           </form>
@@ -121,17 +118,14 @@ function Campaign({ campaign, address }: Props) {
               disabled={address === ""}
               onChange={(event) => {
                 const files = [...(event.currentTarget.files ?? [])];
+                search.reset();
                 void find(() => readFolder(files));
               }}
             />
           </div>
         </>
       )}
-      {found?.problem !== undefined && (
-        <p className="note bad" role="alert">
-          {found.problem}
-        </p>
-      )}
+      <ErrorNote of={search.error} />
       {found?.claim && <Claim campaign={campaign} address={address} claim={found.claim} />}
       <ActionStatus place={`airdrop ${label}`} />
     </section>

@@ -1,6 +1,5 @@
 import type { ContractName } from "mars-sdk";
-import { useEffect, useState } from "preact/compat";
-import { Link } from "wouter-preact";
+import { useEffect } from "preact/compat";
 import { humanize } from "../chain/words";
 import { Conflicts } from "../features/dao/conflicts";
 import { Message } from "../features/dao/message";
@@ -9,10 +8,11 @@ import { Timelock } from "../features/dao/timelock";
 import { TrialResult, useTrial } from "../features/dao/trial";
 import { UnsafeBacking } from "../features/dao/unsafe-backing";
 import { useConfig, useReader } from "../features/dao/use-reading";
+import { ErrorNote } from "../features/figures/error-note";
 import { ActionButton } from "../features/forms/action-button";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
-import { type Draft, messageOf, textProblem } from "../proposal/draft";
+import { changesNothing, type Draft, messageOf, textProblem } from "../proposal/draft";
 import { isObject } from "../proposal/json";
 import type { ChainMessage } from "../proposal/proposal";
 import { isFaulty, type Reading } from "../proposal/read";
@@ -62,6 +62,16 @@ export default function Compose() {
     const isSending = step && step.stage !== "done" && step.stage !== "failed";
     setSent(isSending ? (sent ?? JSON.stringify(stored)) : undefined);
   }, [step, stored, store, sent, setSent]);
+  // A receipt that was shown here must not greet the next draft.
+  useEffect(
+    () => () =>
+      void (
+        step?.stage === "done" &&
+        transactions.progress("propose") === step &&
+        transactions.clear("propose")
+      ),
+    [step, transactions],
+  );
   const edit = (part: (last: Written) => Partial<Written>): void => {
     transactions.clear("propose");
     store((last = BLANK) => ({ ...last, ...part(last) }));
@@ -141,7 +151,7 @@ export default function Compose() {
         <Conflicts readings={readings} />
         <UnsafeBacking readings={readings.filter(({ undecoded }) => !undecoded)} />
         <Propose
-          faulty={readings.findIndex(isFaulty)}
+          faulty={readings.findIndex((each, at) => isFaulty(each) || changesNothing(drafts[at]))}
           title={title}
           description={description}
           messages={messages}
@@ -151,7 +161,6 @@ export default function Compose() {
             {t("Discard the draft")}
           </button>
         )}
-        {step?.stage === "done" && <Link href="/dao">{t("See proposals")}</Link>}
       </aside>
     </article>
   );
@@ -216,7 +225,9 @@ function Edit({ draft, earlier, change }: EditProps) {
             value={body}
             put={(next) => change({ ...draft, body: next })}
           />
-          {reading.undecoded ? (
+          {changesNothing(draft) ? (
+            <p className="note warn">{t("No parameter is changed yet.")}</p>
+          ) : reading.undecoded ? (
             <p className="note">{reading.undecoded.reason}</p>
           ) : (
             <ol>
@@ -266,25 +277,19 @@ type ProposeProps = {
   title: string;
   description: string;
   messages: ChainMessage[];
-  /** Index of the first message that its contract would not read as written, or -1. */
+  /** Index of the first message that changes nothing, or that its contract would not read as written, or -1. */
   faulty: number;
 };
 
 /** The messages must be simulated first. Those that fail now can still be proposed, for a later state of the chain. */
 function Propose({ title, description, messages, faulty }: ProposeProps) {
   const { network } = useApp();
-  const [tried, run] = useTrial();
+  const trial = useTrial();
   const max = useMaxMessages();
-  const [last, setLast] = useState("");
-  const key = JSON.stringify(messages);
+  const tried = JSON.stringify(trial.value?.messages) === JSON.stringify(messages) ? trial.value : undefined;
   const text = messages.length === 0 ? "no messages" : tried?.text;
   const missing =
-    textProblem(title, description) ??
-    (messages.length > 0 && (tried === undefined || last !== key) ? t("Simulate it first") : undefined);
-  const tryIt = () => {
-    setLast(key);
-    void run(messages);
-  };
+    textProblem(title, description) ?? (text === undefined ? t("Simulate it first") : undefined);
   const propose = { title, description, messages, dry_run: text };
   const isTooLong = max !== undefined && messages.length > max;
   if (isTooLong || faulty >= 0)
@@ -297,12 +302,18 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
     );
   return (
     <>
-      {messages.length > 0 && last !== key && (
-        <button type="button" className="button quiet" onClick={tryIt}>
+      {messages.length > 0 && !tried?.succeeds && (
+        <button
+          type="button"
+          className="button quiet"
+          disabled={trial.busy}
+          onClick={() => trial.run(messages)}
+        >
           {t("Simulate")}
         </button>
       )}
-      {tried && last === key && <TrialResult tried={tried} />}
+      {tried && <TrialResult tried={tried} />}
+      <ErrorNote of={trial.error} />
       <ActionButton
         place="propose"
         disabled={missing !== undefined}

@@ -1,11 +1,13 @@
 import { type ReactNode, useState } from "preact/compat";
 import { TestCoins } from "../features/account/test-coins";
 import { Answer } from "../features/figures/answer";
+import { ErrorNote } from "../features/figures/error-note";
 import { Json } from "../features/figures/source";
 import { rich, t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAccount, useApp, useLive, useLoad, useTitle } from "../state/hooks";
+import { useTask } from "../ui/use-task";
 
 const HOUR = 3_600;
 const JUMPS = [
@@ -22,22 +24,16 @@ export default function Node() {
   const { block } = useLive();
   const account = useAccount();
   const info = useLoad(["node"], () => live.rpc.call("dev_nodeInfo"), { every: 3_000 });
-  const [said, say] = useState("");
   const [snapshots, setSnapshots] = useState<number[]>([]);
 
-  const run = async (method: string, params: object, done: (answer: unknown) => string) => {
-    try {
-      say(done(await live.rpc.call(method, params)));
-    } catch (error) {
-      say((error as Error).message);
-    }
-
-    live.refresh();
-  };
-  const forward = (seconds: number) => async () => {
-    await run("dev_increaseTime", { seconds }, () => "");
-    await run("dev_mine", { blocks: 1 }, () => t("Time moved forward. New prices arrive within a minute."));
-  };
+  const task = useTask((work: () => Promise<string>) => work().finally(() => live.refresh()));
+  const run = (method: string, params: object, done: (answer: unknown) => string | Promise<string>) =>
+    task.run(() => live.rpc.call(method, params).then(done));
+  const forward = (seconds: number) =>
+    run("dev_increaseTime", { seconds }, async () => {
+      await live.rpc.call("dev_mine", { blocks: 1 });
+      return t("Time moved forward. New prices arrive within a minute.");
+    });
   const snapshot = () =>
     run("dev_snapshot", {}, (answer) => {
       const { id } = answer as { id: number };
@@ -67,7 +63,8 @@ export default function Node() {
                   time: formatTime(block.time, block.time),
                 })}
             </h1>
-            <p role="status">{said}</p>
+            <p role="status">{task.value}</p>
+            <ErrorNote of={task.error} />
           </section>
           <div className="controls">
             <Controls name={t("Move time forward")}>
@@ -76,7 +73,7 @@ export default function Node() {
                   key={name}
                   type="button"
                   className="button quiet"
-                  onClick={() => void forward(seconds)()}
+                  onClick={() => void forward(seconds)}
                 >
                   {name}
                 </button>

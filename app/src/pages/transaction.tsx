@@ -1,14 +1,13 @@
-import { findRefusal, type Transaction, usedItsSequence } from "mars-sdk";
+import type { Transaction } from "mars-sdk";
 import { fromHex, toBase64 } from "mars-sdk/wire";
-import { useState } from "preact/compat";
 import { useParams } from "wouter-preact";
-import { explain } from "../actions/explain";
-import { describe } from "../chain/describe";
+import { explainError } from "../actions/explain";
 import { lastBlockOf, paidListing } from "../chain/listings";
 import { blockTime } from "../chain/past";
-import { useReader } from "../features/activity/use-reader";
-import { useDropNames } from "../features/distribution/use-drops";
+import { summaryOf } from "../features/activity/entry";
+import { useRecord } from "../features/activity/use-reader";
 import { Answer } from "../features/figures/answer";
+import { ErrorNote } from "../features/figures/error-note";
 import { Json } from "../features/figures/source";
 import { Receipt } from "../features/forms/receipt";
 import { t } from "../i18n";
@@ -16,6 +15,8 @@ import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAccount, useApp, useLoad, useNow, useTestChain, useTitle } from "../state/hooks";
 import { Missing } from "../ui/missing";
+import { Details, Problem } from "../ui/problem";
+import { useTask } from "../ui/use-task";
 
 type Found = Transaction & { time: number | null };
 
@@ -44,22 +45,11 @@ export default function Page() {
 }
 
 function Told({ found }: { found: Found }) {
-  const { network } = useApp();
   const now = useNow();
-  const you = useAccount()?.address;
   const { hash, height, time, tx_result: result } = found;
-  const drops = useDropNames(result.events);
-  const { isOwn, told } = useReader(you)(result.events, drops);
-  // Of another's transaction, `told` may be only the reader's part.
-  const isTold = describe(network, result.events, you, drops).map((each) => isOwn || told.includes(each));
-  const rest = describe(network, result.events, undefined, drops).filter(
-    (each, at) => !isTold[at] && !told.includes(each),
-  );
-  const refusal = result.code ? findRefusal(result.log) : undefined;
-  const isPaid = usedItsSequence(result);
+  const record = useRecord(found, useAccount()?.address);
+  const { outcome, actions, others, called } = record;
   const lastBlock = lastBlockOf(found);
-  const failed = isPaid ? t("Failed: nothing was changed") : t("Outcome not confirmed");
-  const why = refusal && explain(refusal, now);
   return (
     <article className="page">
       <section>
@@ -68,8 +58,8 @@ function Told({ found }: { found: Found }) {
           {t("Block {height}", { height: formatCount(Number(height)) })}
           {result.gas_used && ` · ${t("{count} gas", { count: formatCount(Number(result.gas_used)) })}`}
         </p>
-        <h1>{result.code ? failed : (told[0] ?? t("Done"))}</h1>
-        {!isPaid && (
+        <h1>{outcome === "done" ? (actions[0] ?? t("Done")) : summaryOf(record)}</h1>
+        {outcome === "unconfirmed" && (
           <p>
             {t(
               "This block refused the transaction without a fee, but another block can include it too. Sending it again could pay twice.",
@@ -77,27 +67,20 @@ function Told({ found }: { found: Found }) {
             {lastBlock > 0 && t("Its last valid block is {height}.", { height: formatCount(lastBlock) })}
           </p>
         )}
-        {told.slice(1).map((sentence) => (
+        {actions.slice(outcome === "done" ? 1 : actions.length).map((sentence) => (
           <p key={sentence}>{sentence}.</p>
         ))}
-        {rest.map((sentence) => (
+        {others.map((sentence) => (
           <p key={sentence} className="dim">
             {sentence}.
           </p>
         ))}
-        {result.code > 0 && (
-          <p className="note bad">
-            {why ? (
-              <>
-                <b>{why.problem}</b> {why.advice}
-              </>
-            ) : (
-              result.log
-            )}
-          </p>
+        {outcome === "failed" && (
+          <Problem of={explainError(result.log, now, called)}>{t("It cost only the network fee.")}</Problem>
         )}
+        {outcome === "unconfirmed" && <Details of={result.log} />}
         <div className="slip stack receipt">
-          <Receipt events={result.events} withSender />
+          <Receipt of={record} withSender />
           <p>
             <span className="dim">{t("Transaction")}</span> <span className="address">{hash}</span>
           </p>
@@ -116,15 +99,14 @@ function Told({ found }: { found: Found }) {
 function Trace({ hash }: { hash: string }) {
   const { live } = useApp();
   const test = useTestChain();
-  const [steps, set] = useState<unknown>();
+  const { value: steps, error, busy, run } = useTask(() => live.rpc.call("dev_trace", { hash }));
   if (!test) return null;
-  const read = () =>
-    live.rpc.call("dev_trace", { hash }).then(set, (error: Error) => set({ error: error.message }));
   return (
     <section>
-      <button type="button" className="button quiet" onClick={() => void read()}>
+      <button type="button" className="button quiet" disabled={busy} onClick={run}>
         {t("Show the trace")}
       </button>
+      <ErrorNote of={error} />
       {steps !== undefined && <Json of={steps} name={t("Trace")} />}
     </section>
   );

@@ -21,6 +21,16 @@ export function messageOf(network: Network, { contract, message, body = {}, base
   });
 }
 
+export function changesNothing({ message, body = {}, base }: Partial<Draft> = {}): boolean {
+  if (message === "lower_limits") return !/:[^{]/.test(JSON.stringify(body));
+  return (
+    base !== undefined &&
+    isObject(body) &&
+    isObject(body.params) &&
+    Object.keys(difference(base, body.params)).length === 0
+  );
+}
+
 /** The contract's limits, in bytes. */
 const MAX_TITLE = 100;
 const MAX_DESCRIPTION = 10_000;

@@ -27,13 +27,17 @@ export const EMPTY_LIST = t("empty list");
 
 const nearest = (name: string, names: string[]) => (names.length > 0 ? closest(name, names) : undefined);
 
-function mismatch({ path }: Place, problem: string): never {
-  throw new Undecodable(`${path.length > 0 ? path.join(".") : "The message"} ${problem}.`);
+function mismatch({ path }: Place, words: (field: string) => string): never {
+  throw new Undecodable(words(path.length > 0 ? path.join(".") : t("The message")));
 }
 
-function noSuch(place: Place, name: string, names: string[]): never {
-  const near = nearest(name, names);
-  return mismatch(place, `has no ${quote(name)}${near ? `; the nearest name is ${near}` : ""}`);
+function noSuch(place: Place, text: string, names: string[]): never {
+  const [name, near] = [quote(text), nearest(text, names)];
+  return mismatch(place, (field) =>
+    near
+      ? t("{field} has no {name}; the nearest name is {near}.", { field, name, near })
+      : t("{field} has no {name}.", { field, name }),
+  );
 }
 
 /**
@@ -44,19 +48,21 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
   const { network, path, beside } = place;
   const { kind, type, doc, item, length } = shape;
   const one = (text: string): Field[] => [{ path, text, value, beside, type, doc }];
-  if (value instanceof Irregular) mismatch(place, value.problem);
+  if (value instanceof Irregular) mismatch(place, (field) => `${field} ${value.problem}.`);
   if (value === undefined) {
     if (shape.default !== undefined) return fieldsOf(shape.default, shape, place);
     return shape.optional
       ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : whenOmitted(place))
-      : mismatch(place, "is missing");
+      : mismatch(place, (field) => t("{field} is missing.", { field }));
   }
   if (value === null && shape.nullable && !patch) return one(whenOmitted(place));
   // A message within a message is read on its own.
   if (type === "CosmosMsg" && path.length > 0) return one("");
   if (item && Array.isArray(value)) {
     if (length !== undefined && value.length !== length)
-      mismatch(place, `needs ${length} entries, not ${value.length}`);
+      mismatch(place, (field) =>
+        t("{field} needs {length} entries, not {count}.", { field, length, count: value.length }),
+      );
     if (value.length === 0) return one(EMPTY_LIST);
     return value.flatMap((each, at) => fieldsOf(each, item, { ...place, path: [...path, at + 1] }));
   }
@@ -73,12 +79,17 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
     const coin = formatCoin(network, BigInt(String(value.amount)), { native: String(value.denom) });
     return [...one(coin), ...fields.filter(({ ignored }) => ignored)];
   }
-  return one(formatValue(value, shape, place) ?? mismatch(place, `is not a valid ${type ?? kind}`));
+  const invalid = (field: string) =>
+    type === "Bps"
+      ? t("{field} is not a whole number of basis points.", { field })
+      : t("{field} is not a valid {type}.", { field, type: type ?? kind });
+  return one(formatValue(value, shape, place) ?? mismatch(place, invalid));
 }
 
 function ofVariant(value: Json, { fields = {} }: Shape, place: Place): Field[] {
   const [name, ...more] = Object.keys(value);
-  if (name === undefined || more.length > 0) mismatch(place, "must name exactly one variant");
+  if (name === undefined || more.length > 0)
+    mismatch(place, (field) => t("{field} must name exactly one variant.", { field }));
   const variant = Object.hasOwn(fields, name) ? fields[name] : undefined;
   if (variant === undefined) noSuch(place, name, Object.keys(fields));
   return fieldsOf(value[name], variant, { ...place, path: [...place.path, name] });

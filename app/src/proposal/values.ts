@@ -82,7 +82,7 @@ export function entryUnits({ type = "", kind }: Shape, place: Place): EntryUnit[
   return type === "Uint128" ? [{ name: t("base units"), size: 1n }] : [];
 }
 
-function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string {
+export function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string {
   const unit = unitAt(place) ?? UNIT_OF_TYPE[type] ?? "number";
   switch (unit) {
     case "number":

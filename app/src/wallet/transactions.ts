@@ -26,7 +26,7 @@ export type Progress =
       raise?: Raise;
       needsReload?: boolean;
     }
-  | { stage: "done"; hash: string; height: number; events: Event[] }
+  | { stage: "done"; hash: string; height: number; events: Event[]; tx?: string | undefined }
   | { stage: "failed"; why: Failure; hash?: string };
 
 /** Whether the outcome is still open. Until it is known, its place signs nothing new, which could pay twice. */
@@ -57,6 +57,8 @@ export class Transactions {
   /** Where the browser keeps the transactions that are on their way. */
   private readonly key: string;
   private readonly senders = new Map<string, Sender>();
+  /** The bytes that each place has signed last, for its receipt. */
+  private readonly signed = new Map<string, string>();
   private turn: Promise<unknown>;
   private places: ReadonlyMap<string, Progress> = new Map();
   private watchers = new Set<() => void>();
@@ -149,6 +151,7 @@ export class Transactions {
     return {
       onSigned: (pending) => {
         id = idOf(pending);
+        this.signed.set(place, pending.tx);
         this.store((all) => [...all.filter((each) => idOf(each) !== id), { ...pending, place }]);
         this.set(place, waiting(pending));
       },
@@ -160,7 +163,8 @@ export class Transactions {
   }
 
   private async resume(pending: Stored): Promise<void> {
-    const { place, sender, until } = pending;
+    const { place, sender, until, tx } = pending;
+    this.signed.set(place, tx);
     this.set(place, waiting(pending));
     const library = await loadSendingCode();
     if (library === undefined)
@@ -187,7 +191,7 @@ export class Transactions {
     const { rpc } = this.live;
     let next: Progress;
     try {
-      next = { stage: "done", ...(await outcome) };
+      next = { stage: "done", ...(await outcome), tx: this.signed.get(place) };
     } catch (error) {
       if (error instanceof library.OutcomeUnknown) {
         const { pending, lookalike } = error;

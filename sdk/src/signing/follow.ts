@@ -34,9 +34,7 @@ export type Included = {
   /** The fee that was paid, in base units. A wallet or a raise can make it differ from the planned one. */
   fee: Coin[];
 };
-/** `tx` has the signed bytes, in base64. */
-type Found = Transaction & { tx?: string };
-type Outcome = Found | "replaced" | "expired";
+type Outcome = Transaction | "replaced" | "expired";
 export type Checked = { code?: number; codespace?: string; log?: string };
 
 /** In milliseconds: the max polling interval, the interval after the deadline, and the rebroadcast interval. */
@@ -191,7 +189,7 @@ class Search {
     for (const hash of [newest, ...(this.sequenceUsed ? replaces : [])]) {
       const params = { hash: toBase64(fromHex(hash)), prove: false };
       // Some proxies block the method, so even without a response the blocks are worth a try.
-      const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
+      const indexed = await this.rpc.call<Transaction>("tx", params).catch(() => undefined);
       if (!indexed?.tx_result) continue;
       if (usedItsSequence(indexed.tx_result)) return { ...indexed, hash };
       this.refusal = indexed.tx_result.log;

@@ -1,4 +1,4 @@
-import { bankBalances } from "mars-sdk";
+import { type AssetAmount, bankBalances } from "mars-sdk";
 import type { ReactNode } from "preact/compat";
 
 import { t } from "../../i18n";
@@ -8,7 +8,7 @@ import { FeeHelp } from "./fee-help";
 import { useLocalFees } from "./use-local-fees";
 
 /** Shows its children once the account can send; before that, the first thing that is missing. */
-export function AccountGate({ children }: { children: ReactNode }) {
+export function AccountGate({ pays, children }: { pays?: AssetAmount[] | undefined; children: ReactNode }) {
   const live = useLive();
   const account = useAccount();
   const unfunded = useUnfunded();
@@ -22,7 +22,7 @@ export function AccountGate({ children }: { children: ReactNode }) {
   }
   if (account === undefined) return <Connect className="button main" />;
   if (awaitsFees) return <div className="wait" role="status" aria-label={t("Loading")} />;
-  return unfunded ? <FeeHelp /> : children;
+  return unfunded ? <FeeHelp pays={pays} /> : children;
 }
 
 /** Whether the account has nothing of any fee coin. */

@@ -1,13 +1,14 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "preact/compat";
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { useAccount, useApp } from "../../state/hooks";
 import { rescueFocus } from "../../ui/focus";
+import { Problem } from "../../ui/problem";
 import { useTask } from "../../ui/use-task";
 import { useCheckedBackup } from "../../wallet/passkey/backed-up";
 import { withWayOut } from "../../wallet/passkey/error";
 import { hasRecentProof, noteProof } from "../../wallet/passkey/proof";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
-import { ErrorNote } from "../figures/error-note";
 import { OldWalletWarning, useSuccessor } from "./old-wallet-warning";
 
 /**
@@ -82,6 +83,7 @@ export function useAddressGate(onRequest = false): ReactNode {
     </button>
   );
   if (waits) return button;
+  const why = withWayOut(error);
   return (
     <div className="stack">
       <p>
@@ -93,13 +95,15 @@ export function useAddressGate(onRequest = false): ReactNode {
       </p>
       {error !== undefined && (
         <>
-          <ErrorNote
-            of={withWayOut(error)}
-            outcome={
-              isPasskey
+          {/* Not `ErrorNote`, whose table of errors would load with the first page. */}
+          <Problem
+            of={{
+              problem: isPasskey
                 ? t("Without the passkey or the 24 words, money sent to this wallet is lost.")
-                : t("{wallet} did not confirm your address.", { wallet })
-            }
+                : t("{wallet} did not confirm your address.", { wallet }),
+              advice: why instanceof UserError ? why.message : "",
+              details: why instanceof UserError ? undefined : (why as Error).message,
+            }}
           />
           {button}
         </>

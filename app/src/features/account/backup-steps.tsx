@@ -1,10 +1,12 @@
 import { useEffect, useId, useRef, useState } from "preact/compat";
 import { rich, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
+import { useTask } from "../../ui/use-task";
 import { markBackedUp } from "../../wallet/passkey/backed-up";
 import type { Passkey } from "../../wallet/passkey/store";
 import { recoveryPhrase } from "../../wallet/passkey/wallet";
 import { type Entry, entriesOf, WORDS } from "../../wallet/passkey/words";
+import { ErrorNote } from "../figures/error-note";
 import { SECRET_FIELD } from "./secret-field";
 
 /** One word from each column. */
@@ -18,18 +20,17 @@ type Props = { address: string; passkey?: Passkey; close: () => void };
 /** Shows the recovery phrase of the open wallet, or of `passkey`, and then asks for two of its words. */
 export default function BackupSteps({ address, passkey, close }: Props) {
   const { network } = useApp();
-  const [{ words, asked, error }, show] = useState<{ words?: Entry[]; asked?: Entry[]; error?: Error }>({});
+  const [{ words, asked }, show] = useState<{ words?: Entry[]; asked?: Entry[] }>({});
   // The words must not wait for the next person who picks up the phone.
   useEffect(() => {
     const hide = () => document.hidden && show((shown) => (shown.words ? {} : shown));
     document.addEventListener("visibilitychange", hide);
     return () => document.removeEventListener("visibilitychange", hide);
   }, []);
-  const reveal = (): Promise<void> =>
-    recoveryPhrase(network, address, passkey).then(
-      (phrase) => show({ words: entriesOf(phrase) }),
-      (error) => show({ error }),
-    );
+  const { error, run: reveal } = useTask(async () => {
+    show({});
+    show({ words: entriesOf(await recoveryPhrase(network, address, passkey)) });
+  });
   const passed = (): void => {
     close();
     markBackedUp(address);
@@ -56,11 +57,7 @@ export default function BackupSteps({ address, passkey, close }: Props) {
           "<b>Anyone who has these words can take your money.</b> Write them on paper, with their numbers, and show them to nobody.",
         )}
       </p>
-      {error && (
-        <p className="note bad" role="alert">
-          {error.message}
-        </p>
-      )}
+      <ErrorNote of={error} />
       <button
         type="button"
         className={words ? "button quiet" : "button main"}

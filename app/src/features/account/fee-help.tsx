@@ -1,15 +1,33 @@
 import type { AssetAmount } from "mars-sdk";
+import { balance, bankBalances, feeReserve, gasPrices } from "mars-sdk";
+import { feeDenom } from "../../actions/maximum";
+import { amountOf, usdm } from "../../actions/preview";
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
-import { useAccount, useApp } from "../../state/hooks";
+import { max } from "../../money/amount";
+import { useAccount, useAnswer, useApp, useLoad } from "../../state/hooks";
 import { AddFundsButton, ReceiveButton } from "./fund-buttons";
 import { TestCoins } from "./test-coins";
 
+/** What the account must receive to make a payment, with ample room for the fee unless another coin pays that. */
+export function useLacking(cost: AssetAmount | undefined): bigint {
+  const { live, network } = useApp();
+  const address = useAccount()?.address;
+  const denom = address && cost && feeDenom(network, cost.asset);
+  const had = useAnswer(address && cost ? balance(address, cost.asset) : undefined).value;
+  const coins = useAnswer(denom ? bankBalances(address, network) : undefined).value;
+  const prices = useLoad(["gas prices"], denom ? () => gasPrices(live, network) : undefined).value;
+  const fee = denom && coins && prices ? feeReserve(prices, coins, denom) : 0n;
+  return cost === undefined || had === undefined ? 0n : max(0n, cost.amount + fee - had);
+}
+
 /** For an account that cannot pay a network fee, on top of what it `pays`. */
 export function FeeHelp({ pays }: { pays?: AssetAmount[] | undefined }) {
-  void pays;
   const { network } = useApp();
   const account = useAccount();
+  const asset = network.assets.find(({ symbol }) => symbol === "USDM");
+  const isFeeCoin = asset !== undefined && feeDenom(network, asset) !== undefined;
+  const amount = useLacking(isFeeCoin ? { asset, amount: amountOf(pays, asset) ?? 0n } : undefined);
   return (
     <div className="note warn stack">
       <p>
@@ -18,11 +36,11 @@ export function FeeHelp({ pays }: { pays?: AssetAmount[] | undefined }) {
           chain: chainName(network),
           coins: listOf(network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol)),
         })}{" "}
-        {t("You need a little on top of what you pay.")}
+        {amount > 0n && t("Receive {amount} to cover this and its fee.", { amount: usdm.payment(amount) })}
       </p>
       {account && <TestCoins address={account.address} className="button main" />}
       <div className="row">
-        {account && <ReceiveButton address={account.address} />}
+        {account && <ReceiveButton address={account.address} amount={pays?.length ? amount : 0n} />}
         <AddFundsButton />
       </div>
     </div>

@@ -16,14 +16,17 @@ export const AddFundsButton = () => (
   </SheetButton>
 );
 
-export const CheckedReceive = ({ address }: { address: string }) => (
+/** `amount`: the uusdm to ask for at first. */
+type Request = { address: string; amount?: bigint };
+
+export const CheckedReceive = (request: Request) => (
   <AddressCheck>
-    <Receive address={address} />
+    <Receive {...request} />
   </AddressCheck>
 );
 
-export const ReceiveButton = ({ address, icon }: { address: string; icon?: "receive" }) => (
+export const ReceiveButton = ({ icon, ...request }: Request & { icon?: "receive" }) => (
   <SheetButton name={t("Receive")} icon={icon}>
-    <CheckedReceive address={address} />
+    <CheckedReceive {...request} />
   </SheetButton>
 );

@@ -7,6 +7,7 @@ import { t } from "../../i18n";
 import { openApp } from "../../open-app";
 import { type App, AppContext, useApp, useStore } from "../../state/hooks";
 import { rescueFocus } from "../../ui/focus";
+import { ErrorNote } from "../figures/error-note";
 import { Connect } from "./connect";
 
 /** The apps of other chains. They stay open, so that transactions there are followed after leaving the page. */
@@ -95,9 +96,10 @@ export function useAddressOn(
     gate: (
       <div className="act">
         {there.state === "refused" && (
-          <p className="note bad" role="alert">
-            <b>{t("{wallet} could not be connected to {chain}.", { wallet, chain })}</b> {there.reason}
-          </p>
+          <ErrorNote
+            of={there.cause}
+            outcome={t("{wallet} could not be connected to {chain}.", { wallet, chain })}
+          />
         )}
         <button
           type="button"

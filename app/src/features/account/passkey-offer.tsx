@@ -6,11 +6,13 @@ import { CopyButton } from "../../ui/copy-button";
 import { rescueFocus } from "../../ui/focus";
 import { isHandheld } from "../../ui/handheld";
 import { lazy } from "../../ui/lazy";
+import { useTask } from "../../ui/use-task";
 import { draftOf, dropDraft } from "../../wallet/passkey/draft";
 import { PasskeyError } from "../../wallet/passkey/error";
 import type { Doubt, Locked } from "../../wallet/passkey/open";
 import { CURRENT, readPasskey } from "../../wallet/passkey/store";
 import { askPasskey, beginWallet, obstacle } from "../../wallet/passkey/webauthn";
+import { ErrorNote } from "../figures/error-note";
 import { KeplrOffer } from "./keplr-offer";
 import { Unfinished } from "./unfinished";
 
@@ -22,10 +24,24 @@ export function PasskeyOffer() {
   const app = useApp();
   const home = app.home ?? app;
   const { link, live, network } = home;
-  const [asking, setAsking] = useState(false);
   const [creating, setCreating] = useState(false);
-  const [error, setError] = useState<Error>();
   const [step, setStep] = useState<Doubt | Locked | "lost">();
+  const opened = (): Promise<void> => link.connect("Passkey").then(() => rescueFocus());
+  // The first prompt does not wait for the script, because browsers want it to follow the tap.
+  const {
+    busy: asking,
+    error,
+    run: open,
+  } = useTask(async (way: "create" | "choose") => {
+    setCreating(way === "create");
+    const [use, { openPasskey, usageOf }] = await Promise.all([
+      way === "create" ? beginWallet() : askPasskey(),
+      import("../../wallet/passkey/open"),
+    ]);
+    const opening = await openPasskey(network.file, use, (address) => usageOf(live, network, address));
+    if (opening.outcome === "open") await opened();
+    else setStep(opening);
+  });
   const blocked = obstacle();
   const quiet = link.found().length > 0;
   const keplr = !quiet && <KeplrOffer />;
@@ -38,7 +54,6 @@ export function PasskeyOffer() {
     );
   }
 
-  const opened = (): Promise<void> => link.connect("Passkey").then(() => rescueFocus());
   const restore = (): void => setStep("lost");
   if (step !== undefined) {
     const exits = { opened, back: () => setStep(undefined) };
@@ -61,24 +76,6 @@ export function PasskeyOffer() {
     );
   }
 
-  // The first prompt does not wait for the script, because browsers want it to follow the tap.
-  const open = async (way: "create" | "choose"): Promise<void> => {
-    setCreating(way === "create");
-    setAsking(true);
-    setError(undefined);
-    try {
-      const [use, { openPasskey, usageOf }] = await Promise.all([
-        way === "create" ? beginWallet() : askPasskey(),
-        import("../../wallet/passkey/open"),
-      ]);
-      const opening = await openPasskey(network.file, use, (address) => usageOf(live, network, address));
-      if (opening.outcome === "open") await opened();
-      else setStep(opening);
-    } catch (error) {
-      setError(error as Error);
-    }
-    setAsking(false);
-  };
   const startOver = (): void => {
     dropDraft("derived");
     void open("create");
@@ -107,12 +104,11 @@ export function PasskeyOffer() {
       <button type="button" className={look(!isNew)} disabled={asking} onClick={() => open("choose")}>
         {t("I already have a passkey")}
       </button>
-      {error && !(creating && draft && reason === "unused") && (
-        <p className="note bad" role="alert">
-          <b>{t("No wallet was opened.")}</b> {error.message}{" "}
+      {!(creating && draft && reason === "unused") && (
+        <ErrorNote of={error} outcome={t("No wallet was opened.")}>
           {(reason === "unsupported" || reason === "unsteady") && t("You can use Keplr instead.")}
           {reason === "unused" && !creating && t("If it is lost, your 24 words restore the wallet.")}
-        </p>
+        </ErrorNote>
       )}
       <button type="button" className="button quiet" disabled={asking} onClick={restore}>
         {t("I lost my passkey")}

@@ -7,7 +7,7 @@ import { formatAmount } from "../../actions/preview";
 import { type Move, netOf } from "../../chain/moves";
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
-import { parseTyped } from "../../money/typed";
+import { formatTyped, parseTyped } from "../../money/typed";
 import { useApp } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
@@ -17,10 +17,10 @@ import { useArrivals } from "./use-arrivals";
 const inUsdm = (units: bigint): string => invoiceAmount({ usdm: String(units) });
 
 /** The account's code: its bare address, which any wallet can scan, or else a link that asks for an amount. */
-export default function Receive({ address }: { address: string }) {
+export default function Receive({ address, amount: asked }: { address: string; amount?: bigint }) {
   const { home } = useApp();
   const id = useId();
-  const [typed, type] = useState("");
+  const [typed, type] = useState(asked && !home ? formatTyped(asked, 6) : "");
   const amount = typed.trim() === "" ? 0n : parseTyped(typed, 6);
   return (
     <div className="stack receive">

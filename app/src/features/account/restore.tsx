@@ -1,7 +1,9 @@
 import { useId, useRef, useState } from "preact/compat";
 import { chainName } from "../../chain/name";
 import { rich, t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { useAccount, useApp, useLoad } from "../../state/hooks";
+import { useTask } from "../../ui/use-task";
 import { markBackedUp } from "../../wallet/passkey/backed-up";
 import { dropDraft } from "../../wallet/passkey/draft";
 import { PasskeyError } from "../../wallet/passkey/error";
@@ -10,6 +12,7 @@ import { accountOn } from "../../wallet/passkey/keys";
 import { draftFor, type Locked, restoreWallet, usageOf } from "../../wallet/passkey/open";
 import { nameOf } from "../../wallet/passkey/webauthn";
 import { readPhrase } from "../../wallet/passkey/words";
+import { ErrorNote } from "../figures/error-note";
 import { AccountPreview } from "./account-preview";
 import { PasskeyStep } from "./passkey-step";
 import { RestoredRisks } from "./restored-risks";
@@ -24,14 +27,17 @@ export default function Restore({ locked, opened, back }: Props) {
   const { network } = useApp();
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
-  const [flaw, setFlaw] = useState<string>();
   const [found, setFound] = useState<Found>();
-  const read = async (): Promise<void> => {
+  const {
+    error,
+    run: read,
+    reset,
+  } = useTask(async () => {
     const entropy = readPhrase(field.current?.value ?? "");
-    if (typeof entropy === "string") return setFlaw(entropy);
+    if (typeof entropy === "string") throw new UserError(entropy);
     if (locked && !isFor(locked.credential.user, entropy)) throw new PasskeyError("other words");
     setFound({ entropy, address: (await accountOn(network.file, entropy)).address });
-  };
+  });
   return (
     <PasskeyStep title={found ? t("Is this your wallet?") : t("Restore your wallet")}>
       {/* It stays, so that going back to correct one word does not lose the others. */}
@@ -50,21 +56,17 @@ export default function Restore({ locked, opened, back }: Props) {
               id={id}
               ref={field}
               rows={6}
-              aria-invalid={flaw !== undefined}
-              onInput={() => setFlaw(undefined)}
+              aria-invalid={error !== undefined}
+              onInput={reset}
               {...SECRET_FIELD}
             />
           </div>
-          {flaw && (
-            <p className="note bad" role="alert" translate={false}>
-              {flaw}
-            </p>
+          {error !== undefined && (
+            <div translate={false}>
+              <ErrorNote of={error} />
+            </div>
           )}
-          <button
-            type="button"
-            className="button main"
-            onClick={() => read().catch((error: Error) => setFlaw(error.message))}
-          >
+          <button type="button" className="button main" onClick={read}>
             {t("Continue")}
           </button>
           <button type="button" className="plain" onClick={back}>
@@ -93,21 +95,19 @@ function Review({ entropy, address, locked, opened, back }: Props & Found) {
   const { live, network } = useApp();
   const open = useAccount();
   const usage = useLoad(["usage", address], () => usageOf(live, network, address), { every: 10_000 }).value;
-  const [asking, setAsking] = useState(false);
-  const [error, setError] = useState<Error>();
+  const {
+    busy,
+    value: isOpening = false,
+    error,
+    run: restore,
+  } = useTask(async () => {
+    await restoreWallet(network.file, entropy, locked?.credential);
+    markBackedUp(address);
+    opened();
+    return true;
+  });
+  const asking = busy || isOpening;
   const draft = !locked && !asking && draftFor(entropy);
-  const restore = async (): Promise<void> => {
-    setAsking(true);
-    setError(undefined);
-    try {
-      await restoreWallet(network.file, entropy, locked?.credential);
-      markBackedUp(address);
-      opened();
-    } catch (error) {
-      setError(error as Error);
-      setAsking(false);
-    }
-  };
   const startOver = (): void => {
     dropDraft("restored");
     void restore();
@@ -146,10 +146,8 @@ function Review({ entropy, address, locked, opened, back }: Props & Found) {
         {t("Restore this wallet")}
       </button>
       {draft && <Unfinished draft={draft} startOver={startOver} />}
-      {error && !(draft && error instanceof PasskeyError && error.reason === "unused") && (
-        <p className="note bad" role="alert">
-          <b>{t("No wallet was opened.")}</b> {error.message}
-        </p>
+      {!(draft && error instanceof PasskeyError && error.reason === "unused") && (
+        <ErrorNote of={error} outcome={t("No wallet was opened.")} />
       )}
       <button type="button" className="plain" disabled={asking} onClick={back}>
         {t("Go back")}

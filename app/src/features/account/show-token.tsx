@@ -1,8 +1,8 @@
 import { useState } from "preact/compat";
-
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
+import { useTask } from "../../ui/use-task";
 
 const SHOWN = "mars.shown";
 
@@ -21,14 +21,14 @@ export function ShowToken({ token, name }: Props) {
   const [shown, set] = useState(() => shownTokens().includes(token));
   // Wallets list coins by themselves.
   const asCoin = network.file.mars?.convert === true && network.assetOf({ cw20: token }).coin !== undefined;
-  if (asCoin || !link.listsTokens || (shown && name !== undefined)) return null;
-  const show = async () => {
+  const show = useTask(async () => {
     await link.show(token);
     deviceStore.setItem(SHOWN, JSON.stringify([...new Set([...shownTokens(), token])]));
     set(true);
-  };
+  });
+  if (asCoin || !link.listsTokens || (shown && name !== undefined)) return null;
   return (
-    <button type="button" className="plain" onClick={() => void show().catch(() => {})}>
+    <button type="button" className="plain" disabled={show.busy} onClick={show.run}>
       {name === undefined
         ? t("Show in {wallet}", { wallet })
         : t("Show {name} in {wallet}", { name, wallet })}

@@ -2,6 +2,9 @@ import { useState } from "preact/compat";
 import { t } from "../../i18n";
 import { useApp, useWallet } from "../../state/hooks";
 import { rescueFocus } from "../../ui/focus";
+import { useTask } from "../../ui/use-task";
+import type { WalletName } from "../../wallet/keplr";
+import { ErrorNote } from "../figures/error-note";
 import { PasskeyOffer } from "./passkey-offer";
 import { TestAccounts } from "./test-accounts";
 
@@ -10,6 +13,7 @@ export default function WalletChoice() {
   const { link, network } = useApp();
   const wallet = useWallet();
   const found = link.found();
+  const { run: connect } = useTask((name: WalletName) => link.connect(name));
   const [wantsPasskey, setWantsPasskey] = useState(found.length === 0);
   const offerPasskey = (): void => {
     setWantsPasskey(true);
@@ -18,7 +22,7 @@ export default function WalletChoice() {
   return (
     <div className="stack">
       {found.map((name) => (
-        <button key={name} type="button" className="button main" onClick={() => void link.connect(name)}>
+        <button key={name} type="button" className="button main" onClick={() => connect(name)}>
           {name}
         </button>
       ))}
@@ -31,9 +35,10 @@ export default function WalletChoice() {
       )}
       {network.file.network_type === "devnet" && <TestAccounts />}
       {wallet.state === "refused" && (
-        <p className="note bad" role="alert">
-          <b>{t("{wallet} could not be connected.", { wallet: wallet.wallet })}</b> {wallet.reason}
-        </p>
+        <ErrorNote
+          of={wallet.cause}
+          outcome={t("{wallet} could not be connected.", { wallet: wallet.wallet })}
+        />
       )}
     </div>
   );

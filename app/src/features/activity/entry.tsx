@@ -1,39 +1,37 @@
-import { type Transaction, usedItsSequence } from "mars-sdk";
+import type { Transaction } from "mars-sdk";
 import { Link } from "wouter-preact";
+import type { TransactionRecord } from "../../chain/record";
 import { t } from "../../i18n";
-import { useAccount, useApp } from "../../state/hooks";
-import { useDropNames } from "../distribution/use-drops";
 import { BlockTime } from "../figures/block-time";
-import { PaidPrice, PaidShop, paymentIn } from "./shop-payment";
-import { useReader } from "./use-reader";
+import { PaidPrice, PaidShop } from "./shop-payment";
+import { useRecord } from "./use-reader";
 
 /** Borrowing, for example, takes two sentences. */
 const SENTENCES = 2;
 
-export function summaryOf({ tx_result }: Transaction, told: string[]): string {
-  if (tx_result.code && usedItsSequence(tx_result)) return t("Failed transaction");
-  const first = told.slice(0, SENTENCES).join(" · ") || t("Transaction");
-  const count = told.length - SENTENCES;
-  return count > 0 ? `${first} ${t("and {count} more", { count })}` : first;
+export function summaryOf({ outcome, actions }: TransactionRecord): string {
+  const count = actions.length - SENTENCES;
+  const first = actions.slice(0, SENTENCES).join(" · ") || t("Transaction");
+  const action = count > 0 ? `${first} ${t("and {count} more", { count })}` : first;
+  if (outcome === "done") return action;
+  return `${outcome === "failed" ? t("Failed") : t("Outcome not confirmed")}: ${action}`;
 }
 
 /** A transaction in sentences. */
-export function Entry({ of }: { of: Transaction }) {
-  const { network } = useApp();
-  const you = useAccount()?.address;
-  const payment = paymentIn(network, of.tx_result.events);
-  const { isOwn, concernsYou, told } = useReader(you)(of.tx_result.events, useDropNames(of.tx_result.events));
+export function Entry({ of, you }: { of: Transaction; you: string }) {
+  const record = useRecord(of, you);
+  const { hash, height, isOwn, payment, refund } = record;
   return (
     <li>
-      <Link href={`/tx/${of.hash}`}>{summaryOf(of, told)}</Link>
-      {payment && (
+      <Link href={`/tx/${hash}`}>{summaryOf(record)}</Link>
+      {(payment ?? refund) && (
         <span className="dim">
-          <PaidShop of={payment} owner={concernsYou && !isOwn ? you : undefined} />
+          <PaidShop of={record} you={you} />
         </span>
       )}
-      {payment && payment.buyer === you && <PaidPrice of={payment} />}
+      {isOwn && payment?.buyer === you && <PaidPrice of={payment} />}
       <span className="dim">
-        <BlockTime height={Number(of.height)} />
+        <BlockTime height={height} />
       </span>
     </li>
   );

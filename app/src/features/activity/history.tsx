@@ -1,4 +1,4 @@
-import { attributesOf, type Transaction } from "mars-sdk";
+import type { Transaction } from "mars-sdk";
 import { type ReactNode, useState } from "preact/compat";
 import { Feed } from "../../chain/feed";
 import { keptBlocks } from "../../chain/past";
@@ -14,42 +14,49 @@ import { useReader } from "./use-reader";
 /** How often to look for new transactions, milliseconds. */
 const EVERY = 60_000;
 
-/** The node's index cannot combine several events, so the contract is looked for here. */
-const involves = (contract: string | undefined, { tx_result }: Transaction) =>
-  contract === undefined ||
-  tx_result.events.some((event) => attributesOf(event)._contract_address === contract);
-
 type Props = {
   queries: NarrowSearch[];
   pageSize: number;
+  /** Lists only what involves the contract of this name. The node's index cannot combine several events. */
   contract?: string | undefined;
   /** The list has only what concerns this account. It follows its balances, and otherwise rarely looks. */
   account: string;
   entry?: (transaction: Transaction) => ReactNode;
 };
 
-const inSentences = (each: Transaction) => <Entry key={each.hash} of={each} />;
-
 /** The transactions that match any of the queries, newest first. Give it a new `key` when they change. */
-export function History({ queries, pageSize, contract, account, entry = inSentences }: Props) {
+export function History({ queries, pageSize, contract, account, entry }: Props) {
   const { live } = useApp();
   const [feed] = useState(() => new Feed(live, queries));
   const [{ count, before }, set] = useState<{ count: number; before?: Transaction[] }>({ count: pageSize });
   const read = useReader(account);
-  const isListed = ({ tx_result: { code, events } }: Transaction) =>
-    Boolean(code) || read(events).concernsYou;
-  const answer = useAccountLoad(account, ["feed", queries, count], () => feed.read(count, isListed), EVERY);
+  const isListed = (each: Transaction) => {
+    const { outcome, concernsYou, contracts } = read(each);
+    return (concernsYou || outcome !== "done") && (contract === undefined || contracts.includes(contract));
+  };
+  const answer = useAccountLoad(
+    account,
+    ["feed", queries, contract, count],
+    () => feed.read(count, isListed),
+    EVERY,
+  );
+  const unmatched = t("Nothing matches this filter.");
   return (
     <>
       <Answer
         of={{ ...(before && { value: { transactions: before, more: false } }), ...answer }}
         height={`${1.5 * pageSize}rem`}
-        empty={t("No transactions yet.")}
+        empty={contract ? unmatched : t("No transactions yet.")}
         hasContent={({ transactions, more }) => more || transactions.length > 0}
       >
         {({ transactions, more }) => (
           <>
-            <ul className="feed">{transactions.filter((each) => involves(contract, each)).map(entry)}</ul>
+            <ul className="feed">
+              {transactions.map(entry ?? ((each) => <Entry key={each.hash} of={each} you={account} />))}
+            </ul>
+            {transactions.length === 0 && (
+              <p className="empty">{t("Nothing among the latest transactions.")}</p>
+            )}
             {more && (
               <button
                 type="button"

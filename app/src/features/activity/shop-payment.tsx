@@ -1,39 +1,38 @@
 // What the history adds to the payment of an invoice.
 
-import { type Event, findEvents, type Network } from "mars-sdk";
 import { formatLocal } from "../../actions/invoice-details";
-import { buyerOf, invoiceName } from "../../actions/pay-invoice";
+import { invoiceName } from "../../actions/pay-invoice";
 import { nameWarning } from "../../actions/shop-name";
+import type { Payment, TransactionRecord } from "../../chain/record";
 import { t } from "../../i18n";
 import { useApp, useLoad } from "../../state/hooks";
 import { useFindPurchase } from "../payments/purchases";
 import { ShopName } from "../payments/shop";
 
-type Payment = { buyer: string; payout: string; merchant: number; id: string; usdm: string };
-
-/** The invoice that a transaction paid, if it paid exactly one. */
-export function paymentIn(network: Network, events: Event[]): Payment | undefined {
-  if (!network.has("payments")) return undefined;
-  const [paid, other] = findEvents(events, network.address("payments"), "mars_payment");
-  if (!paid || other) return undefined;
-  return {
-    buyer: buyerOf(network, paid),
-    payout: paid.payout,
-    merchant: Number(paid.merchant),
-    id: paid.invoice,
-    usdm: paid.usdm,
-  };
-}
-
-/** With `owner`, only that account's shop and invoice are named: a stranger's shop can pay out to anybody. */
-export function PaidShop({ of: { merchant, id }, owner }: { of: Payment; owner?: string | undefined }) {
+/**
+ * The shop of a payment or a refund. Anybody can have a shop pay or refund to anybody, so it is named only to its owner
+ * and to the buyer.
+ */
+export function PaidShop({
+  of: { isOwn, payment, refund },
+  you,
+}: {
+  of: TransactionRecord;
+  you: string | undefined;
+}) {
   const { live, network } = useApp();
+  const findPurchase = useFindPurchase();
+  const { merchant = 0, id = "" } = payment ?? refund ?? {};
   const read = () => live.query(network.query("payments", { merchant: { merchant } }));
   const shop = useLoad(["shop", merchant], read).value;
-  const isOwned = owner !== undefined && shop?.details.owner === owner;
+  const readInvoice = () => live.query(network.query("payments", { invoice: { merchant, id } }));
+  const paid = useLoad(["refunded", merchant, id], refund && !isOwn ? readInvoice : undefined).value?.payment;
+  const isBuyer =
+    isOwn || (you && paid && (paid.payer === you || findPurchase(you, { merchant, id, usdm: paid.usdm })));
+  const isOwned = you !== undefined && shop?.details.owner === you && payment?.buyer !== you;
   // A list has no room for the warning that the invoice gave.
   const name =
-    shop && (!owner || isOwned) && !nameWarning(shop.details.name) ? (
+    shop && (isBuyer || isOwned) && !nameWarning(shop.details.name) ? (
       <ShopName shop={shop} />
     ) : (
       t("Shop {merchant}", { merchant })

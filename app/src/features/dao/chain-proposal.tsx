@@ -7,6 +7,7 @@ import { chainProposal } from "../../proposal/chain-queries";
 import { type Ballot, type Reading, readPacked } from "../../proposal/read";
 import { quote } from "../../proposal/text";
 import { useAnswer } from "../../state/hooks";
+import { Details } from "../../ui/problem";
 import { useCompared, useKnown } from "./use-reading";
 
 const STATUSES: Record<number, string> = {
@@ -40,13 +41,14 @@ export function ChainProposal({ proposal, delegator, show }: Props) {
   const open = value?.status === 1 || value?.status === 2;
   const messages = useCompared(readPacked(useKnown(), value?.messages ?? []), open);
 
-  const unreadable = (reason: string) => (
-    <p className="note bad">
+  const unreadable = (reason: string, details?: string) => (
+    <div className="note bad">
       {rich("<b>Proposal {proposal}, which this votes on, cannot be read.</b> {reason}", {
         proposal,
         reason,
       })}
-    </p>
+      <Details of={details} />
+    </div>
   );
   if (isNested) return unreadable(t("It is nested too deeply."));
   if (venue && "contract" in venue)
@@ -56,7 +58,7 @@ export function ChainProposal({ proposal, delegator, show }: Props) {
   const failure = venue ? error : config.error;
   if (failure?.includes("doesn't exist"))
     return unreadable(t("The chain has no such proposal. An unused number goes to whoever proposes next."));
-  if (failure !== undefined) return unreadable(failure);
+  if (failure !== undefined) return unreadable("", failure);
   if (value === undefined) return <p className="note">{t("Loading the proposal that this votes on…")}</p>;
   return (
     <div className="chain-proposal">

@@ -1,7 +1,8 @@
 import { useState } from "preact/compat";
 import { t } from "../../i18n";
+import { parseTyped } from "../../money/typed";
 import type { EntryUnit } from "../../proposal/entry";
-import { entryText, entryValue, numberIn } from "../../proposal/entry";
+import { entryText, entryValue, numberIn, showEntry } from "../../proposal/entry";
 
 type Props = {
   id: string;
@@ -24,31 +25,40 @@ export function NumberInput({ id, units, integer, value, put }: Props) {
     setTyped({ text, size: unit.size });
     put(entryValue(text, unit, integer));
   };
+  const parsed = parseTyped(text, 18);
+  const step = `${showEntry(1n, units.at(-1) ?? unit)} ${units.at(-1)?.name}`;
   return (
-    <div className="with-unit">
-      <input
-        id={id}
-        inputMode="decimal"
-        autoComplete="off"
-        value={text}
-        aria-invalid={text !== "" && stored === undefined}
-        onChange={({ currentTarget }) => enter(currentTarget.value, unit)}
-      />
-      {units.length === 1 ? (
-        <span>{unit.name}</span>
-      ) : (
-        <select
-          aria-label={t("Unit")}
-          value={unit.name}
-          onChange={({ currentTarget }) => enter(text, units[currentTarget.selectedIndex] ?? unit)}
-        >
-          {units.map((each) => (
-            <option key={each.name} value={each.name}>
-              {each.name}
-            </option>
-          ))}
-        </select>
+    <>
+      <div className="with-unit">
+        <input
+          id={id}
+          inputMode="decimal"
+          autoComplete="off"
+          value={text}
+          aria-invalid={text !== "" && stored === undefined}
+          onChange={({ currentTarget }) => enter(currentTarget.value, unit)}
+        />
+        {units.length === 1 ? (
+          <span>{unit.name}</span>
+        ) : (
+          <select
+            aria-label={t("Unit")}
+            value={unit.name}
+            onChange={({ currentTarget }) => enter(text, units[currentTarget.selectedIndex] ?? unit)}
+          >
+            {units.map((each) => (
+              <option key={each.name} value={each.name}>
+                {each.name}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+      {text !== "" && stored === undefined && (
+        <p className="note bad">
+          {typeof parsed === "string" ? parsed : t("Enter a multiple of {step}.", { step })}
+        </p>
       )}
-    </div>
+    </>
   );
 }

@@ -91,7 +91,7 @@ function Risks({ effects, unclear }: { effects: Effect[]; unclear: boolean }) {
     const after = effects.reduce((state, effect) => effect(state), before);
     warnings.push(...risksOfChange(before, after).map((risk) => describe(risk, after)));
   }
-  const reason = unclear ? t("A message cannot be decoded.") : error;
+  const reason = unclear ? t("A message cannot be decoded.") : error && t("Something went wrong.");
   if (reason !== undefined)
     warnings.push(
       t("The effect on the backing and the XMS reserve could not be checked. {reason}", { reason }),

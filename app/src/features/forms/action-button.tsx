@@ -1,10 +1,12 @@
 import type { Calls } from "mars-sdk";
+import { balance } from "mars-sdk";
 import type { ReactNode } from "preact/compat";
 import { useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
-import { useAccount, useApp, useProgress } from "../../state/hooks";
+import { useAccount, useAnswers, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";
 import { AccountGate } from "../account/account-gate";
+import { GetAsset } from "../account/get-asset";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Review } from "./review";
 import { busy, TransactionStatus } from "./transaction-status";
@@ -46,13 +48,17 @@ export function ActionButton({
   const closed = disabled || review === undefined;
   const rehearsed = !quiet && !closed && !busy(step) && step?.stage !== "done";
   const rehearsal = useRehearsal(rehearsed ? calls : undefined);
+  const pays = (rehearsal.failure?.kind !== "no fee" && rehearsal.failure && terms?.pays) || [];
+  const balances = useAnswers(account ? pays.map(({ asset }) => balance(account.address, asset)) : []);
+  const lacks = pays.find(({ amount }, at) => (balances[at]?.value ?? amount) < amount)?.asset;
   const send = (signed: Calls, prices = rehearsal.prices) => {
     if (account !== undefined) void transactions.send(place, account.address, signed, prices);
   };
   return (
     <div className="act">
       {rehearsed && <NetworkFee of={rehearsal} terms={terms} />}
-      <AccountGate>
+      {lacks && <GetAsset asset={lacks} />}
+      <AccountGate pays={terms?.pays}>
         <button
           type="button"
           className={quiet ? "button quiet" : "button main"}

@@ -23,6 +23,7 @@ import { type Answered, type App, useAccount, useApp, useLoad, useNow } from "..
 import { useReach } from "../../state/use-reach";
 import { Row } from "../../ui/row";
 import { appOf, OnChain, useHome } from "../account/other-chains";
+import { ErrorNote } from "../figures/error-note";
 
 /** How often a transfer that is on its way is looked up, in milliseconds. */
 const EVERY = 3_000;
@@ -84,7 +85,7 @@ export function Journey({ packet }: { packet: Packet }) {
   const you = useAccount()?.address;
   const now = useNow();
   const to = useDestination(packet);
-  const { value: fate, error } = useFate(packet);
+  const { value: fate, cause } = useFate(packet);
   if (to === undefined) return null;
   const amount = formatAmount({ asset: assetOf(network, to.network, packet), amount: packet.amount });
   const from = chainName(network);
@@ -101,7 +102,7 @@ export function Journey({ packet }: { packet: Packet }) {
   return (
     <div className="journey">
       <p className="dim">{t("{amount} to {to}, from {from}", { amount, from, to: to.name })}</p>
-      {stage === "sent" && fate === undefined && <p>{error ?? "…"}</p>}
+      {stage === "sent" && fate === undefined && (cause === undefined ? <p>…</p> : <ErrorNote of={cause} />)}
       {stage === "sent" && fate && (
         <p>
           {now < deadline ? (

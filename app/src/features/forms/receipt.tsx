@@ -1,14 +1,18 @@
-import type { Event } from "mars-sdk";
+import type { AssetAmount } from "mars-sdk";
+import { Link } from "wouter-preact";
 import { formatAmount } from "../../actions/preview";
-import { partiesOf } from "../../chain/receipt";
+import type { TransactionRecord } from "../../chain/record";
 import { listOf, t } from "../../i18n";
-import { useApp } from "../../state/hooks";
+import { formatExact } from "../../money/amount";
+import { useAnswer, useApp } from "../../state/hooks";
 import { Row } from "../../ui/row";
-import { ShopRow } from "./shop-row";
 
-/** The shop, the full addresses and the fee of a transaction. */
-export function Receipt({ events, withSender = false }: { events: Event[]; withSender?: boolean }) {
-  const { sender, shops, recipients, isRemote, fee } = partiesOf(useApp().network, events);
+export const formatChange = ({ asset, amount }: AssetAmount): string =>
+  `${amount > 0n ? "+" : ""}${formatExact(amount, asset.decimals, 2).replace("-", "−")} ${asset.symbol}`;
+
+/** The facts of a transaction's record, with full addresses and every digit. */
+export function Receipt({ of, withSender = false }: { of: TransactionRecord; withSender?: boolean }) {
+  const { sender, shops, recipients, isRemote, changes, memo, fee, proposal } = of;
   return (
     <dl className="facts-list">
       {withSender && sender && <Row name={t("Sender")} value={sender} />}
@@ -18,7 +22,19 @@ export function Receipt({ events, withSender = false }: { events: Event[]; withS
       {recipients.map((each) => (
         <Row key={each} name={isRemote ? t("Recipient on another chain") : t("Recipient")} value={each} />
       ))}
+      {proposal !== undefined && <ProposalRow id={proposal} />}
+      {memo && <Row name={t("Memo")} value={<bdi translate={false}>{memo}</bdi>} />}
+      {changes.length > 0 && <Row name={t("Balance change")} value={listOf(changes.map(formatChange))} />}
       {fee.length > 0 && <Row name={t("Fee paid")} value={listOf(fee.map(formatAmount))} />}
     </dl>
   );
 }
+
+function ShopRow({ merchant }: { merchant: number }) {
+  const shop = useAnswer(useApp().network.query("payments", { merchant: { merchant } })).value;
+  return shop && <Row name={t("Shop {merchant}", { merchant })} value={shop.details.name} />;
+}
+
+const ProposalRow = ({ id }: { id: number }) => (
+  <Row name={t("Proposal")} value={<Link href={`/dao/${id}`}>{t("Open proposal {id}", { id })}</Link>} />
+);

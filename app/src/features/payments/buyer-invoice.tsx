@@ -60,6 +60,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
         // The link's details do not describe a payment of another invoice.
         const shown = payment && !paid ? null : details;
         const isOpen = !payment && now <= expiry;
+        const byAnother = Boolean(paid && payment && you && buyerOf(network, payment) !== you);
         return (
           <article className="payment stack">
             <div>
@@ -76,6 +77,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
                 usdm={(payment ?? signed.invoice).usdm}
                 price={shown?.price}
                 payment={payment && paid ? payment : undefined}
+                byAnother={byAnother}
               />
               <p className="dim small">{t("Invoice {id}", { id: name })}</p>
               {/* On its own line, because a countdown that wraps would move the Pay button. */}
@@ -85,7 +87,11 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
                 </p>
               )}
             </div>
-            {!payment && !isOpen && <p className="note bad">{t("This invoice has expired.")}</p>}
+            {!payment && !isOpen && (
+              <p className="note bad">
+                {t("This invoice has expired.")} {t("Ask the shop for a new one.")}
+              </p>
+            )}
             {details === null && (
               <p className="note bad" role="alert">
                 {payment

@@ -10,15 +10,18 @@ import {
   usdmOf,
 } from "mars-sdk";
 import { type FormEvent, useState } from "preact/compat";
-import { attempt, chargeProblem, formatLocal } from "../../actions/invoice-details";
+import { attempt, formatLocal, inWords } from "../../actions/invoice-details";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import type { Till } from "../../actions/till";
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 import { format } from "../../money/amount";
 import { parseTyped } from "../../money/typed";
 import { useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
+import { useTask } from "../../ui/use-task";
+import { ErrorNote } from "../figures/error-note";
 import { PricingFields, usePricing } from "./pricing";
 import { keepsSales, storeSale } from "./sales";
 import { TextField } from "./text-field";
@@ -35,9 +38,9 @@ function readDue(text: string, rate: Rate | undefined): { usdm: string; price?: 
     return { usdm: `${usdmOf(price)}`, price };
   }
   const usdm = parseTyped(text, 6);
-  if (typeof usdm === "string") throw new RangeError(usdm);
+  if (typeof usdm === "string") throw new UserError(usdm);
   if (usdm < MINIMUM)
-    throw new RangeError(t("The minimum invoice is {amount} USDM.", { amount: format(MINIMUM, 6) }));
+    throw new UserError(t("The minimum invoice is {amount} USDM.", { amount: format(MINIMUM, 6) }));
   return { usdm: `${usdm}` };
 }
 
@@ -54,14 +57,12 @@ export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) 
     `return-link.${merchant}`,
     (stored) => typeof stored === "string",
   );
-  const [error, setError] = useState<string>();
   const pricing = usePricing(merchant);
   const { settings, rate } = pricing;
   const lacksRate = settings !== undefined && !(rate && isCurrentRate(rate));
   const { value: due, problem } = attempt(() => (text === "" || lacksRate ? undefined : readDue(text, rate)));
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
-    if (!due) return;
+  const { busy, error, run } = useTask(async () => {
+    if (!due || disabled) return;
     // The rate may have lapsed while the form was open.
     const { usdm, price } = readDue(text, rate);
     const now = await nextTime(live.rpc, network);
@@ -75,12 +76,13 @@ export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) 
     });
     storeSale(network, issued, await publicKey(key));
     ask(issued);
+  });
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void run();
   };
   return (
-    <form
-      className="slip stack"
-      onSubmit={(event) => void submit(event).catch((error) => setError(chargeProblem(error)))}
-    >
+    <form className="slip stack" onSubmit={submit}>
       <h1>
         <bdi>{name}</bdi>
       </h1>
@@ -105,12 +107,8 @@ export function Charge({ name, till: { merchant, key }, ask, disabled }: Props) 
         </p>
       )}
       {problem && <p className="note bad">{problem}</p>}
-      {error !== undefined && (
-        <p className="note bad" role="alert">
-          <b>{t("No invoice was made.")}</b> {error}
-        </p>
-      )}
-      <button type="submit" className="button main" disabled={!due || disabled}>
+      <ErrorNote of={inWords(error)} outcome={t("No invoice was made.")} />
+      <button type="submit" className="button main" disabled={!due || disabled || busy}>
         {t("Charge")}
       </button>
       <PricingFields {...pricing} />

@@ -13,7 +13,7 @@ import {
   type Way,
 } from "mars-sdk";
 import type { Fact } from "../../actions/exchange";
-import { explain } from "../../actions/explain";
+import { type Explanation, explain, explainError } from "../../actions/explain";
 import { orderCalls } from "../../actions/gateway";
 import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";
 import { choosePayment, type PaymentChoice } from "../../actions/payment-choice";
@@ -25,6 +25,7 @@ import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import type { Foreign } from "../../money/located";
 import { useAccount, useAnswer, useNow } from "../../state/hooks";
+import { Details } from "../../ui/problem";
 import { GetAsset } from "../account/get-asset";
 import { useAddressOn, useHome } from "../account/other-chains";
 import { ActionButton } from "../forms/action-button";
@@ -63,7 +64,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
   const owner = useAddressOn(network.file, "receive").address;
   const { gate } = useAddressOn(asset.chain.file, "sign");
   const had = useAnswer(account && balance(account.address, asset)).value;
-  const { value, error } = useQuote([signed, asset.key], (chain) =>
+  const { value, error, cause } = useQuote([signed, asset.key], (chain) =>
     quoteOrRefusal(chain, network, { signed, asset }),
   );
   const { quote, warning, refusal } = value ?? {};
@@ -74,14 +75,14 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
     : [];
 
   const short = had !== undefined && paid !== undefined && had < paid.amount;
-  const words = refusal
+  const words: Explanation | false = refusal
     ? explain(refusal, now, "payments")
     : short
       ? {
           problem: t("You have {amount}.", { amount: formatAmount({ asset, amount: had }) }),
           advice: t("Pay with another asset."),
         }
-      : error !== undefined && { problem: t("There is no quote for this."), advice: error };
+      : error !== undefined && explainError(cause ?? error, now, "payments");
   const here = chainName(network);
   return (
     <section className="slip">
@@ -100,6 +101,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
         {words && (
           <div className="note bad">
             <b>{words.problem}</b> {words.advice} {short && <GetAsset asset={asset} />}
+            <Details of={words.details} />
           </div>
         )}
         <Warning of={{ warning }} verb={t("Pay")} agreed={agreed} agree={agree} />

@@ -1,5 +1,6 @@
 import { parseLink } from "mars-sdk";
 import { useEffect } from "preact/compat";
+import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
@@ -10,7 +11,7 @@ import { useSettlement } from "./use-settlement";
 type Props = { asked: Asked; show: () => void; forget: () => void };
 
 /** An invoice whose code is off the screen. Nothing can revoke it, so the till watches it until it expires. */
-export function HiddenInvoice({ asked: { invoice, link }, show, forget }: Props) {
+export function HiddenInvoice({ asked: { invoice, link, details }, show, forget }: Props) {
   const now = useNextTime();
   const { block } = useLive();
   const { id, expiry } = invoice;
@@ -21,7 +22,9 @@ export function HiddenInvoice({ asked: { invoice, link }, show, forget }: Props)
   useEffect(() => {
     if (lapsed) forget();
   }, [lapsed, forget]);
-  const amount = invoiceAmount(invoice);
+  const amount = details?.price
+    ? `${formatLocal(details.price)} (${invoiceAmount(invoice)})`
+    : invoiceAmount(invoice);
   if (!payment) {
     if (now > expiry) return null;
     return (
@@ -37,8 +40,13 @@ export function HiddenInvoice({ asked: { invoice, link }, show, forget }: Props)
     );
   }
   return (
-    <div className={paid ? "note good" : "note bad"} role="alert">
-      {paid ? (
+    <div className={!paid ? "note bad" : payment.refunded === "0" ? "note good" : "note"} role="alert">
+      {paid && payment.refunded !== "0" ? (
+        rich("<b>The hidden invoice for {amount} was paid, and {refunded} were refunded.</b>", {
+          amount,
+          refunded: invoiceAmount({ usdm: payment.refunded }),
+        })
+      ) : paid ? (
         rich(
           "<b>The hidden invoice for {amount} was paid.</b> Invoice {id}, {time}. Do not charge for it again.",
           {

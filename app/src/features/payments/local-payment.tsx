@@ -1,7 +1,7 @@
 import { type Asset, balance, type Network, type PaymentQuote, payCall, paymentWays } from "mars-sdk";
 import { useState } from "preact/compat";
 import type { Outcome } from "../../actions/exchange";
-import { explain } from "../../actions/explain";
+import { type Explanation, explain, explainError } from "../../actions/explain";
 import { invoiceAmount, invoicePlace } from "../../actions/pay-invoice";
 import { choosePayment, type PaymentChoice } from "../../actions/payment-choice";
 import { formatAmount } from "../../actions/preview";
@@ -10,7 +10,9 @@ import { isFixedMint, outcomeOf, WAY_NAMES } from "../../actions/trade";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
+import { Details } from "../../ui/problem";
 import { Sheet } from "../../ui/sheet";
+import { useLacking } from "../account/fee-help";
 import { AddFundsButton, CheckedReceive } from "../account/fund-buttons";
 import { ActionButton } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
@@ -37,7 +39,7 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
   const now = useNow();
   const usdm = network.asset("USDM");
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
-  const [receiving, setReceiving] = useState(false);
+  const [receiving, setReceiving] = useState<bigint>();
   const slippage = readTolerance(tolerance);
   const amount = BigInt(signed.invoice.usdm);
   const quoted = useQuote<PaymentChoice<PaymentQuote>>(
@@ -60,7 +62,8 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
   const trade = quote && { ...paymentOutcome(network, quote), warning: quoted.value?.warning };
   const expected = (quote?.pays ?? cost)?.amount;
   const stale = (cost !== undefined && verdict.value === undefined) || quoted.stale === true;
-  const failure = verdict.error ?? quoted.error;
+  const failed = [verdict, quoted].find(({ error }) => error !== undefined);
+  const failure = failed && (failed.cause ?? failed.error);
   const unpayable = quoted.value && !quoted.value.quote && !quoted.value.refusal && !quoted.stale;
   const [agreed, agree] = useConsent(trade?.warning);
   const { value: had, error: unread } = useAnswer(account && balance(account.address, asset));
@@ -73,17 +76,18 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
     ((deadline: number) => (cost ? [payCall(network, usdm, signed, { route: [], amount }, deadline)] : []));
   const refusal = verdict.value?.refusal ?? quoted.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
-  const words = short
+  const lacking = useLacking(cost);
+  const words: Explanation | undefined = short
     ? {
         problem: t("You have {amount}.", { amount: formatAmount({ asset, amount: had }) }),
-        advice: t("Receive {amount} and a little for the network fee, or pay with another asset.", {
-          amount: formatAmount({ asset, amount: cost.amount - had }),
+        advice: t("Receive {amount}, or pay with another asset.", {
+          amount: formatAmount({ asset, amount: lacking }),
         }),
       }
     : refusal
       ? explain(refusal, now, "payments")
       : failure !== undefined
-        ? { problem: t("There is no quote for this."), advice: failure }
+        ? explainError(failure, now, "payments")
         : undefined;
   const place = invoicePlace(signed.invoice);
   const { fee } = useRehearsal(cost && !words ? calls : undefined);
@@ -108,9 +112,14 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
         {words && (
           <div className={short ? "note warn" : "note bad"}>
             <b>{words.problem}</b> {words.advice}
+            <Details of={words.details} />
             {short && account && (
               <div className="row">
-                <button type="button" className="button quiet" onClick={() => setReceiving(true)}>
+                <button
+                  type="button"
+                  className="button quiet"
+                  onClick={() => setReceiving(asset === usdm ? lacking : 0n)}
+                >
                   {t("Receive")}
                 </button>
                 <AddFundsButton />
@@ -168,9 +177,9 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
         </ActionButton>
       )}
       {/* It outlasts its button, which goes when enough money has arrived. */}
-      {receiving && account && (
-        <Sheet title={t("Receive")} close={() => setReceiving(false)}>
-          <CheckedReceive address={account.address} />
+      {receiving !== undefined && account && (
+        <Sheet title={t("Receive")} close={() => setReceiving(undefined)}>
+          <CheckedReceive address={account.address} amount={receiving} />
         </Sheet>
       )}
     </section>

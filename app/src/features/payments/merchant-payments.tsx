@@ -4,11 +4,12 @@ import { useMemo, useState } from "preact/compat";
 import { formatLocal } from "../../actions/invoice-details";
 import { invoiceAmount, invoiceName, refund } from "../../actions/pay-invoice";
 import { t } from "../../i18n";
-import { format, formatExact } from "../../money/amount";
+import { formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { useAccount, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
-import { SheetButton } from "../../ui/sheet-button";
+import { Sheet } from "../../ui/sheet";
 import { Answer, together } from "../figures/answer";
+import { ActionStatus } from "../forms/action-button";
 import { ExchangeForm } from "../forms/exchange";
 import { storedSales } from "./sales";
 import { StatementForm } from "./statement-form";
@@ -45,8 +46,8 @@ export function MerchantPayments({
         <h2>{t("Payments")}</h2>
         <p className="dim">
           {t("{paid} USDM were paid, and {refunded} refunded.", {
-            paid: format(BigInt(paid), 6),
-            refunded: format(BigInt(refunded), 6),
+            paid: formatExact(BigInt(paid), 6, 2),
+            refunded: formatExact(BigInt(refunded), 6, 2),
           })}
         </p>
       </div>
@@ -86,6 +87,8 @@ function Entry({ merchant, of, sale, refunder }: EntryProps) {
   const { price, reference } = sale && settles(of, sale) ? sale : {};
   const amount = invoiceAmount({ usdm });
   const name = invoiceName(invoice);
+  const place = `refund ${merchant} ${invoice}`;
+  const [open, setOpen] = useState(false);
   return (
     <li>
       <span className="row-text">
@@ -101,13 +104,26 @@ function Entry({ merchant, of, sale, refunder }: EntryProps) {
         )}
       </span>
       {refunder !== undefined && refunded !== usdm && (
-        <SheetButton name={t("Refund")} title={t("Refund {invoice}", { invoice: name })}>
-          <ExchangeForm
-            exchange={refund(network, merchant, invoice, refunder, BigInt(usdm) - BigInt(refunded))}
-            place={`refund ${merchant} ${invoice}`}
-            secondary
-          />
-        </SheetButton>
+        <button type="button" className="button quiet" onClick={() => setOpen(true)}>
+          {t("Refund")}
+        </button>
+      )}
+      {/* It outlasts its button, because it has the receipt. */}
+      {refunder !== undefined && open && (
+        <Sheet title={t("Refund {invoice}", { invoice: name })} close={() => setOpen(false)}>
+          {refunded === usdm ? (
+            <>
+              <p>{t("{amount} USDM were refunded.", { amount: formatExact(BigInt(refunded), 6) })}</p>
+              <ActionStatus place={place} />
+            </>
+          ) : (
+            <ExchangeForm
+              exchange={refund(network, merchant, invoice, refunder, BigInt(usdm) - BigInt(refunded))}
+              place={place}
+              secondary
+            />
+          )}
+        </Sheet>
       )}
     </li>
   );

@@ -42,8 +42,7 @@ export function usePricing(merchant: number): Pricing {
     { every: RETRY_MS },
   );
   if (source) {
-    const problem =
-      fetched.error && `${t("The source gave no rate. You can type your own.")} ${fetched.error}`;
+    const problem = fetched.error && t("The source gave no rate. You can type your own.");
     return { settings, store, rate: fetched.value, problem };
   }
   if (typed === "") return { settings, store };

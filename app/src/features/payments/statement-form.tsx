@@ -1,17 +1,22 @@
-import { readStatement, type Statement, statementFile } from "mars-sdk";
+import { DETAILS_MARK, readStatement, type Statement, statementFile } from "mars-sdk";
 import { useId, useState } from "preact/compat";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
-import { useApp, useNow } from "../../state/hooks";
+import { useAnswer, useApp, useNow } from "../../state/hooks";
 import { saveFile } from "../../ui/save-file";
+import { useTask } from "../../ui/use-task";
+import { ErrorNote } from "../figures/error-note";
 import { storedSales } from "./sales";
 
 const OWN_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const ZONES = [...new Set([OWN_ZONE, "UTC", ...Intl.supportedValuesOf("timeZone")])];
 
-function monthBefore(time: number): { from: string; to: string } {
-  const today = new Date(time * 1000);
-  const to = new Date(Date.UTC(today.getFullYear(), today.getMonth(), 0)).toISOString().slice(0, 10);
+/** Last month, if the shop's `first` payment came before its end. Otherwise this month so far. */
+function usualPeriod(now: number, first = now): { from: string; to: string } {
+  const today = new Date(now * 1000);
+  const [year, month] = [today.getFullYear(), today.getMonth()];
+  const isNew = first * 1000 >= new Date(year, month).getTime();
+  const to = new Date(Date.UTC(year, month, isNew ? today.getDate() : 0)).toISOString().slice(0, 10);
   return { from: `${to.slice(0, 8)}01`, to };
 }
 
@@ -19,31 +24,32 @@ function monthBefore(time: number): { from: string; to: string } {
 export function StatementForm({ merchant }: { merchant?: number }) {
   const { live, network } = useApp();
   const id = useId();
-  const defaults = { shop: `${merchant ?? ""}`, ...monthBefore(useNow()), timeZone: OWN_ZONE };
-  const [typed, setTyped] = useState<Partial<typeof defaults>>({});
-  const [outcome, setOutcome] = useState<{ reading?: true; saved?: Statement; error?: string }>({});
-  const values = { ...defaults, ...typed };
+  const [typed, setTyped] = useState<{ shop?: string; from?: string; to?: string; timeZone?: string }>({});
+  const number = (typed.shop ?? `${merchant ?? ""}`).trim();
+  const isNumber = /^\d{1,9}$/.test(number);
+  const payments = { merchant: Number(number), limit: 1 };
+  const first = useAnswer(isNumber ? network.query("payments", { payments }) : undefined).value?.payments[0];
+  const values = { shop: number, ...usualPeriod(useNow(), first?.time), timeZone: OWN_ZONE, ...typed };
   const { shop, from, to, timeZone } = values;
   const isReversed = to !== "" && to < from;
-  const isComplete = /^\d{1,9}$/.test(shop.trim()) && from !== "" && from <= to;
+  const isComplete = isNumber && from !== "" && from <= to;
 
   const field = (name: keyof typeof values) => ({
     id: `${id}-${name}`,
     value: values[name],
-    disabled: outcome.reading,
+    disabled: save.busy,
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => {
       setTyped({ ...typed, [name]: currentTarget.value });
-      setOutcome({});
+      save.reset();
     },
   });
-  const save = async (format: "csv" | "json") => {
-    setOutcome({ reading: true });
+  const save = useTask(async (format: "csv" | "json") => {
     const request = { merchant: Number(shop), period: `${from}..${to}`, timeZone };
     const sales = storedSales(network, request.merchant);
     const saved = await readStatement({ rpc: live.rpc, network }, { ...request, sales });
     saveFile(statementFile(saved, format === "csv" ? "excel" : format));
-    setOutcome({ saved });
-  };
+    return saved;
+  });
   return (
     <details>
       <summary>{t("Export a statement")}</summary>
@@ -52,6 +58,7 @@ export function StatementForm({ merchant }: { merchant?: number }) {
           <div className="input">
             <label htmlFor={`${id}-shop`}>{t("Shop number")}</label>
             <input inputMode="numeric" {...field("shop")} />
+            {number !== "" && !isNumber && <p className="note bad">{t("There is no such shop.")}</p>}
           </div>
         )}
         <div className="input">
@@ -77,36 +84,41 @@ export function StatementForm({ merchant }: { merchant?: number }) {
               key={format}
               type="button"
               className="button quiet"
-              disabled={!isComplete || outcome.reading}
-              onClick={() => void save(format).catch(({ message }) => setOutcome({ error: message }))}
+              disabled={!isComplete || save.busy}
+              onClick={() => save.run(format)}
             >
               {t("Save as {format}", { format: format.toUpperCase() })}
             </button>
           ))}
         </div>
-        {outcome.saved && <Saved statement={outcome.saved} />}
-        {outcome.error !== undefined && (
-          <p className="note bad" role="alert">
-            {t("Nothing was saved. {error}", { error: outcome.error })}
-          </p>
-        )}
+        {save.value && <Saved statement={save.value} />}
+        <ErrorNote of={save.error} outcome={t("Nothing was saved.")} />
       </div>
     </details>
   );
 }
 
-function Saved({ statement: { status, totals } }: { statement: Statement }) {
+function Saved({ statement: { status, totals, rows } }: { statement: Statement }) {
+  const count = rows.filter(
+    ({ type, invoice, reference, currency }) =>
+      type === "payment" && invoice.endsWith(DETAILS_MARK) && !reference && !currency,
+  ).length;
   const notes = {
     closed: t("This period is closed."),
     open: t("This period is not over on the chain, so its statement can still change."),
   };
   return (
-    <p className={status === "closed" ? "note good" : "note warn"} role="status">
+    <p className={status === "closed" && count === 0 ? "note good" : "note warn"} role="status">
       {t("{paid} USDM were paid, and {refunded} refunded.", {
         paid: formatExact(BigInt(totals.paid), 6),
         refunded: formatExact(BigInt(totals.refunded), 6),
       })}{" "}
-      {notes[status]}
+      {notes[status]}{" "}
+      {count > 0 &&
+        t(
+          "Payments without a price or reference: {count}. Only the till that charged them has those, so export there too.",
+          { count },
+        )}
     </p>
   );
 }

@@ -1,20 +1,21 @@
 import { newKey, publicKey } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-import { useCallback, useEffect, useMemo, useState } from "preact/compat";
+import { useCallback, useEffect, useMemo, useRef, useState } from "preact/compat";
 import { tillLink } from "../../actions/codes";
 import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
 import { opened, type Till, tillOf, tillTag } from "../../actions/till";
 import { rich, t } from "../../i18n";
-import { useAccount, useApp, useStore } from "../../state/hooks";
+import { useAccount, useAnswer, useApp, useProgress, useStore } from "../../state/hooks";
 import { deviceStore, watchStorage } from "../../state/storage";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
 import { InstallNotice } from "../account/install-notice";
 import { OldWalletWarning } from "../account/old-wallet-warning";
+import { Answer } from "../figures/answer";
 import { ActionButton } from "../forms/action-button";
 import { ShopName, ShopWarnings } from "./shop";
 import { StatementForm } from "./statement-form";
-import { TillChange } from "./till-change";
+import { TillChange, tillsPlace } from "./till-change";
 import { Tills } from "./tills";
 import { useShops } from "./use-shops";
 
@@ -93,6 +94,14 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
   const you = useAccount()?.address;
   const { link } = useApp();
   const { merchant, details } = shop;
+  const isListed = details.keys.includes(publicKey);
+  // To add this device is to choose the shop. Its key must also have been missing, since any change ends in "done".
+  const isDone = useProgress(tillsPlace(merchant))?.stage === "done";
+  const wasMissing = useRef(false);
+  wasMissing.current ||= publicKey !== "" && !isListed;
+  useEffect(() => {
+    if (isListed && isDone && wasMissing.current && details.owner === you) choose(shop);
+  }, [isListed, isDone, details.owner, you, choose, shop]);
   return (
     <section className="slip stack">
       <p>
@@ -108,7 +117,7 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
       </p>
       <ShopWarnings shop={shop} />
       <OldWalletWarning address={details.payout} />
-      {details.keys.includes(publicKey) ? (
+      {isListed ? (
         <button type="button" className="button quiet" onClick={() => choose(shop)}>
           <span>{rich("Use it for <bdi>{name}</bdi>", { name: details.name })}</span>
         </button>
@@ -128,7 +137,12 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
 
 function ByNumber(choice: Choice) {
   const [number, type] = useState("");
-  const shop = useShops(number).value?.find(({ merchant }) => String(merchant) === number.trim());
+  const { network } = useApp();
+  const isNumber = /^\d{1,9}$/.test(number.trim());
+  const shop = useAnswer(
+    isNumber ? network.query("payments", { merchant: { merchant: Number(number) } }) : undefined,
+  );
+  const missing = <p className="note bad">{t("There is no such shop.")}</p>;
   const link = tillLink(location.origin, choice.publicKey);
   return (
     <div className="stack">
@@ -150,7 +164,13 @@ function ByNumber(choice: Choice) {
           onChange={(event) => type(event.currentTarget.value)}
         />
       </div>
-      {shop && <Shop shop={shop} {...choice} />}
+      {isNumber ? (
+        <Answer of={shop} missing={missing}>
+          {(found) => <Shop key={found.merchant} shop={found} {...choice} />}
+        </Answer>
+      ) : (
+        number.trim() !== "" && missing
+      )}
     </div>
   );
 }

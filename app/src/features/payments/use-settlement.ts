@@ -13,13 +13,17 @@ export function useSettlement(signed: SignedInvoice | undefined): Answered<Settl
   const invoice = signed && { merchant: signed.invoice.merchant, id: signed.invoice.id };
   const answer = useAnswer(invoice && network.query("payments", { invoice }));
   const payment = answer.value?.payment ?? undefined;
-  const { value: paid, error } = useLoad(
+  const {
+    value: paid,
+    error,
+    cause,
+  } = useLoad(
     ["settlement", signed, payment?.payment],
     signed && payment && (() => verifyPayment(live.rpc, payment, signed)),
   );
   // The open invoice stays on screen while its payment is being verified.
   const before = useRef<Answered<Settlement>>({});
-  if (payment && paid === undefined) return error === undefined ? before.current : { error };
+  if (payment && paid === undefined) return error === undefined ? before.current : { error, cause };
   const settlement = mapAnswer(answer, () => ({ payment, paid: paid === true }));
   before.current = payment ? {} : settlement;
   return settlement;

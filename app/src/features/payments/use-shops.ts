@@ -21,17 +21,17 @@ export const isEveryShop = (shops: MerchantResponse[]): boolean =>
   shops.length !== PAGE && shops.every(({ merchant }, at) => merchant === at + 1);
 
 /**
- * Anyone can open thousands of shops. These are the first and the newest, those that the account has opened or changed,
- * and one whose number is `typed`, in order.
+ * Anyone can open thousands of shops. These are the first, the newest, and those that the account has opened or
+ * changed, in order.
  */
-export function useShops(typed = ""): Answered<MerchantResponse[]> {
+export function useShops(): Answered<MerchantResponse[]> {
   const { network } = useApp();
   const page = (start_after: number, limit = PAGE) =>
     network.query("payments", { merchants: { start_after, limit } });
   const first = useAnswer(page(0));
   const hasMore = first.value?.merchants.length === PAGE;
   const count = useAnswer(hasMore ? shopCount(network.address("payments")) : undefined).value;
-  const named = new Set([...useOwnIds("merchant"), /^\d{1,9}$/.test(typed.trim()) ? Number(typed) : 0]);
+  const named = new Set(useOwnIds("merchant"));
   const others = useAnswers([
     ...[...named].filter((id) => id > PAGE).map((id) => page(id - 1, 1)),
     // Whole pages, so that the queries do not change with each new shop.

@@ -1,7 +1,12 @@
+import { TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import type { Event } from "mars-sdk";
+import { type Message, Network, pay } from "mars-sdk";
+import { toBase64 } from "mars-sdk/wire";
 import { expect, test } from "vitest";
-import { textOf } from "../../test/render";
-import { useReader } from "./use-reader";
+import { pack } from "../../../sdk/src/signing/encode";
+import { formatAmount } from "../actions/preview";
+import { network as plain } from "../test/network";
+import { readTransaction } from "./record";
 
 const ME = "mars1me";
 const event = (type: string, said: Record<string, string>): Event => ({
@@ -11,16 +16,19 @@ const event = (type: string, said: Record<string, string>): Event => ({
 const emitted = (name: string, said: Record<string, string>) =>
   event(`wasm-mars_${name}`, { _contract_address: "mars1treasury", amount: "500000000", ...said });
 
-function Reading({ of }: { of: Event[] }) {
-  const { concernsYou, told } = useReader(ME)(of);
-  return `${concernsYou ? "" : "Unlisted: "}${told.join()}`;
+const network = new Network({ ...plain.file, mars: { ...plain.file.mars, coins: { usdm: "uusdm" } } });
+
+function recordOf(sender: string, did: Event[], messages: Message[] = [], code = 0) {
+  const body = TxBody.fromPartial({ messages: pack(sender, messages), memo: "Rent" });
+  const tx = toBase64(TxRaw.encode(TxRaw.fromPartial({ bodyBytes: TxBody.encode(body).finish() })).finish());
+  const events = [event("tx", { fee: "900uusdm", acc_seq: `${sender}/1` }), ...did];
+  return readTransaction(network, { hash: "", height: "1", tx, tx_result: { code, log: "", events } }, ME);
 }
 
-const read = (sender: string, ...events: Event[]): string =>
-  textOf(<Reading of={[event("message", { action: "execute", sender }), ...events]} />, {
-    answers: {},
-    now: 0,
-  });
+function read(sender: string, ...events: Event[]): string {
+  const { concernsYou, actions } = recordOf(sender, events);
+  return `${concernsYou ? "" : "Unlisted: "}${actions.join()}`;
+}
 
 test.each([
   emitted("basket_claimed", { owner: ME, usdm: "500000000" }),
@@ -111,4 +119,53 @@ test("an outbox's refund names what arrived, whatever its event claims", () => {
   expect(read("mars1other", claim, sent("mars1box", "500000000"))).toBe(
     "You got back 500 USDM that had not reached another chain",
   );
+});
+
+test("a transfer of coins is told once, with every digit and its memo, and involves their token", () => {
+  const topUp = emitted("to_coins", {
+    _contract_address: "mars1usdm",
+    owner: "mars1ana",
+    recipient: "mars1ana",
+  });
+  const coins = event("transfer", {
+    sender: "mars1ana",
+    recipient: ME,
+    amount: "12345678912uusdm",
+    msg_index: "0",
+  });
+  const actions = ["…s1ana sent 12,345.678912 USDM to you"];
+  expect(recordOf("mars1ana", [topUp, coins])).toMatchObject({ actions, others: [], memo: "Rent" });
+  expect(recordOf("mars1ana", [coins])).toMatchObject({ contracts: ["usdm"], counterparty: "mars1ana" });
+});
+
+test("a harvest names its reward once, and what it pays now", () => {
+  const harvest = [
+    emitted("harvest", { staker: ME, amount: "19600000" }),
+    emitted("grant", { account: ME, plan: "harvest", amount: "19600000" }),
+    emitted("vested", { account: ME, amount: "1326706" }),
+  ];
+  expect(read(ME, ...harvest)).toBe(
+    "You collected rewards of 19.6 XMS: 0.326706 XMS now, and 19.273294 XMS over time,You received 1 XMS from vesting",
+  );
+});
+
+test("a failed transaction has its action, its amount and its fee, and changes nothing", () => {
+  const swap = pay("mars1swap", { asset: network.asset("USDM"), amount: 5_000_001n }, { swap: {} });
+  const { fee, ...record } = recordOf(ME, [], [swap], 5);
+  expect(record).toMatchObject({
+    outcome: "failed",
+    actions: ["Swap 5.000001 USDM"],
+    changes: [],
+    called: "swap",
+  });
+  expect(fee.map(formatAmount)).toEqual(["0.0009 USDM"]);
+  expect(recordOf(ME, [], [{ contract: "mars1swap", msg: { "call me": {} } }], 5).actions).toEqual([]);
+});
+
+test("a change of tills names them", () => {
+  const changed = emitted("merchant", { merchant: "1", name: "Cafe", msg_index: "0" });
+  const msg = { update_merchant: { merchant: 1, keys: [`02${"1".repeat(64)}`] } };
+  expect(recordOf(ME, [changed], [{ contract: "mars1treasury", msg }]).actions).toEqual([
+    "The tills of shop 1 are now: 1111-1111",
+  ]);
 });

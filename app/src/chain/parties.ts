@@ -7,7 +7,7 @@ export type Parties = {
   recipients: string[];
   /** Whether they are on another chain, where anybody can imitate an address of this one. */
   isRemote: boolean;
-  /** The numbers of the shops that were paid. */
+  /** The numbers of the shops that were paid, or that refunded. */
   shops: number[];
   fee: AssetAmount[];
 };
@@ -35,7 +35,9 @@ export function partiesOf(network: Network, events: Event[]): Parties {
   const others = here.filter(
     (each) => each !== sender && !modules.includes(each) && !network.contractAt(each),
   );
-  const payments = all("wasm-mars_payment").filter((each) => ours(each) === "payments");
+  const payments = [...all("wasm-mars_payment"), ...all("wasm-mars_refund")].filter(
+    (each) => ours(each) === "payments",
+  );
   return {
     sender,
     shops: [...new Set(payments.map(({ merchant }) => Number(merchant)))],
