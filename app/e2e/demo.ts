@@ -4,11 +4,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { start, stop } from "./processes";
-import { type AnyChain, Stage } from "./stage";
+import type { NetworkFile } from "mars-sdk";
+import { call, start, stop } from "./processes";
+import { Stage } from "./stage";
 
 /** Also returns the link of the invoice that the start prints. */
-export async function startDemo(): Promise<{ demo: Stage<AnyChain>; invoice: string }> {
+export async function startDemo() {
   const home = await mkdtemp(join(tmpdir(), "mars-demo-"));
   const [process, { rpc, app, invoice }] = await start<Record<"rpc" | "app" | "invoice", string>>(
     "up --demo --rpc-port 0 --rest-port 0 --grpc-port 0".split(" "),
@@ -21,5 +22,11 @@ export async function startDemo(): Promise<{ demo: Stage<AnyChain>; invoice: str
       await rm(home, { recursive: true, force: true });
     },
   };
-  return { demo: await Stage.of(chain, app), invoice };
+  const env = { MARSD_HOME: home, MARSD_KEYRING_BACKEND: "test" };
+  return {
+    demo: await Stage.of(chain, app),
+    invoice,
+    network: async (): Promise<NetworkFile> => (await fetch(`${app}/network.json`)).json(),
+    addressOf: async (name: string) => (await call("marsd", ["keys", "show", name, "--address"], env)).trim(),
+  };
 }

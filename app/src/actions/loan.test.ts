@@ -105,7 +105,7 @@ test("extending shows the whole loan at the new maturity, and signs for the part
   expect(facts.slice(0, 4).map(({ value }) => value)).toEqual([
     "2,400.00 USDM",
     "20.20 USDM",
-    "8.19\u00a0%",
+    "20.20 USDM, 8.19\u00a0% a year",
     "2.00",
   ]);
   expect(calls(5)).toMatchObject([{ msg: { roll: { from: NOW, to: DATE, notes: "1020200000" } } }]);

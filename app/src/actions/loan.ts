@@ -274,7 +274,13 @@ export function extend(
       facts: [
         { name: t("You owe on {time}", { time: formatTime(to.date, now) }), value: usdm.debt(debt) },
         { name: t("Added to your debt"), value: usdm.debt(notes - BigInt(owed.due)) },
-        { name: t("Yearly rate"), value: percent(aprOf(BigInt(receipt.usdm), notes, to.date - now)) },
+        {
+          name: t("Interest"),
+          value: t("{amount}, {percent} a year", {
+            amount: usdm.debt(notes - BigInt(receipt.usdm)),
+            percent: percent(aprOf(BigInt(receipt.usdm), notes, to.date - now)),
+          }),
+        },
         ...loanFacts(priced, after, BigInt(after.collateral), debt),
       ],
       warning: joinWarnings(rollWarning(owed, from, to, receipt, now), healthWarning(priced, after)),

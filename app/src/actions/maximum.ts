@@ -13,7 +13,7 @@ import {
   type Querier,
 } from "mars-sdk";
 import { max, min } from "../money/amount";
-import { ownKey } from "../money/located";
+import { feeDenom } from "../money/located";
 import type { Exchange, Input, Outcome } from "./exchange";
 import { bindingLimit, type Limit } from "./limit";
 
@@ -34,9 +34,6 @@ export type Maximum = AssetAmount & {
   /** Whether a preview has shown that. Where no amount is accepted, the preview of this one says why. */
   isAccepted: boolean;
 };
-
-export const feeDenom = (network: Network, asset: Asset): string | undefined =>
-  network.feeCoins.find(({ denom }) => network.assetOfCoin(denom).key === ownKey(asset))?.denom;
 
 /** What must stay of a fee coin: enough for `gas`, or by default for several transactions. */
 function reserveOf(prices: GasPrice[], coins: Map<string, bigint>, denom?: string, gas?: number): bigint {

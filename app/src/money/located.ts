@@ -20,6 +20,10 @@ export const chainOf = (asset: (Asset & { chain?: { name: string; file?: Network
 /** The key by which the asset's own chain knows it, for example as a fee coin. */
 export const ownKey = (asset: Asset): string => (isForeign(asset) ? assetKey(asset.id) : asset.key);
 
+/** The asset's denom, if it pays fees on this network. */
+export const feeDenom = (network: Network, asset: Asset): string | undefined =>
+  network.feeCoins.find(({ denom }) => network.assetOfCoin(denom).key === ownKey(asset))?.denom;
+
 export const labelOf = (asset: Asset): string =>
   isForeign(asset)
     ? t("{symbol} on {chain}", { symbol: asset.symbol, chain: asset.chain.name })

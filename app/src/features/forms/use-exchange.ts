@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "preact/compat";
 import type { Exchange, Input, Outcome } from "../../actions/exchange";
 import { type Explanation, explain, explainError } from "../../actions/explain";
 import type { Limit } from "../../actions/limit";
-import { type Maximum, maximumOf } from "../../actions/maximum";
+import type { Maximum } from "../../actions/maximum";
 import { amountOf, choosePreview, insufficientBalance } from "../../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../../actions/price-limits";
 import { t } from "../../i18n";
@@ -98,6 +98,7 @@ export function useExchange(
     if (!account || !typed) return undefined;
     const { address } = account;
     const affords = async ({ calls, memo }: Outcome) => !(await rehearse(app, address, calls, memo)).failure;
+    const { maximumOf } = await import("../../actions/maximum");
     return maximumOf({ chain: live, network, address, affords }, exchange, typed, limits);
   };
   const filling = useTask(findMaximum);

@@ -4,6 +4,7 @@ import { network } from "../../test/network";
 import { fixedPrice, inspection, oracleOf } from "../../test/oracle";
 import { textOf } from "../../test/render";
 import { reserve_limits, treasury } from "../../test/treasury";
+import { Worth } from "../figures/worth";
 import { UsdmCard } from "./usdm-card";
 
 const shown = (USDC: object, page = <UsdmCard />, changed = {}) =>
@@ -22,6 +23,11 @@ test("USDC is not taken for a dollar", () => {
   expect(shown(inspection("0.88"))).toMatch(
     /cashes out for \$0\.8795 now.*Cash out at the treasury.*\$528,000 of assets.* 88 %/,
   );
+});
+
+test("USDM is worth no more than its backing has fallen to", () => {
+  const worth = (usdc: string) => shown(inspection(usdc), <Worth of={[network.amount("100USDM")]} />).trim();
+  expect(["1.01", "0.995", "0.9"].map(worth)).toEqual(["$100.00", "$100.00", "$90.00"]);
 });
 
 test.each(["paused", "no_price"] as const)("a price that is refused as %s counts, with its age", (code) => {
