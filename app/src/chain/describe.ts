@@ -16,7 +16,6 @@ import { capitalize, humanize } from "./words";
 type Attributes = Record<string, string>;
 /** The names of membership drops and tokens, by `drop 3` or `token 5`. */
 export type ItemNames = Record<string, string | undefined>;
-export type DropNames = ItemNames;
 export type Formatters = {
   /** "You", the name of a contract, or the end of an address. */
   who: (address?: string) => string;

@@ -1,10 +1,10 @@
 import type { AssetAmount } from "mars-sdk";
 import { balance, bankBalances, feeReserve, gasPrices } from "mars-sdk";
-import { feeDenom } from "../../actions/maximum";
 import { amountOf, usdm } from "../../actions/preview";
 import { chainName } from "../../chain/name";
 import { listOf, t } from "../../i18n";
 import { max } from "../../money/amount";
+import { feeDenom } from "../../money/located";
 import { useAccount, useAnswer, useApp, useLoad } from "../../state/hooks";
 import { AddFundsButton, ReceiveButton } from "./fund-buttons";
 import { TestCoins } from "./test-coins";
