@@ -45,7 +45,7 @@ test.each(LOCALES)("a wallet receives, pays a shop, and sends to a friend again:
   const friend = await stage().chain.addressOf("guardian");
   await page.getByRole("link", { name: say("Send"), exact: true }).click();
   await type(page, say("You send"), "10");
-  await page.locator("#recipient").fill(friend);
+  await page.locator(".receiver").first().fill(friend);
   await page.getByRole("button", { name: "10 USDM" }).click();
   await press(page, say("Confirm"));
   await type(page, say("Name (only on this device)"), "Ana");
@@ -56,7 +56,7 @@ test.each(LOCALES)("a wallet receives, pays a shop, and sends to a friend again:
   expect(await page.locator(".recipients li").count()).toBe(1);
   await inspect("send");
   await press(page, /^Ana/);
-  expect(await page.locator("#recipient").inputValue()).toBe(friend);
+  expect(await page.locator(".receiver").first().inputValue()).toBe(friend);
 
   await publishRate(page, 0);
   await page.goto(stage().url);
@@ -97,10 +97,13 @@ test("a name belongs to one memo, a filled-in memo to one address, and a typed m
   await sign(page, "Send 1 USDM");
   expect(await name.inputValue()).toBe("");
 
-  await page.locator("#recipient").fill("my");
+  await page.locator(".receiver").first().fill("my");
   await press(page, /^My exchange/);
   expect(await memo.inputValue()).toBe("MINE");
-  await page.locator("#recipient").fill(await stage().chain.addressOf("trader"));
+  await page
+    .locator(".receiver")
+    .first()
+    .fill(await stage().chain.addressOf("trader"));
   expect(await memo.inputValue()).toBe("");
   await press(page, "Clear");
   await memo.fill("TYPED");
@@ -108,7 +111,10 @@ test("a name belongs to one memo, a filled-in memo to one address, and a typed m
   await sees(page, "had a different memo (MINE)");
   expect(await memo.inputValue()).toBe("TYPED");
   await page.reload();
-  await page.locator("#recipient").fill(await stage().chain.addressOf("trader"));
+  await page
+    .locator(".receiver")
+    .first()
+    .fill(await stage().chain.addressOf("trader"));
   expect(await memo.inputValue()).toBe("TYPED");
   await page.goto(`${stage().url}/send?memo=LINK`);
   await press(page, /^My exchange/);

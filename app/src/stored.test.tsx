@@ -148,7 +148,7 @@ describe("0.18.0", () => {
 
   test("the open invoice with its details, and a hidden one", () => {
     const text = textOf(<Till />, atTill);
-    expect(text).toContain("The hidden invoice for 2.00 USDM can still be paid");
+    expect(text).toContain("The hidden invoice for 34.20 MXN (2.00 USDM) can still be paid");
     expect(text).toMatch(/85.50 MXN 5.00 USDM Scan it.* 17.1 MXN .* 3 tacos .* mesa-4 .* cafe.example/);
   });
 
@@ -250,7 +250,7 @@ describe("0.21.0", () => {
     for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
     vi.stubGlobal("document", { addEventListener });
     const done = { stage: "done" };
-    const transactions = { watch: () => () => undefined, progress: () => done };
+    const transactions = { watch: () => () => undefined, progress: () => done, clear: () => undefined };
     const app = { network, live: connectTo({}), transactions };
     const page = (
       <AppContext value={app as unknown as App}>

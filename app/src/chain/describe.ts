@@ -1,6 +1,6 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
-import { type Asset, type AssetAmount, type Event, type Network, protocolEvents } from "mars-sdk";
+import { type Asset, type Event, type Network, protocolEvents } from "mars-sdk";
 import { buyerOf, invoiceName } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { tillTag } from "../actions/till";
@@ -27,7 +27,6 @@ export type Formatters = {
   sum: (asset: string | undefined, amount?: string) => string;
   usdm: (amount?: string) => string;
   xms: (amount?: string) => string;
-  lp: (amount?: string) => string;
   /** Amounts, separated by commas, whose assets the event omits. The transfers to its contract have them. */
   paidIn: (event: Attributes, amounts?: string) => string;
   paidOut: (event: Attributes, amounts?: string) => string;
@@ -41,11 +40,9 @@ const LP_DECIMALS = 6;
 /** Of a harvest, the vesting contract pays one part at once, and this many later. */
 const LATER_PARTS = 59n;
 
-const day = (date = "0") => formatDate(Number(date), Number(date));
-
 const inNotes = (units = "0"): string => t("{count} notes", { count: formatExact(BigInt(units), 6) });
-const withNotes = (usdm: string, notes?: string): string =>
-  Number(notes) ? listOf([usdm, inNotes(notes)]) : usdm;
+const withNotes = (w: Attributes): Attributes =>
+  Number(w.notes) ? { ...w, amount: listOf([w.amount ?? "", inNotes(w.notes)]) } : w;
 
 /** Events name a route only by its domain. */
 function switchName(name = ""): string {
@@ -58,320 +55,194 @@ function switchName(name = ""): string {
 const paidAtOnce = ({ amount = "0" }: Attributes): bigint =>
   BigInt(amount) - (BigInt(amount) / (LATER_PARTS + 1n)) * LATER_PARTS;
 
-const ofSettings = (s: Attributes, { whom }: Formatters): string =>
-  t("The settings of {contract} were changed ({what})", {
-    contract: whom(s._contract_address),
-    what: humanize(s.what ?? ""),
-  });
+/** The attributes that can name whoever acted, the likeliest first. */
+const SUBJECTS = "sender owner staker account borrower proposer voter creator feeder from recipient".split(
+  " ",
+);
 
-const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
-  mars_gateway_order: (s, { who, sum }) => {
-    const amount = sum(`native:${s.denom}`, s.amount);
-    return s.recipient === s.owner
-      ? t("{who} got {amount} through the gateway", { who: who(s.owner), amount })
-      : t("An order through the gateway sent {amount} to another chain", { amount });
+/**
+ * An event's attributes, with those that mean the same in every event in words. Its `amount` is in the asset that it
+ * names, or else in XMS, and in USDM on a Hyperlane route. In an event with `usdm` and no asset, it is that USDM.
+ */
+function wordsOf(s: Attributes, { who, whom, person, sum, usdm, xms }: Formatters): Attributes {
+  const subject = SUBJECTS.map((name) => s[name]).find(Boolean);
+  const asset = s.asset ?? (s.denom && `native:${s.denom}`) ?? (s.token && `cw20:${s.token}`);
+  const inOwn = asset ? (units: string) => sum(asset, units) : s.domain ? usdm : xms;
+  const words: Attributes = { ...s, who: who(subject), person: person(subject), whom: whom(s.to) };
+  if (s.usdm) words.amount = words.usdm = usdm(s.usdm);
+  if (s.amount && (asset || !s.usdm)) words.amount = inOwn(s.amount);
+  if (s.xms) words.xms = xms(s.xms);
+  if (s.lp) words.count = formatExact(BigInt(s.lp), LP_DECIMALS);
+  if (s.date) words.date = formatDate(Number(s.date), Number(s.date));
+  return words;
+}
+
+type Sentence = (words: Attributes, attributes: Attributes, format: Formatters) => string;
+
+const ofSettings: Sentence = (_, { _contract_address: at, what = "" }, { whom }) =>
+  t("The settings of {contract} were changed ({what})", { contract: whom(at), what: humanize(what) });
+
+const SENTENCES: Record<string, Sentence> = {
+  mars_gateway_order: (w) =>
+    w.recipient === w.owner
+      ? t("{who} got {amount} through the gateway", w)
+      : t("An order through the gateway sent {amount} to another chain", w),
+  mars_outbox_withdrawn: (w) => t("{who} got back {amount} that had not reached another chain", w),
+  mars_mint: (w) => t("{who} minted {usdm} for {amount}", w),
+  mars_redeem: (w) => t("{who} redeemed {usdm} for {xms}", w),
+  mars_claim_queued: (w) => t("{amount} joined the queue as claim {id}", w),
+  mars_claim_settled: ({ who }, s, { usdm, xms }) =>
+    t("{who} got {paid} for {burned} from the queue", { who, paid: xms(s.paid), burned: usdm(s.burned) }),
+  mars_claim_cancelled: ({ who }, s, { usdm }) =>
+    t("{who} took back {amount} from the queue", { who, amount: usdm(s.returned) }),
+  mars_basket_claimed: ({ who, amount, paid = "" }, _, { sum }) => {
+    const sums = [...paid.matchAll(/(\d+) ?([^,]+)/g)].map(([, units, asset]) => sum(asset, units));
+    const assets = listOf(sums) || t("assets of the treasury");
+    return t("{who} cashed out {amount} for {assets}", { who, amount, assets });
   },
-  mars_outbox_withdrawn: (s, { who, sum }) =>
-    t("{who} got back {amount} that had not reached another chain", {
-      who: who(s.owner),
-      amount: sum(`native:${s.denom}`, s.amount),
-    }),
-  mars_mint: (s, { who, usdm, sum }) =>
-    t("{who} minted {usdm} for {amount}", {
-      who: who(s.sender),
-      usdm: usdm(s.usdm),
-      amount: sum(s.asset, s.amount),
-    }),
-  mars_redeem: (s, { who, usdm, xms }) =>
-    t("{who} redeemed {usdm} for {xms}", { who: who(s.sender), usdm: usdm(s.usdm), xms: xms(s.xms) }),
-  mars_claim_queued: (s, { usdm }) =>
-    t("{amount} joined the queue as claim {id}", { amount: usdm(s.usdm), id: s.id }),
-  mars_claim_settled: (s, { who, usdm, xms }) =>
-    t("{who} got {paid} for {burned} from the queue", {
-      who: who(s.owner),
-      paid: xms(s.paid),
-      burned: usdm(s.burned),
-    }),
-  mars_claim_cancelled: (s, { who, usdm }) =>
-    t("{who} took back {amount} from the queue", { who: who(s.owner), amount: usdm(s.returned) }),
-  mars_basket_claimed: (s, { who, usdm, sum }) => {
-    const paid = (s.paid ?? "").split(",").flatMap((part) => {
-      const [, amount, asset] = /^(\d+)(.+)$/.exec(part.trim()) ?? [];
-      return amount === undefined ? [] : [sum(asset?.trim(), amount)];
-    });
-    const assets = paid.length === 0 ? t("assets of the treasury") : listOf(paid);
-    return t("{who} cashed out {amount} for {assets}", { who: who(s.owner), amount: usdm(s.usdm), assets });
+  mars_swap: ({ who }, s, { sum }) => {
+    const [offered, received] = [sum(s.offer, s.offered), sum(s.ask, s.received)];
+    return t("{who} swapped {offered} for {received}", { who, offered, received });
   },
-  mars_swap: (s, { who, sum }) =>
-    t("{who} swapped {offered} for {received}", {
-      who: who(s.sender),
-      offered: sum(s.offer, s.offered),
-      received: sum(s.ask, s.received),
-    }),
-  mars_liquidity_added: (s, { who, paidIn }) =>
-    t("{who} added liquidity to pool {pool}: {amounts}", {
-      who: who(s.sender),
-      amounts: paidIn(s, s.amounts),
-      pool: s.pool,
-    }),
-  mars_liquidity_removed: (s, { who, paidOut }) =>
-    t("{who} removed liquidity from pool {pool}: {amounts}", {
-      who: who(s.sender),
-      amounts: paidOut(s, s.amounts),
-      pool: s.pool,
-    }),
-  mars_pool: (s, { who }) => t("{who} created pool {pool}", { who: who(s.creator), pool: s.pool }),
-  mars_fees: (s, { sum }) => t("Fees of {amount} went to the collector", { amount: sum(s.asset, s.amount) }),
-  mars_fees_converted: (s, { sum, xms }) =>
-    t("Fees of {amount} were converted to {xms}", { amount: sum(s.asset, s.amount), xms: xms(s.xms) }),
-  mars_fees_distributed: (s, { xms }) =>
+  mars_liquidity_added: ({ who, pool }, s, { paidIn }) =>
+    t("{who} added liquidity to pool {pool}: {amounts}", { who, pool, amounts: paidIn(s, s.amounts) }),
+  mars_liquidity_removed: ({ who, pool }, s, { paidOut }) =>
+    t("{who} removed liquidity from pool {pool}: {amounts}", { who, pool, amounts: paidOut(s, s.amounts) }),
+  mars_pool: (w) => t("{who} created pool {pool}", w),
+  mars_fees: (w) => t("Fees of {amount} went to the collector", w),
+  mars_fees_converted: (w) => t("Fees of {amount} were converted to {xms}", w),
+  mars_fees_distributed: (_, s, { xms }) =>
     t("{amount} of fees are being paid to stakers", { amount: xms(s.to_stakers) }),
-  mars_stake: (s, { who, xms }) => t("{who} staked {amount}", { who: who(s.staker), amount: xms(s.amount) }),
-  mars_unstake: (s, { who, xms }) =>
-    t("{who} unstaked {amount}", { who: who(s.staker), amount: xms(s.amount) }),
-  mars_withdraw: (s, { who, xms }) =>
-    t("{who} withdrew {amount}", { who: who(s.staker), amount: xms(s.amount) }),
-  mars_claim: (s, { who, xms }) =>
-    s.restaked === "true"
-      ? t("{who} staked {amount} of rewards", { who: who(s.staker), amount: xms(s.amount) })
-      : t("{who} claimed {amount} of rewards", { who: who(s.staker), amount: xms(s.amount) }),
-  mars_delegate: (s, { who, whom, xms }) =>
-    t("{who} delegated the votes of {amount} to {whom}", {
-      who: who(s.staker),
-      amount: xms(s.amount),
-      whom: whom(s.to),
-    }),
-  mars_stream: (s, { xms }) => t("{amount} are being paid to stakers", { amount: xms(s.amount) }),
-  mars_proposal: (s, { who }) =>
-    t("{who} created proposal {proposal}", { who: who(s.proposer), proposal: s.proposal }),
-  mars_vote: (s, { who, xms }) =>
+  mars_stake: (w) => t("{who} staked {amount}", w),
+  mars_unstake: (w) => t("{who} unstaked {amount}", w),
+  mars_withdraw: (w) => t("{who} withdrew {amount}", w),
+  mars_claim: (w) =>
+    w.restaked === "true"
+      ? t("{who} staked {amount} of rewards", w)
+      : t("{who} claimed {amount} of rewards", w),
+  mars_delegate: (w) => t("{who} delegated the votes of {amount} to {whom}", w),
+  mars_stream: (w) => t("{amount} are being paid to stakers", w),
+  mars_proposal: (w) => t("{who} created proposal {proposal}", w),
+  mars_vote: ({ who, choice, proposal, power }, _, { xms }) =>
     t(
       "{who} {choice, select, for {voted for} against {voted against} other {abstained on}} proposal {proposal} with {amount}",
-      { who: who(s.voter), choice: s.choice, proposal: s.proposal, amount: xms(s.power) },
+      { who, choice, proposal, amount: xms(power) },
     ),
-  mars_queue: (s) => t("Proposal {proposal} was queued", { proposal: s.proposal }),
-  mars_execute: (s, { who }) =>
-    t("{who} executed proposal {proposal}", { who: who(s.sender), proposal: s.proposal }),
-  mars_veto: (s) => t("The guardian vetoed proposal {proposal}", { proposal: s.proposal }),
-  mars_cancel: (s) => t("Proposal {proposal} was cancelled", { proposal: s.proposal }),
-  mars_reserve_funded: (s, { who, xms }) =>
-    t("{who} added {amount} to the reserve", { who: who(s.sender), amount: xms(s.amount) }),
-  mars_surplus_funded: (s, { who, sum }) =>
-    t("{who} gave {amount} to the treasury as surplus", {
-      who: who(s.sender),
-      amount: sum(s.asset, s.amount),
-    }),
-  mars_pause: (s, { who }) =>
-    t("{who} paused {switch}", { who: who(s.sender), switch: switchName(s.switch) }),
-  mars_unpause: (s, { who }) =>
-    t("{who} unpaused {switch}", { who: who(s.sender), switch: switchName(s.switch) }),
-  mars_feed: (s, { who, sum }) =>
-    t("{who} reported {asset} at {price}", {
-      who: who(s.feeder),
-      asset: sum(s.asset),
-      price: inDollars(s.price ?? ""),
-    }),
-  mars_raise_deposit: (s, { who, paidIn }) =>
-    t("{who} deposited {amount}", { who: who(s.account), amount: paidIn(s, s.amount) }),
-  mars_raise_claim: (s, { who, usdm, xms, paidOut }) =>
-    s.part === "refund"
-      ? t("{who} claimed a refund of {amount}", { who: who(s.account), amount: paidOut(s, s.amount) })
-      : t("{who} claimed {amount}", {
-          who: who(s.account),
-          amount: (s.part === "usdm" ? usdm : xms)(s.amount),
-        }),
-  mars_grant: (s, { who, xms }) =>
-    s.repeats
-      ? t("It is released over time")
-      : t("{who} received {amount} in vesting", { who: who(s.account), amount: xms(s.amount) }),
-  mars_vested: (s, { who, xms }) =>
-    t("{who} received {amount} from vesting", { who: who(s.account), amount: xms(s.amount) }),
-  mars_airdrop: (s, { who, xms }) =>
-    t("{who} claimed {amount} from the airdrop {campaign}", {
-      who: who(s.account),
-      amount: xms(s.amount),
-      campaign: s.campaign,
-    }),
-  mars_lp_staked: (s, { who, lp }) =>
-    t("{who} staked {count} LP tokens of pool {pool}", { who: who(s.staker), count: lp(s.lp), pool: s.pool }),
-  mars_lp_unstaked: (s, { who, lp }) =>
-    t("{who} unstaked {count} LP tokens of pool {pool}", {
-      who: who(s.staker),
-      count: lp(s.lp),
-      pool: s.pool,
-    }),
-  mars_harvest: (s, { who, xms }) =>
-    t("{who} collected rewards of {amount}: {now} now, and {later} over time", {
-      who: who(s.staker),
-      amount: xms(s.amount),
-      now: xms(`${paidAtOnce(s)}`),
-      later: xms(`${BigInt(s.amount ?? 0) - paidAtOnce(s)}`),
-    }),
+  mars_queue: (w) => t("Proposal {proposal} was queued", w),
+  mars_execute: (w) => t("{who} executed proposal {proposal}", w),
+  mars_veto: (w) => t("The guardian vetoed proposal {proposal}", w),
+  mars_cancel: (w) => t("Proposal {proposal} was cancelled", w),
   mars_limits: ofSettings,
   mars_dao: ofSettings,
-  mars_notes_bought: (s, { who, person, usdm }) =>
-    t("{who} lent {amount}, and {person, select, you {get} other {gets}} {notes} on {date}", {
-      who: who(s.account),
-      person: person(s.account),
-      amount: usdm(s.usdm),
-      notes: usdm(s.notes),
-      date: day(s.date),
-    }),
-  mars_notes_sold: (s, { who, usdm }) =>
-    t("{who} sold {notes} due {date} for {amount}", {
-      notes: inNotes(s.notes),
-      who: who(s.account),
-      date: day(s.date),
-      amount: usdm(s.usdm),
-    }),
-  mars_notes_moved: (s, { who, whom, usdm }) =>
-    t("{who} transferred {amount} due {date} to {whom}", {
-      who: who(s.from),
-      amount: usdm(s.notes),
-      date: day(s.date),
-      whom: whom(s.to),
-    }),
-  mars_notes_paid: (s, { who, usdm }) =>
-    t("{who} got {amount} back from lending", { who: who(s.account), amount: usdm(s.usdm) }),
-  mars_term_provided: (s, { who, usdm }) =>
-    t("{who} provided {amount} for loans until {date}", {
-      who: who(s.account),
-      amount: withNotes(usdm(s.usdm), s.notes),
-      date: day(s.date),
-    }),
-  mars_term_withdrawn: (s, { who, usdm }) =>
-    t("{who} withdrew {amount} from a lending pool", {
-      who: who(s.account),
-      amount: withNotes(usdm(s.usdm), s.notes),
-    }),
-  mars_collateral_moved: (s, { who, sum }) =>
-    s.direction === "in"
-      ? t("{who} locked {amount} as collateral", { who: who(s.borrower), amount: sum(s.asset, s.amount) })
-      : t("{who} withdrew {amount} of collateral", { who: who(s.borrower), amount: sum(s.asset, s.amount) }),
-  mars_borrowed: (s, { who, person, usdm }) =>
-    t("{who} borrowed {amount}, and {person, select, you {owe} other {owes}} {debt} on {date}", {
-      who: who(s.borrower),
-      person: person(s.borrower),
-      amount: usdm(s.usdm),
-      debt: usdm(s.debt),
-      date: day(s.date),
-    }),
-  mars_repaid: (s, { who, person, usdm }) =>
+  mars_reserve_funded: (w) => t("{who} added {amount} to the reserve", w),
+  mars_surplus_funded: (w) => t("{who} gave {amount} to the treasury as surplus", w),
+  mars_pause: ({ who }, s) => t("{who} paused {switch}", { who, switch: switchName(s.switch) }),
+  mars_unpause: ({ who }, s) => t("{who} unpaused {switch}", { who, switch: switchName(s.switch) }),
+  mars_feed: ({ who, asset, price = "" }, _, { sum }) =>
+    t("{who} reported {asset} at {price}", { who, asset: sum(asset), price: inDollars(price) }),
+  mars_raise_deposit: ({ who }, s, { paidIn }) =>
+    t("{who} deposited {amount}", { who, amount: paidIn(s, s.amount) }),
+  mars_raise_claim: ({ who, amount }, s, { usdm, paidOut }) =>
+    s.part === "refund"
+      ? t("{who} claimed a refund of {amount}", { who, amount: paidOut(s, s.amount) })
+      : t("{who} claimed {amount}", { who, amount: s.part === "usdm" ? usdm(s.amount) : amount }),
+  mars_grant: (w) => (w.repeats ? t("It is released over time") : t("{who} received {amount} in vesting", w)),
+  mars_vested: (w) => t("{who} received {amount} from vesting", w),
+  mars_airdrop: (w) => t("{who} claimed {amount} from the airdrop {campaign}", w),
+  mars_lp_staked: (w) => t("{who} staked {count} LP tokens of pool {pool}", w),
+  mars_lp_unstaked: (w) => t("{who} unstaked {count} LP tokens of pool {pool}", w),
+  mars_harvest: ({ who, amount }, s, { xms }) => {
+    const [now, later] = [xms(`${paidAtOnce(s)}`), xms(`${BigInt(s.amount ?? 0) - paidAtOnce(s)}`)];
+    return t("{who} collected rewards of {amount}: {now} now, and {later} over time", {
+      who,
+      amount,
+      now,
+      later,
+    });
+  },
+  mars_notes_bought: (w, s, { usdm }) => {
+    const loan = { ...w, notes: usdm(s.notes) };
+    return t("{who} lent {amount}, and {person, select, you {get} other {gets}} {notes} on {date}", loan);
+  },
+  mars_notes_sold: ({ who, date, amount, notes }) =>
+    t("{who} sold {notes} due {date} for {amount}", { who, date, amount, notes: inNotes(notes) }),
+  mars_notes_moved: ({ who, whom, date, notes }, _, { usdm }) =>
+    t("{who} transferred {amount} due {date} to {whom}", { who, whom, date, amount: usdm(notes) }),
+  mars_notes_paid: (w) => t("{who} got {amount} back from lending", w),
+  mars_term_provided: (w) => t("{who} provided {amount} for loans until {date}", withNotes(w)),
+  mars_term_withdrawn: (w) => t("{who} withdrew {amount} from a lending pool", withNotes(w)),
+  mars_collateral_moved: (w) =>
+    w.direction === "in"
+      ? t("{who} locked {amount} as collateral", w)
+      : t("{who} withdrew {amount} of collateral", w),
+  mars_borrowed: (w, s, { usdm }) => {
+    const loan = { ...w, debt: usdm(s.debt) };
+    return t("{who} borrowed {amount}, and {person, select, you {owe} other {owes}} {debt} on {date}", loan);
+  },
+  mars_repaid: (w, s, { person }) =>
     person(s.borrower) === "you" && s.sender !== s.borrower
-      ? t("{who} repaid {amount} of your loan", { who: who(s.sender), amount: usdm(s.usdm) })
-      : t("{who} repaid {amount}", { who: who(s.sender), amount: usdm(s.usdm) }),
-  mars_liquidated: (s, { who, person, usdm, sum }) => {
+      ? t("{who} repaid {amount} of your loan", w)
+      : t("{who} repaid {amount}", w),
+  mars_liquidated: ({ who, usdm }, s, { person, sum }) => {
     const [taken, yours] = [sum(s.asset, s.taken), person(s.borrower) === "you"];
     // A foreclosure is a liquidation for which nobody pays.
     if (s.usdm === "0")
       return yours
         ? t("Your loan was foreclosed: {taken} of your collateral went to the lenders", { taken })
-        : t("{who} foreclosed on {taken} of collateral", { who: who(s.sender), taken });
+        : t("{who} foreclosed on {taken} of collateral", { who, taken });
     return yours
-      ? t("Your loan was liquidated: {taken} of your collateral repaid {usdm}", { taken, usdm: usdm(s.usdm) })
-      : t("{who} liquidated {usdm} of debt for {taken}", { who: who(s.sender), usdm: usdm(s.usdm), taken });
+      ? t("Your loan was liquidated: {taken} of your collateral repaid {usdm}", { taken, usdm })
+      : t("{who} liquidated {usdm} of debt for {taken}", { who, usdm, taken });
   },
-  mars_collateral_claimed: (s, { who, sum }) =>
-    t("{who} collected {amount} of foreclosed collateral", {
-      who: who(s.account),
-      amount: sum(s.asset, s.amount),
-    }),
-  mars_merchant: (s, { message, whom }) => {
-    const shop = { merchant: s.merchant, name: `\u2068${s.name}\u2069` };
+  mars_collateral_claimed: (w) => t("{who} collected {amount} of foreclosed collateral", w),
+  mars_merchant: ({ merchant }, s, { message, whom }) => {
+    const shop = { merchant, name: `\u2068${s.name}\u2069`, owner: whom(s.owner), payout: whom(s.payout) };
     const { name, fields: { merchant: _, keys, ...others } = {} } = message(s) ?? {};
     if (name === "open_merchant") return t('Shop {merchant}, "{name}", was opened', shop);
-    if (Array.isArray(keys) && Object.values(others).every((each) => each === null))
-      return t("The tills of shop {merchant} are now: {tills}", {
-        ...shop,
-        tills: keys.map(tillTag).join(", ") || t("None"),
-      });
-    const parties = { owner: whom(s.owner), payout: whom(s.payout) };
-    return t('Shop {merchant} is now "{name}", belongs to {owner}, and pays {payout}', {
-      ...shop,
-      ...parties,
-    });
+    if (!Array.isArray(keys) || Object.values(others).some((each) => each !== null))
+      return t('Shop {merchant} is now "{name}", belongs to {owner}, and pays {payout}', shop);
+    const tills = keys.map(tillTag).join(", ") || t("None");
+    return t("The tills of shop {merchant} are now: {tills}", { merchant, tills });
   },
-  mars_payment: (s, { who, buyer, usdm }) =>
-    t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
-      who: who(buyer(s)),
-      amount: usdm(s.usdm),
-      invoice: invoiceName(s.invoice ?? ""),
-      merchant: s.merchant,
-    }),
-  mars_refund: (s, { usdm }) =>
-    t("Shop {merchant} refunded {amount}", { merchant: s.merchant, amount: usdm(s.usdm) }),
-  mars_minted: (s, { who, paidIn, ...format }) => {
-    const item = format.item(s);
-    return Number(s.price)
-      ? t("{who} bought {item} for {amount}", { who: who(s.owner), item, amount: paidIn(s, s.price) })
-      : t("{who} got {item}", { who: who(s.owner), item });
+  mars_payment: (w, s, { who, buyer }) => {
+    const paid = { ...w, who: who(buyer(s)), invoice: invoiceName(s.invoice ?? "") };
+    return t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", paid);
   },
-  mars_forged: (s, { who, item }) =>
-    t("{who} forged {item} to level {level}", { who: who(s.owner), item: item(s), level: s.level }),
-  mars_worn: (s, { who, person }) =>
-    t("{who} now {person, select, you {earn} other {earns}} {percent} more", {
-      who: who(s.account),
-      person: person(s.account),
-      percent: percent(Number(s.boost)),
-    }),
-  mars_bridge_out: (s, { who, sum }) =>
-    t("{who} sent {amount} to …{receiver} on another chain", {
-      who: who(s.sender),
-      amount: sum(`cw20:${s.token}`, s.amount),
-      receiver: s.receiver?.slice(-5),
-    }),
-  mars_bridge_home: (s, { who, sum }) =>
-    t("{who} got {amount} from another chain", {
-      who: who(s.receiver),
-      amount: sum(`cw20:${s.token}`, s.amount),
-    }),
-  mars_bridge_arrived: (s, { sum }) =>
-    t("{amount} arrived on another chain", { amount: sum(`cw20:${s.token}`, s.amount) }),
-  mars_bridge_refunded: (s, { who, sum }) =>
-    t("{who} got {amount} back, which did not arrive on another chain", {
-      who: who(s.sender),
-      amount: sum(`cw20:${s.token}`, s.amount),
-    }),
-  mars_bridge_owed: (s, { who, whom, sum }) =>
+  mars_refund: (w) => t("Shop {merchant} refunded {amount}", w),
+  mars_minted: ({ who }, s, { item, paidIn }) =>
+    Number(s.price)
+      ? t("{who} bought {item} for {amount}", { who, item: item(s), amount: paidIn(s, s.price) })
+      : t("{who} got {item}", { who, item: item(s) }),
+  mars_forged: ({ who, level }, s, { item }) =>
+    t("{who} forged {item} to level {level}", { who, level, item: item(s) }),
+  mars_worn: ({ who, person, boost }) => {
+    const worn = { who, person, percent: percent(Number(boost)) };
+    return t("{who} now {person, select, you {earn} other {earns}} {percent} more", worn);
+  },
+  mars_bridge_out: ({ who, amount, receiver }) =>
+    t("{who} sent {amount} to …{receiver} on another chain", { who, amount, receiver: receiver?.slice(-5) }),
+  mars_bridge_home: ({ amount, receiver }, _, { who }) =>
+    t("{who} got {amount} from another chain", { who: who(receiver), amount }),
+  mars_bridge_arrived: (w) => t("{amount} arrived on another chain", w),
+  mars_bridge_refunded: (w) => t("{who} got {amount} back, which did not arrive on another chain", w),
+  mars_bridge_owed: ({ who, amount }, s, { whom }) =>
     s.amount === "0"
-      ? t("{who} received an outstanding bridge refund", { who: who(s.owner) })
-      : t("The bridge owes {amount} to {whom}", {
-          amount: sum(`cw20:${s.token}`, s.amount),
-          whom: whom(s.owner),
-        }),
-  mars_route_sent: (s, { who, usdm }) =>
-    t("{who} sent {amount} over Hyperlane", { who: who(s.sender), amount: usdm(s.amount) }),
-  mars_route_returned: (s, { who, usdm }) => {
-    const paid = { who: who(s.recipient), amount: usdm(s.amount), unpaid: usdm(s.unpaid) };
+      ? t("{who} received an outstanding bridge refund", { who })
+      : t("The bridge owes {amount} to {whom}", { amount, whom: whom(s.owner) }),
+  mars_route_sent: (w) => t("{who} sent {amount} over Hyperlane", w),
+  mars_route_returned: ({ who }, s, { usdm }) => {
+    const paid = { who, amount: usdm(s.amount), unpaid: usdm(s.unpaid) };
     return s.unpaid === "0"
       ? t("{who} got {amount} from another chain", paid)
       : t("{who} got an installment of {amount} from another chain, with {unpaid} to follow", paid);
   },
-  mars_route_refilled: (s, { who, usdm }) =>
-    t("{who} gave {amount} to the escrow of a Hyperlane route", {
-      who: who(s.sender),
-      amount: usdm(s.amount),
-    }),
+  mars_route_refilled: (w) => t("{who} gave {amount} to the escrow of a Hyperlane route", w),
   mars_recovery_started: () => t("The treasury went into recovery"),
   mars_recovery_ended: () => t("The treasury left recovery"),
 };
-type Amount = (attributes: Attributes, format: Formatters) => string;
 
-const ofAsset: Amount = (s, { sum }) => sum(s.asset, s.amount);
-const ofCoin: Amount = (s, { sum }) => sum(`native:${s.denom}`, s.amount);
-const ofXms: Amount = (s, { xms }) => xms(s.amount);
-
-/** The amounts of events that have only a meaning. Any other transfer of their contracts gets a sentence of its own. */
-const AMOUNTS: Record<string, Amount> = {
-  mars_allocated: (s, { usdm }) => usdm(s.usdm),
-  mars_beneficiary: ofXms,
-  mars_given_back: ofAsset,
-  mars_loss: (s) => inNotes(s.notes),
-  mars_lost_burned: ofCoin,
-  mars_taken_back: ofAsset,
-  mars_venue_staked: ofAsset,
-  mars_venue_unstaked: ofAsset,
-};
+/** The events with only a meaning that name their amount. */
+const WITH_AMOUNT = /^mars_(allocated|beneficiary|given_back|lost_burned|taken_back|venue_(un)?staked)$/;
 
 /** Details of other events of the same transaction. */
 const DETAILS = new Set([
@@ -396,16 +267,16 @@ export function describe(
   messages: SignedMessage[] = [],
 ): string[] {
   const moves = events.flatMap((event) => movesOf(network, event));
-  /** The amounts that the sentences have named so far. */
-  const named: AssetAmount[] = [];
+  /** The amounts that were put into words. The sentences use only some. */
+  const sums: string[] = [];
   const amount = (asset: Asset, units?: string) => {
     if (units === undefined) return asset.symbol;
-    named.push({ asset, amount: BigInt(units) });
-    return formatAmount({ asset, amount: BigInt(units) });
+    sums.unshift(formatAmount({ asset, amount: BigInt(units) }));
+    return sums[0] ?? "";
   };
   const moved = (list: string, isMeant: (move: Move) => boolean): string => {
     const found: Asset[] = [];
-    const sums = list.split(",").flatMap((units) => {
+    const parts = list.split(",").flatMap((units) => {
       if (!Number(units)) return [];
       const fits = (move: Move) => `${move.amount}` === units && !found.includes(move.asset) && isMeant(move);
       const asset = moves.find(fits)?.asset;
@@ -413,7 +284,7 @@ export function describe(
       found.push(asset);
       return amount(asset, units);
     });
-    return listOf(sums) || t("nothing");
+    return listOf(parts) || t("nothing");
   };
   const formatters: Formatters = {
     who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
@@ -429,7 +300,6 @@ export function describe(
       ),
     usdm: (units) => amount(network.asset("USDM"), units),
     xms: (units) => amount(network.asset("XMS"), units),
-    lp: (units = "0") => formatExact(BigInt(units), LP_DECIMALS),
     paidIn: (s, list = "") => moved(list, ({ to }) => to === s._contract_address),
     paidOut: (s, list = "") => moved(list, ({ from }) => from === s._contract_address),
     item: ({ drop, number, token_id }) => {
@@ -441,30 +311,30 @@ export function describe(
     },
     message: (s) => [messages[Number(s.msg_index)]].find((each) => each?.to === s._contract_address),
   };
-  // Any contract can emit an event with one of the protocol's names.
-  const own = protocolEvents(events).filter(({ attributes }) =>
-    network.contractAt(attributes._contract_address ?? ""),
-  );
-  /** The contracts with a sentence that names no amount. */
-  const vague = new Set<string | undefined>();
-  const told = own
-    .filter(isWorthTelling)
-    .flatMap(withoutRepeats)
-    .map(({ name, attributes: s }) => {
-      const before = named.length;
-      const sentence = SENTENCES[name]?.(s, formatters) ?? meaningOf(name, AMOUNTS[name]?.(s, formatters));
-      if (named.length === before) vague.add(s._contract_address);
-      return sentence;
-    });
-  if (told.length === 0) return describeTransfers(network, events, formatters);
+  const said = ownEvents(network, events).filter(isWorthTelling).flatMap(withoutRepeats);
+  if (said.length === 0) return describeTransfers(network, events, formatters);
+  const told = said.map(({ name, attributes: s }) => {
+    const words = wordsOf(s, formatters);
+    return SENTENCES[name]?.(words, s, formatters) ?? meaningOf(name, words);
+  });
+  // A sentence that names no amount is followed by its contract's transfers.
+  const vague = said.filter((_, at) => !sums.some((sum) => hasAmount(told[at], sum)));
   const untold = moves.filter(
-    ({ asset, amount, from = "", to = "" }) =>
-      amount > 0n &&
-      (vague.has(from) || vague.has(to)) &&
-      !named.some((each) => each.asset.key === asset.key && each.amount === amount),
+    (move) =>
+      move.amount > 0n &&
+      vague.some(({ attributes: s }) => [move.from, move.to].includes(s._contract_address)) &&
+      !told.some((sentence) => hasAmount(sentence, formatAmount(move))),
   );
   return [...told, ...untold.map((move) => describeMove(network, move, you))];
 }
+
+/** 15 USDC does not count as 5 USDC. */
+const hasAmount = (sentence = "", amount: string): boolean =>
+  sentence.split(amount).some((before, at, parts) => at < parts.length - 1 && !/[\d.,]$/.test(before));
+
+/** The events of the protocol's own contracts. Any other can emit one with the same name. */
+export const ownEvents = (network: Network, events: Event[]): Said[] =>
+  protocolEvents(events).filter(({ attributes: s }) => network.contractAt(s._contract_address ?? ""));
 
 type Said = { name: string; attributes: Attributes };
 
@@ -480,20 +350,15 @@ function isWorthTelling({ name, attributes: s }: Said, at: number, all: Said[]):
 /** Some amounts pass through two contracts, or two steps of one, and each reports them. */
 function withoutRepeats(said: Said, at: number, all: Said[]): Said[] {
   const { name, attributes: s } = said;
-  const isTold = (...names: string[]) =>
-    all.some(
-      ({ name, attributes: { amount, staker, account = staker } }) =>
-        names.includes(name) && amount === s.amount && account === (s.account ?? s.staker),
-    );
-  if (
-    name === "mars_stake" &&
-    isTold("mars_claim") &&
-    all.some(({ attributes }) => attributes.restaked === "true")
-  )
-    return [];
-  if (name === "mars_grant" && isTold("mars_harvest")) return [];
-  if (name === "mars_grant" && isTold("mars_airdrop", "mars_raise_claim"))
-    return [{ name, attributes: { ...s, repeats: "true" } }];
+  const first = all.find(
+    ({ name, attributes: { amount, staker, account = staker } }) =>
+      /^mars_(claim|harvest|airdrop|raise_claim)$/.test(name) &&
+      amount === s.amount &&
+      account === (s.account ?? s.staker),
+  );
+  if (name === "mars_stake" && first?.attributes.restaked === "true") return [];
+  if (name === "mars_grant" && first)
+    return s.plan === "harvest" ? [] : [{ name, attributes: { ...s, repeats: "true" } }];
   const grant = all[at - 1]?.attributes;
   if (name !== "mars_vested" || grant?.plan !== "harvest" || grant.account !== s.account) return [said];
   // A harvest also pays out what earlier ones have released.
@@ -537,9 +402,10 @@ export const describeAttempt = (messages: SignedMessage[]): string[] =>
     return pays.length > 0 ? t("{verb} {amount}", { verb, amount: listOf(pays.map(formatAmount)) }) : verb;
   });
 
-function meaningOf(name: string, amount: string | undefined): string {
+function meaningOf(name: string, words: Attributes): string {
   const meaning = translate(MEANINGS.get(name) ?? name);
-  return amount === undefined ? meaning : `${meaning} (${amount})`;
+  const amount = name === "mars_loss" ? inNotes(words.notes) : WITH_AMOUNT.test(name) && words.amount;
+  return amount ? `${meaning} (${amount})` : meaning;
 }
 
 export function describeMove(network: Network, move: Move, you: string | undefined): string {

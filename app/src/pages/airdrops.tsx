@@ -14,6 +14,7 @@ import { UserError } from "../i18n/user-error";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
+import { TextField } from "../ui/text-field";
 import { useTask } from "../ui/use-task";
 
 export default function Airdrops() {
@@ -103,8 +104,7 @@ function Campaign({ campaign, address }: Props) {
       {!found?.claim && (
         <>
           <form className="input" onSubmit={submit}>
-            <label htmlFor={`${id}list`}>{t("Published list, on this site")}</label>
-            <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.currentTarget.value)} />
+            <TextField label={t("Published list, on this site")} value={place} set={setPlace} />
             <button type="submit" className="button quiet" disabled={address === "" || busy}>
               {t("Find my claim")}
             </button>

@@ -22,6 +22,7 @@ import { deviceStore, tabStore } from "../state/storage";
 import { useIsOlder, useMaxMessages, useNeedsEqualQuorums } from "../state/use-older";
 import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
+import { TextField } from "../ui/text-field";
 
 /** The most common proposals. For anything else, any message can be chosen. */
 const COMMON: { name: string; contract: ContractName; message: string }[] = [
@@ -63,15 +64,7 @@ export default function Compose() {
     setSent(isSending ? (sent ?? JSON.stringify(stored)) : undefined);
   }, [step, stored, store, sent, setSent]);
   // A receipt that was shown here must not greet the next draft.
-  useEffect(
-    () => () =>
-      void (
-        step?.stage === "done" &&
-        transactions.progress("propose") === step &&
-        transactions.clear("propose")
-      ),
-    [step, transactions],
-  );
+  useEffect(() => () => transactions.clear("propose"), [transactions]);
   const edit = (part: (last: Written) => Partial<Written>): void => {
     transactions.clear("propose");
     store((last = BLANK) => ({ ...last, ...part(last) }));
@@ -93,15 +86,7 @@ export default function Compose() {
     <article className="beside">
       <div className="stack">
         <h1>{t("New proposal")}</h1>
-        <div className="input">
-          <label htmlFor="title">{t("Title")}</label>
-          <input
-            id="title"
-            maxLength={100}
-            value={title}
-            onChange={(event) => write({ title: event.currentTarget.value })}
-          />
-        </div>
+        <TextField label={t("Title")} maxLength={100} value={title} set={(title) => write({ title })} />
         <div className="input">
           <label htmlFor="why">{t("Description")}</label>
           <textarea

@@ -11,6 +11,7 @@ import { t } from "../i18n";
 import { useApp, useTitle } from "../state/hooks";
 import { useHref } from "../state/use-href";
 import { isHandheld } from "../ui/handheld";
+import { TextField } from "../ui/text-field";
 
 /** The invoice is always in the page's URL, so that it survives a reload and the way into a wallet's app. */
 export default function Pay() {
@@ -45,9 +46,7 @@ function FindInvoice({ broken }: { broken: string }) {
         startsOn={isHandheld() && !broken}
       />
       <form className="slip input" onSubmit={submit}>
-        <label htmlFor="link">{t("Payment link")}</label>
-        <input id="link" value={typed} onChange={(event) => type(event.currentTarget.value.trim())} />
-        {typed !== "" && reading.problem && <p className="note bad">{reading.problem}</p>}
+        <TextField label={t("Payment link")} value={typed} set={type} problem={reading.problem} />
         <button type="submit" className="button main" disabled={reading.problem !== undefined}>
           {t("Open")}
         </button>

@@ -1,6 +1,6 @@
 import "../../ui/look/wallet.css";
 
-import { useId, useState } from "preact/compat";
+import { useState } from "preact/compat";
 import { requestLink } from "../../actions/codes";
 import { invoiceAmount } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
@@ -11,6 +11,7 @@ import { formatTyped, parseTyped } from "../../money/typed";
 import { useApp } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
+import { TextField } from "../../ui/text-field";
 import { EscrowWarning } from "../treasury/escrows";
 import { useArrivals } from "./use-arrivals";
 
@@ -19,24 +20,19 @@ const inUsdm = (units: bigint): string => invoiceAmount({ usdm: String(units) })
 /** The account's code: its bare address, which any wallet can scan, or else a link that asks for an amount. */
 export default function Receive({ address, amount: asked }: { address: string; amount?: bigint }) {
   const { home } = useApp();
-  const id = useId();
   const [typed, type] = useState(asked && !home ? formatTyped(asked, 6) : "");
   const amount = typed.trim() === "" ? 0n : parseTyped(typed, 6);
   return (
     <div className="stack receive">
       {!home && <EscrowWarning />}
       {!home && (
-        <div className="input">
-          <label htmlFor={id}>{t("Amount in USDM (optional)")}</label>
-          <input
-            id={id}
-            inputMode="decimal"
-            autoComplete="off"
-            maxLength={30}
-            value={typed}
-            onChange={(event) => type(event.currentTarget.value)}
-          />
-        </div>
+        <TextField
+          label={t("Amount in USDM (optional)")}
+          inputMode="decimal"
+          maxLength={30}
+          value={typed}
+          set={type}
+        />
       )}
       {typeof amount === "string" ? (
         <p className="note bad">{amount}</p>

@@ -20,10 +20,10 @@ export function summaryOf({ outcome, actions }: TransactionRecord): string {
 /** A transaction in sentences. */
 export function Entry({ of, you }: { of: Transaction; you: string }) {
   const record = useRecord(of, you);
-  const { hash, height, isOwn, payment, refund } = record;
+  const { isOwn, payment, refund } = record;
   return (
     <li>
-      <Link href={`/tx/${hash}`}>{summaryOf(record)}</Link>
+      <Link href={`/tx/${of.hash}`}>{summaryOf(record)}</Link>
       {(payment ?? refund) && (
         <span className="dim">
           <PaidShop of={record} you={you} />
@@ -31,7 +31,7 @@ export function Entry({ of, you }: { of: Transaction; you: string }) {
       )}
       {isOwn && payment?.buyer === you && <PaidPrice of={payment} />}
       <span className="dim">
-        <BlockTime height={height} />
+        <BlockTime height={Number(of.height)} />
       </span>
     </li>
   );

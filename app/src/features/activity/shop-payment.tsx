@@ -45,7 +45,7 @@ export function PaidShop({
   );
 }
 
-export function PaidPrice({ of }: { of: Omit<Payment, "payout"> }) {
+export function PaidPrice({ of }: { of: Payment }) {
   const price = useFindPurchase()(of.buyer, of)?.price;
   return price && <span className="dim">{formatLocal(price)}</span>;
 }

@@ -132,8 +132,8 @@ test("a proposal that cannot be read says why", () => {
   expect(shown(new Error("proposal 2 doesn't exist"))).toContain(
     "cannot be read. The chain has no such proposal",
   );
-  expect(shown(new Error("timeout"))).toContain("cannot be read. timeout");
-  expect(shown(found, decide, new Error("timeout"))).toContain("cannot be read. timeout");
+  expect(shown(new Error("timeout"))).toContain("cannot be read. Details timeout");
+  expect(shown(found, decide, new Error("timeout"))).toContain("cannot be read. Details timeout");
   expect(shown(found, decide, elsewhere)).toContain(
     'cannot be read. It belongs to another DAO, at "mars1dao"',
   );

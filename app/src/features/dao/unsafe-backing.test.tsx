@@ -70,7 +70,7 @@ test("neither an ignored field nor protobuf hides a change", () => {
 
 test.each(Object.keys(stage1))("voters learn that the query %s failed, if it matters", (query) => {
   const failing = { [query]: new Error("out of gas") };
-  expect(shown([secondAsset], failing)).toContain("could not be checked. out of gas");
+  expect(shown([secondAsset], failing)).toContain("could not be checked. Details out of gas");
   expect(shown([execute("treasury", { poke: {} })], failing)).toBe("");
 });
 
@@ -81,5 +81,5 @@ test("a message that cannot be decoded is not checked", () => {
 
 test("limits that cannot be read do not pass for safe", () => {
   const text = shown([secondAsset], { reserve_limits: new Error("out of gas") });
-  expect(text).toContain("could not be checked. out of gas");
+  expect(text).toContain("could not be checked. Details out of gas");
 });

@@ -10,6 +10,7 @@ import {
 } from "../../proposal/backing-settings";
 import { executedBy, type Reading } from "../../proposal/read";
 import { type Answered, useAnswer, useApp } from "../../state/hooks";
+import { Details } from "../../ui/problem";
 import { mapAnswer, together } from "../figures/answer";
 
 function describe({ name, figure }: Risk, { reserve }: Backing): string {
@@ -91,16 +92,17 @@ function Risks({ effects, unclear }: { effects: Effect[]; unclear: boolean }) {
     const after = effects.reduce((state, effect) => effect(state), before);
     warnings.push(...risksOfChange(before, after).map((risk) => describe(risk, after)));
   }
-  const reason = unclear ? t("A message cannot be decoded.") : error && t("Something went wrong.");
-  if (reason !== undefined)
+  const reason = unclear ? t("A message cannot be decoded.") : "";
+  if (unclear || error !== undefined)
     warnings.push(
       t("The effect on the backing and the XMS reserve could not be checked. {reason}", { reason }),
     );
   else if (value === undefined)
     return <p className="note">{t("Checking the backing and the XMS reserve…")}</p>;
-  return warnings.map((warning) => (
-    <p key={warning} className="note bad">
+  return warnings.map((warning, at) => (
+    <div key={warning} className="note bad">
       {warning}
-    </p>
+      <Details of={at === warnings.length - 1 ? error : undefined} />
+    </div>
   ));
 }

@@ -34,60 +34,36 @@ export type AddressChain = {
 
 /** The addresses of keys are shorter. */
 const CONTRACT_BYTES = 32;
-const CONTRACT_INFO = "/cosmwasm.wasm.v1.Query/ContractInfo";
 
 /** Other accounts have long addresses too, such as interchain accounts. */
 async function kindAt(live: Live, address: string): Promise<"token" | "contract" | "account"> {
   const token = contractQuery(address, { token_info: {} });
-  const info = {
-    ...token,
-    key: CONTRACT_INFO,
-    path: CONTRACT_INFO,
-    data: encodeFields(address),
-    read: () => true,
-  };
-  const [isToken, isContract] = await Promise.all(
-    [token, info].map((each) => unlessRefused(live.query(each))),
-  );
+  const path = "/cosmwasm.wasm.v1.Query/ContractInfo";
+  const queries = [token, { ...token, path, data: encodeFields(address), read: () => true }];
+  const [isToken, isContract] = await Promise.all(queries.map((each) => unlessRefused(live.query(each))));
   return isToken ? "token" : isContract ? "contract" : "account";
 }
 
 /** Checks a typed address by the rules of marsd, by default on the current chain. Consent stands for its --gift. */
 export function useAddress(typed: string, role: Role, on?: AddressChain): CheckedAddress {
   const app = useApp();
-  const { name, prefix, network, live } = on ?? {
-    ...app,
-    name: chainName(app.network),
-    prefix: app.network.file.bech32_prefix,
-  };
+  const here = { ...app, name: chainName(app.network), prefix: app.network.file.bech32_prefix };
+  const { name, prefix, network, live } = on ?? here;
   const address = cleanAddress(typed);
-  const flaw = addressProblem(address, name, prefix);
   const listed = network?.contractAt(address);
-  const isGift =
-    listed === "governance" || (role === "payee" && /^(collector$|bond$|delegator)/.test(listed ?? ""));
+  const isGift = role === "payee" && /^(governance$|collector$|bond$|delegator-)/.test(listed ?? "");
   const loss = role === "lookup" || isGift ? undefined : lossWarning(network, address, role);
-  const isUnlisted =
-    role !== "lookup" &&
-    !flaw &&
-    !loss &&
-    !listed &&
-    fromBech32(address, address.length).data.length === CONTRACT_BYTES;
-  const kind = useLoad(
-    ["account kind", live?.chainId, address],
-    isUnlisted && live ? () => kindAt(live, address) : undefined,
-  );
+  const problem = addressProblem(address, name, prefix) ?? loss;
+  const isUnlisted = role !== "lookup" && !problem && !listed;
+  const isLong = isUnlisted && fromBech32(address, address.length).data.length === CONTRACT_BYTES;
+  const read = isLong && live ? () => kindAt(live, address) : undefined;
+  const { value: kind, error } = useLoad(["account kind", address], read);
   const [accepted, accept] = useState<string>();
-  if (address === "") return {};
-  if (flaw ?? loss) return { problem: flaw ?? loss };
-  if (isGift && role === "payee")
-    return { address, note: t("Anything sent to it will belong to the MarsDAO.") };
-  if (!isUnlisted || kind.value === "account") return { address };
-  if (kind.value === "token")
-    return { problem: t("This is the address of a token. Anything sent to it is lost.") };
-  if (live && kind.value === undefined)
-    return kind.error === undefined
-      ? { note: t("Checking…") }
-      : { problem: t("The node cannot be reached.") };
+  if (problem) return address === "" ? {} : { problem };
+  if (isGift) return { address, note: t("Anything sent to it will belong to the MarsDAO.") };
+  if (!isLong || kind === "account") return { address };
+  if (kind === "token") return { problem: t("This is the address of a token. Anything sent to it is lost.") };
+  if (live && !kind) return error ? { problem: t("The node cannot be reached.") } : { note: t("Checking…") };
   return {
     address: accepted === address ? address : undefined,
     problem: t("This looks like a contract. Most credit nobody for a transfer, so all of it may be lost."),
@@ -110,16 +86,7 @@ type Props = {
 };
 
 /** The field for every address. */
-export function AddressField({
-  label,
-  value,
-  type,
-  checked,
-  placeholder,
-  action,
-  note,
-  plain = false,
-}: Props) {
+export function AddressField({ label, value, type, checked, placeholder, action, note, plain }: Props) {
   const id = useId();
   const { address, problem, consent } = checked;
   const below = problem ?? checked.note ?? note;

@@ -12,7 +12,7 @@ export const formatChange = ({ asset, amount }: AssetAmount): string =>
 
 /** The facts of a transaction's record, with full addresses and every digit. */
 export function Receipt({ of, withSender = false }: { of: TransactionRecord; withSender?: boolean }) {
-  const { sender, shops, recipients, isRemote, changes, memo, fee, proposal } = of;
+  const { sender, shops, recipients, isRemote, changes, memo, fee, proposal: id } = of;
   return (
     <dl className="facts-list">
       {withSender && sender && <Row name={t("Sender")} value={sender} />}
@@ -22,7 +22,12 @@ export function Receipt({ of, withSender = false }: { of: TransactionRecord; wit
       {recipients.map((each) => (
         <Row key={each} name={isRemote ? t("Recipient on another chain") : t("Recipient")} value={each} />
       ))}
-      {proposal !== undefined && <ProposalRow id={proposal} />}
+      {id && (
+        <Row
+          name={t("Proposal")}
+          value={<Link href={`/dao/${id}`}>{t("Open proposal {id}", { id })}</Link>}
+        />
+      )}
       {memo && <Row name={t("Memo")} value={<bdi translate={false}>{memo}</bdi>} />}
       {changes.length > 0 && <Row name={t("Balance change")} value={listOf(changes.map(formatChange))} />}
       {fee.length > 0 && <Row name={t("Fee paid")} value={listOf(fee.map(formatAmount))} />}
@@ -34,7 +39,3 @@ function ShopRow({ merchant }: { merchant: number }) {
   const shop = useAnswer(useApp().network.query("payments", { merchant: { merchant } })).value;
   return shop && <Row name={t("Shop {merchant}", { merchant })} value={shop.details.name} />;
 }
-
-const ProposalRow = ({ id }: { id: number }) => (
-  <Row name={t("Proposal")} value={<Link href={`/dao/${id}`}>{t("Open proposal {id}", { id })}</Link>} />
-);

@@ -20,11 +20,11 @@ import { parseTyped } from "../../money/typed";
 import { useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
+import { TextField } from "../../ui/text-field";
 import { useTask } from "../../ui/use-task";
 import { ErrorNote } from "../figures/error-note";
 import { PricingFields, usePricing } from "./pricing";
 import { keepsSales, storeSale } from "./sales";
-import { TextField } from "./text-field";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;

@@ -8,6 +8,7 @@ import { formatTime } from "../../money/time";
 import { useApp, useLoad } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
+import { TextField } from "../../ui/text-field";
 import { CurrencyOptions, RateCredit } from "./currencies";
 import { hourlyRate, RETRY_MS } from "./rate-source";
 
@@ -95,15 +96,11 @@ function RateFields({ settings, store, rate, problem }: Pricing & { settings: Se
       )}
       {!source && (
         <>
-          <label htmlFor="rate">{t("{currency} per USDM", { currency })}</label>
-          <input
-            id="rate"
+          <TextField
+            label={t("{currency} per USDM", { currency })}
             inputMode="decimal"
-            autoComplete="off"
             value={typed}
-            onChange={({ currentTarget }) =>
-              store({ ...settings, typed: currentTarget.value, time: clock() })
-            }
+            set={(typed) => store({ ...settings, typed, time: clock() })}
           />
           {rate && <p>{inverse(rate)}</p>}
         </>

@@ -4,6 +4,7 @@ import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { useAnswer, useApp, useNow } from "../../state/hooks";
 import { saveFile } from "../../ui/save-file";
+import { TextField } from "../../ui/text-field";
 import { useTask } from "../../ui/use-task";
 import { ErrorNote } from "../figures/error-note";
 import { storedSales } from "./sales";
@@ -31,15 +32,15 @@ export function StatementForm({ merchant }: { merchant?: number }) {
   const first = useAnswer(isNumber ? network.query("payments", { payments }) : undefined).value?.payments[0];
   const values = { shop: number, ...usualPeriod(useNow(), first?.time), timeZone: OWN_ZONE, ...typed };
   const { shop, from, to, timeZone } = values;
-  const isReversed = to !== "" && to < from;
+  const reversed = to < from && t("The last day is before the first.");
+  const noShop = !isNumber && t("There is no such shop.");
   const isComplete = isNumber && from !== "" && from <= to;
 
   const field = (name: keyof typeof values) => ({
-    id: `${id}-${name}`,
     value: values[name],
     disabled: save.busy,
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => {
-      setTyped({ ...typed, [name]: currentTarget.value });
+    set: (value: string) => {
+      setTyped({ ...typed, [name]: value });
       save.reset();
     },
   });
@@ -55,24 +56,17 @@ export function StatementForm({ merchant }: { merchant?: number }) {
       <summary>{t("Export a statement")}</summary>
       <div className="stack narrow">
         {merchant === undefined && (
-          <div className="input">
-            <label htmlFor={`${id}-shop`}>{t("Shop number")}</label>
-            <input inputMode="numeric" {...field("shop")} />
-            {number !== "" && !isNumber && <p className="note bad">{t("There is no such shop.")}</p>}
-          </div>
+          <TextField label={t("Shop number")} inputMode="numeric" problem={noShop} {...field("shop")} />
         )}
+        <TextField label={t("First day")} type="date" max="9999-12-31" {...field("from")} />
+        <TextField label={t("Last day")} type="date" max="9999-12-31" problem={reversed} {...field("to")} />
         <div className="input">
-          <label htmlFor={`${id}-from`}>{t("First day")}</label>
-          <input type="date" max="9999-12-31" {...field("from")} />
-        </div>
-        <div className="input">
-          <label htmlFor={`${id}-to`}>{t("Last day")}</label>
-          <input type="date" max="9999-12-31" {...field("to")} />
-          {isReversed && <p className="note bad">{t("The last day is before the first.")}</p>}
-        </div>
-        <div className="input">
-          <label htmlFor={`${id}-timeZone`}>{t("Time zone")}</label>
-          <select {...field("timeZone")}>
+          <label htmlFor={id}>{t("Time zone")}</label>
+          <select
+            id={id}
+            value={timeZone}
+            onChange={(event) => field("timeZone").set(event.currentTarget.value)}
+          >
             {ZONES.map((zone) => (
               <option key={zone}>{zone}</option>
             ))}

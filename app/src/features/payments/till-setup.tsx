@@ -9,6 +9,7 @@ import { useAccount, useAnswer, useApp, useProgress, useStore } from "../../stat
 import { deviceStore, watchStorage } from "../../state/storage";
 import { CopyButton } from "../../ui/copy-button";
 import { Qr } from "../../ui/qr";
+import { TextField } from "../../ui/text-field";
 import { InstallNotice } from "../account/install-notice";
 import { OldWalletWarning } from "../account/old-wallet-warning";
 import { Answer } from "../figures/answer";
@@ -155,15 +156,7 @@ function ByNumber(choice: Choice) {
           <CopyButton text={link}>{t("Copy the link")}</CopyButton>
         </div>
       )}
-      <div className="input">
-        <label htmlFor="number">{t("Number of the shop")}</label>
-        <input
-          id="number"
-          inputMode="numeric"
-          value={number}
-          onChange={(event) => type(event.currentTarget.value)}
-        />
-      </div>
+      <TextField label={t("Number of the shop")} inputMode="numeric" value={number} set={type} />
       {isNumber ? (
         <Answer of={shop} missing={missing}>
           {(found) => <Shop key={found.merchant} shop={found} {...choice} />}
@@ -186,12 +179,14 @@ function Open({ merchants, publicKey, choose }: Shops) {
     if (shop !== undefined) choose(shop);
   }, [shop, choose]);
   const problem = nameProblem(name);
-  const note = problem ?? nameWarning(name);
   return (
     <div className="input">
-      <label htmlFor="shop">{t("Name of a new shop")}</label>
-      <input id="shop" dir="auto" value={typed} onChange={(event) => type(event.currentTarget.value)} />
-      {typed !== "" && note && <p className="note bad">{note}</p>}
+      <TextField
+        label={t("Name of a new shop")}
+        value={typed}
+        set={type}
+        problem={problem ?? nameWarning(name)}
+      />
       {you !== undefined && (
         <p className="dim">
           {rich("Its payments will go to your wallet, <address>{you}</address>.", { you })}

@@ -8,12 +8,12 @@ import { t } from "../../i18n";
 import { useAccount, useAnswer, useApp } from "../../state/hooks";
 import { deviceStore } from "../../state/storage";
 import { useStored } from "../../state/use-stored";
+import { TextField } from "../../ui/text-field";
 import { Connect } from "../account/connect";
 import { Answer } from "../figures/answer";
 import { ActionStatus } from "../forms/action-button";
 import { Scanner } from "../scan/scanner";
 import { ShopName } from "./shop";
-import { TextField } from "./text-field";
 import { TillChange, tillsPlace } from "./till-change";
 import { useShops } from "./use-shops";
 
@@ -58,12 +58,13 @@ export function Tills({ merchant, own, linked = "" }: Props) {
         <div className="stack">
           <p className="dim">{t("On that phone, open Till and choose “Join a shop as staff”.")}</p>
           <Scanner read={readTillCode} found={setCode} />
-          <div className="input">
-            <TextField label={t("Or paste its link or key")} value={code} set={setCode} />
-          </div>
-          {reading.problem !== undefined ? (
-            code !== "" && <p className="note bad">{reading.problem}</p>
-          ) : keys.includes(reading.value) ? (
+          <TextField
+            label={t("Or paste its link or key")}
+            value={code}
+            set={setCode}
+            problem={reading.problem}
+          />
+          {reading.problem !== undefined ? null : keys.includes(reading.value) ? (
             <p className="note good" role="status">
               {t("Till {tag} belongs to your shop. On that phone, enter the shop number {merchant}.", {
                 tag: tillTag(reading.value),
@@ -72,13 +73,11 @@ export function Tills({ merchant, own, linked = "" }: Props) {
             </p>
           ) : (
             <>
-              <div className="input">
-                <TextField
-                  label={t("Whose phone is it? (optional)")}
-                  value={names[reading.value] ?? ""}
-                  set={(name) => setNames((all) => ({ ...all, [reading.value]: name }))}
-                />
-              </div>
+              <TextField
+                label={t("Whose phone is it? (optional)")}
+                value={names[reading.value] ?? ""}
+                set={(name) => setNames((all) => ({ ...all, [reading.value]: name }))}
+              />
               <TillChange
                 merchant={merchant}
                 publicKey={reading.value}
