@@ -4,17 +4,33 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import type { NetworkFile } from "mars-sdk";
-import { call, start, stop } from "./processes";
-import { Stage } from "./stage";
+import { Chain } from "./chain";
+import { start, stop } from "./processes";
+import { type AnyChain, Stage } from "./stage";
+
+const UP = "up --demo --rpc-port 0 --rest-port 0 --grpc-port 0".split(" ");
+type Started = Record<"rpc" | "app" | "invoice", string>;
+
+/** The demo's chain without its feeders and keeper, so that only the test changes it. `invoice` is a path. */
+export async function stillDemo(): Promise<{ demo: Stage; invoice: string }> {
+  const home = await mkdtemp(join(tmpdir(), "mars-demo-"));
+  try {
+    const [process, { app, invoice }] = await start<Started>(UP, { MARSD_HOME: home });
+    await stop(process);
+    const chain = await Chain.start(home);
+    await chain.dev("setInterval", { milliseconds: 300 });
+    await chain.feed();
+    const [server, { app: url }] = await start<Started>(["app", "--port", "0"], chain.env);
+    return { demo: await Stage.of(chain, url, server), invoice: invoice.slice(new URL(app).origin.length) };
+  } finally {
+    await rm(home, { recursive: true, force: true });
+  }
+}
 
 /** Also returns the link of the invoice that the start prints. */
-export async function startDemo() {
+export async function startDemo(): Promise<{ demo: Stage<AnyChain>; invoice: string }> {
   const home = await mkdtemp(join(tmpdir(), "mars-demo-"));
-  const [process, { rpc, app, invoice }] = await start<Record<"rpc" | "app" | "invoice", string>>(
-    "up --demo --rpc-port 0 --rest-port 0 --grpc-port 0".split(" "),
-    { MARSD_HOME: home },
-  );
+  const [process, { rpc, app, invoice }] = await start<Started>(UP, { MARSD_HOME: home });
   const chain = {
     rpc,
     async stop() {
@@ -22,11 +38,5 @@ export async function startDemo() {
       await rm(home, { recursive: true, force: true });
     },
   };
-  const env = { MARSD_HOME: home, MARSD_KEYRING_BACKEND: "test" };
-  return {
-    demo: await Stage.of(chain, app),
-    invoice,
-    network: async (): Promise<NetworkFile> => (await fetch(`${app}/network.json`)).json(),
-    addressOf: async (name: string) => (await call("marsd", ["keys", "show", name, "--address"], env)).trim(),
-  };
+  return { demo: await Stage.of(chain, app), invoice };
 }

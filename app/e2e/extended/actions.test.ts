@@ -4,17 +4,17 @@ import { type Asset, balance, Network, parseUnits, Rpc, runQuery } from "mars-sd
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { press, sees } from "../act";
-import { startDemo } from "../demo";
+import { stillDemo } from "../demo";
 
-let started: Awaited<ReturnType<typeof startDemo>>;
+let started: Awaited<ReturnType<typeof stillDemo>>;
 let network: Network;
 let rpc: Rpc;
 let assets: Asset[];
 let snapshot: object;
 
 beforeAll(async () => {
-  started = await startDemo();
-  network = new Network(await started.network());
+  started = await stillDemo();
+  network = new Network(await started.demo.chain.network());
   rpc = new Rpc(network.rpcs);
   const { pools } = (await runQuery(rpc, network.query("swap", { pools: {} }))).value;
   const shares = pools.map(({ lp_token }) => ({
@@ -66,7 +66,16 @@ const ACTIONS: [string, string, string, ...Step[]][] = [
   ["withdraw both assets", "minter", "/pools/2?way=withdraw", max],
   ["withdraw one asset", "minter", "/pools/2?way=withdraw&assets=one", max],
   ["unstake LP tokens", "minter", "/pools/2?way=farm&farm=unstake", max],
-  ["stake LP tokens", "minter", "/pools/2?way=farm&farm=unstake", max, "Confirm", "Stake", max],
+  [
+    "stake LP tokens",
+    "minter",
+    "/pools/2?way=farm&farm=unstake",
+    max,
+    "Confirm",
+    (page) => sees(page, "Fee paid"),
+    "Stake",
+    max,
+  ],
   ["collect for liquidity", "minter", "/pools/2?way=farm", /^Collect/],
   ["claim for trades", "minter", "/rewards", /^Claim/],
   ["stake", "minter", "/stake", max],
@@ -123,27 +132,38 @@ function netOf(amounts: [string, bigint][]): Record<string, bigint> {
 }
 
 test.each(ACTIONS)("%s", async (_, account, path, ...steps) => {
-  const { demo, invoice, addressOf } = started;
-  const [address, friend] = await Promise.all([account, "voter"].map(addressOf));
-  const link = path.replace("INVOICE", invoice).replace("FRIEND", friend ?? "");
+  const { demo, invoice } = started;
+  const address = await demo.chain.addressOf(account);
+  const balances = (sign: bigint) =>
+    Promise.all(
+      assets.map(async (asset): Promise<[string, bigint]> => {
+        const { value } = await runQuery(rpc, balance(address, asset));
+        return [asset.symbol, sign * value];
+      }),
+    );
+  const link = path.replace("INVOICE", invoice).replace("FRIEND", await demo.chain.addressOf("voter"));
   const page = await demo.open(link, { wallet: { account } });
   for (const step of steps) await (typeof step === "function" ? step(page) : press(page, step));
+  await page.getByRole("button", { name: "Confirm", exact: true, disabled: false }).waitFor();
+  const before = await balances(-1n);
   await press(page, "Confirm");
+  if (path === "INVOICE") {
+    // An invoice's page shows the shop's receipt.
+    await sees(page, /^Paid on/);
+    await page.goto(`${demo.url}/activity`);
+    await page.locator("main a[href^='/tx/']").first().click();
+  }
   await sees(page, "Fee paid");
 
-  const receipt = page.locator("[role=status]").filter({ hasText: "Fee paid" }).last();
+  const receipt = page.locator("dl").filter({ hasText: "Fee paid" }).last();
   const row = async (name: string) =>
-    amountsIn((await receipt.locator("dl > div", { hasText: name }).allTextContents()).join());
-  const fee = (await row("Fee paid")).map(([symbol, amount]): [string, bigint] => [symbol, -amount]);
-  const height = Number((await receipt.getByText(/^Block /).innerText()).replace(/\D/g, ""));
-  const at = async (asset: Asset, height: number) =>
-    (await runQuery(rpc, balance(address ?? "", asset), height)).value;
-  const changes = assets.map(
-    async (asset): Promise<[string, bigint]> => [
-      asset.symbol,
-      (await at(asset, height)) - (await at(asset, height - 1)),
-    ],
-  );
-  expect(netOf([...(await row("Balance change")), ...fee])).toEqual(netOf(await Promise.all(changes)));
+    amountsIn((await receipt.locator("> div", { hasText: name }).allTextContents()).join());
+  // The receipt of an earlier step may still be on the page. Every transaction has a fee, so none agrees by accident.
+  const unexplained = async () => {
+    const told = (await row("Balance change")).map(([symbol, amount]): [string, bigint] => [symbol, -amount]);
+    const fee = await row("Fee paid");
+    return fee.length > 0 && netOf([...before, ...(await balances(1n)), ...told, ...fee]);
+  };
+  await expect.poll(unexplained).toEqual({});
   expect(demo.faults.splice(0)).toEqual([]);
 });

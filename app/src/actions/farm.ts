@@ -4,7 +4,7 @@ import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { format, formatShare } from "../money/amount";
 import type { Exchange, Outcome, Preview } from "./exchange";
-import { shares } from "./liquidity";
+import { shares } from "./pool-share";
 
 const DAY = 86_400n;
 

@@ -176,7 +176,7 @@ function betterHere(
       way: direct.way,
       chain: chainName(network),
       gets: listOf(direct.gets.map(formatBalance)),
-      pays: formatBalance(direct.pays),
+      pays: formatAmount(direct.pays),
     },
   );
   return { text, severe: false };

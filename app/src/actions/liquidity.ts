@@ -1,13 +1,4 @@
-import {
-  type Asset,
-  type AssetAmount,
-  balance,
-  type Call,
-  mapQuery,
-  minOut,
-  type Network,
-  pay,
-} from "mars-sdk";
+import { type AssetAmount, balance, type Call, mapQuery, minOut, type Network, pay } from "mars-sdk";
 import type {
   ExecuteMsg,
   PoolResponse,
@@ -17,27 +8,14 @@ import type {
 } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatExact, formatShare, min, parseDecimal } from "../money/amount";
-import type { Backed } from "../money/dollars";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
+import { partOf, shares, sums } from "./pool-share";
 import { formatAmount } from "./preview";
 import { impactWarning } from "./price-limits";
 import { share } from "./raise";
 
 /** Lifetime of the allowance, seconds; the same transaction uses it. */
 const ALLOWANCE_LIFETIME = 120;
-
-const sums = (assets: Asset[], amounts: bigint[]): AssetAmount[] =>
-  assets.flatMap((asset, at) => (amounts[at] ? [{ asset, amount: amounts[at] }] : []));
-
-/** The LP token of a pool. */
-export const shares = (network: Network, pool: PoolResponse): Backed => ({
-  id: { cw20: pool.lp_token },
-  key: `cw20:${pool.lp_token}`,
-  symbol: "LP",
-  name: t("LP token of pool {pool}", { pool: pool.pool }),
-  decimals: 6,
-  backing: (lp) => underlying(network, pool, lp),
-});
 
 /**
  * Adds liquidity: every asset in the proportion of the pool, or one of them alone. `staked`: the LP tokens go to the
@@ -198,17 +176,6 @@ const list = (all: AssetAmount[]) => (all.length === 0 ? t("None") : all.map(for
 
 /** An account's LP tokens of a pool: in its wallet, and staked for rewards. */
 export type Liquidity = { held: bigint; staked: bigint };
-
-/** The part of each reserve that belongs to LP tokens. */
-const partOf = ({ reserves, lp_supply }: PoolResponse, lp: bigint) =>
-  reserves.map((reserve) => share(BigInt(reserve), lp, BigInt(lp_supply)));
-
-/** The assets behind LP tokens, by default behind all of them. */
-export const underlying = (network: Network, pool: PoolResponse, lp = BigInt(pool.lp_supply)) =>
-  sums(
-    pool.assets.map(({ asset }) => network.assetOf(asset)),
-    partOf(pool, lp),
-  );
 
 /** Amounts of the pool's assets, valued in its first asset at its current prices, in units of 10^-18. */
 function atPoolPrices({ assets, prices }: PoolResponse, amounts: bigint[]): bigint {

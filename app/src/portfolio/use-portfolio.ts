@@ -1,5 +1,5 @@
 import { type AssetAmount, claimsOf, knownPools, mapQuery } from "mars-sdk";
-import { underlying } from "../actions/liquidity";
+import { underlying } from "../actions/pool-share";
 import { mapAnswer, together } from "../features/figures/answer";
 import { useLoans, useNotes } from "../features/loans/use-notes";
 import { useLiquidity } from "../features/pools/use-liquidity";

@@ -1,7 +1,7 @@
 import type { Asset, Way } from "mars-sdk";
 import type { Input, Preview } from "../../actions/exchange";
 import { explain } from "../../actions/explain";
-import { amountOf, formatBalance } from "../../actions/preview";
+import { amountOf, formatAmount, formatBalance } from "../../actions/preview";
 import { WAY_NAMES } from "../../actions/trade";
 import { t } from "../../i18n";
 import { useNow } from "../../state/hooks";
@@ -23,9 +23,8 @@ export function Ways({ of, wanted, side, chosen, choose }: Props) {
   return (
     <fieldset className="ways" aria-label={t("Ways to trade")}>
       {of.map(({ way = "swap", best, outcome, refusal }) => {
-        const [gets, pays] = [outcome?.gets, outcome?.pays].map((sums) =>
-          sums?.map(formatBalance).join(" + "),
-        );
+        const gets = outcome?.gets.map(formatBalance).join(" + ");
+        const pays = outcome?.pays.map(formatAmount).join(" + ");
         const says = !outcome
           ? refusal
             ? explain(refusal, now).problem

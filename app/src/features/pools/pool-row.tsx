@@ -1,7 +1,7 @@
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import type { ReactNode } from "preact/compat";
 import { Link } from "wouter-preact";
-import { underlying } from "../../actions/liquidity";
+import { underlying } from "../../actions/pool-share";
 import { listOf, t } from "../../i18n";
 import { formatShare, formatSignificant, percent } from "../../money/amount";
 import { useApp } from "../../state/hooks";

@@ -1,6 +1,6 @@
 import { balance } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
-import { shares } from "../../actions/liquidity";
+import { shares } from "../../actions/pool-share";
 import { useAccount, useAnswers, useApp } from "../../state/hooks";
 import { mapAnswer, together } from "../figures/answer";
 

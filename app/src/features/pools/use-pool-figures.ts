@@ -1,7 +1,7 @@
 import type { AssetAmount } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { fundedPerDay, waits } from "../../actions/farm";
-import { underlying } from "../../actions/liquidity";
+import { underlying } from "../../actions/pool-share";
 import { tradesOf } from "../../chain/trades";
 import { t } from "../../i18n";
 import { UserError } from "../../i18n/user-error";
