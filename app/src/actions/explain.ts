@@ -2,7 +2,7 @@
 
 import { type Explained, explainRefusal, type Refusal, type RefusalCode } from "mars-sdk";
 import { t, translate } from "../i18n";
-import { formatDollars, formatExact, percent } from "../money/amount";
+import { formatDollars, formatExact, parseDecimal, percent } from "../money/amount";
 import { formatExactDuration, formatTime } from "../money/time";
 import { NOT_LOADED } from "../state/not-loaded";
 import type { Explanation } from "../ui/problem";
@@ -76,12 +76,10 @@ const REFUSALS: Record<RefusalCode, (figures: Explained, raw: Refusal) => string
   not_on_list: () => t("The allowlist has no entry for you with this limit."),
   drop_limit: () => t("You have reached the limit per account."),
   bad_signature: () => t("No till of this shop signed this invoice."),
-  refund_limit: (_, { value, limit }) =>
-    /^\d+ \d+$/.test(`${value} ${limit}`)
-      ? t("This is {amount} USDM more than is left to refund.", {
-          amount: formatExact(BigInt(value) - BigInt(limit), 6, 2),
-        })
-      : overLimit(),
+  refund_limit: (_, { value, limit }) => {
+    const amount = formatExact(parseDecimal(value) - parseDecimal(limit), 18 + 6, 2);
+    return t("This is {amount} USDM more than is left to refund.", { amount });
+  },
   wrong_amount: () => t("The amount is not exactly the price."),
   balance: () => t("The balance is too small for that."),
   invalid_input: ({ value, limit }) => {
@@ -95,9 +93,7 @@ const REFUSALS: Record<RefusalCode, (figures: Explained, raw: Refusal) => string
   not_found: ({ message }) =>
     message.includes("merchant") ? t("There is no such shop.") : t("This does not exist."),
   launch_terms: (_, { message }) =>
-    message.includes("surplus")
-      ? t("The treasury has no surplus to open the XMS pool with.")
-      : t("The price, the supply cap or the circulating XMS does not allow a launch."),
+    message.includes("surplus") ? t("The treasury has no surplus to open the XMS pool with.") : notNow(),
   healthy: () => t("This loan cannot be liquidated."),
   claimed,
   delivered: claimed,
@@ -136,10 +132,7 @@ const FAILURES: Record<FailureCode, [problem: string, advice?: string]> = {
   "not loaded": [NOT_LOADED, ""],
   replaced: [t("Another of your transactions replaced it."), t("This one had no effect.")],
   "no funds": [t("Your balance is too low."), t("Add funds, or pay less.")],
-  "blocked address": [
-    t("This address belongs to the chain, and takes no transfers."),
-    t("Choose another recipient."),
-  ],
+  "blocked address": [t("This address of the chain takes no transfers."), t("Choose another recipient.")],
   "too large": [tooLarge(), t("Enter a smaller amount.")],
   other: [failed()],
 };

@@ -1,7 +1,7 @@
 import { findRefusal, type RefusalCode } from "mars-sdk";
 import { ERRORS } from "mars-sdk/schema/errors";
 import { expect, test } from "vitest";
-import { explain } from "../actions/explain";
+import { explain, explainError } from "../actions/explain";
 
 const chain = (inner: string) =>
   `rpc error: code = Unknown desc = failed to execute message; message index: 0: ${inner}: execute wasm contract failed [CosmWasm/wasmd@v0.61.14/x/wasm/keeper/keeper.go:461] with gas used: '173723'`;
@@ -34,6 +34,17 @@ test("every code has an explanation with its numbers", () => {
     expect(advice, code).toMatch(/^[A-Z].*[.)]$/);
     expect(problem + advice, code).not.toMatch(/undefined|NaN/);
   }
-  const refusal = { code: "mint_limit", message: "", value: "900000000000", limit: "612750940000" } as const;
-  expect(explain(refusal, 0).problem).toBe("Only 612,750.94 USDM more can be minted today.");
 });
+
+test.each([
+  [
+    "mint_limit: m (value 900000000000, limit 612750940000)",
+    "Only 612,750.94 USDM more can be minted today.",
+  ],
+  [
+    "too_small: the debt (10^-6 notes) is small (value 5, limit 100000001)",
+    "A loan's debt must be at least 100.000001 USDM.",
+  ],
+  ["refund_limit: m (value 6000000, limit 5850000)", "This is 0.15 USDM more than is left to refund."],
+  ["mars1x is not allowed to receive funds", "This address of the chain takes no transfers."],
+])("%s is put in words", (log, problem) => expect(explainError(chain(log), 0).problem).toBe(problem));

@@ -295,7 +295,7 @@ export function headingOf(contract: string, path: Path, depth: number): Omit<Row
     : { path, label: labelOf(shown) };
 }
 
-const RECIPIENTS = ["recipient", "to_address", "payout", "refund_to"];
+export const RECIPIENTS = ["recipient", "to_address", "payout", "refund_to"];
 
 /** `address` is the contract that reads the field, and `contract` names the one that it configures. */
 function rowOf(known: Known, field: Field, depth: number, address = "", contract = ""): Row {

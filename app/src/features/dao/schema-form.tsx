@@ -10,9 +10,11 @@ import { localizeDollars } from "../../money/amount";
 import { entryText, entryValue } from "../../proposal/entry";
 import { isObject, type Json, parseExact } from "../../proposal/json";
 import { parameterAt, parametersWithin } from "../../proposal/parameters";
+import { RECIPIENTS } from "../../proposal/read";
 import { boundsOf, type Shape } from "../../proposal/shapes";
 import { entryUnits, formatValue, type Place, wholeUnit } from "../../proposal/values";
 import { useAnswer, useApp } from "../../state/hooks";
+import { useAddress } from "../forms/address-field";
 import { NumberInput } from "./number-input";
 
 type Props = { shape: Shape; place: Place; value: unknown; put: (value: unknown) => void };
@@ -109,6 +111,9 @@ function Input(props: Props) {
   const doc = parameter?.effect ?? (shape.doc && localizeDollars(shape.doc));
   // In the message, parameters are below `params`; their bounds are not.
   const bounds = parameter?.range ?? boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
+  // The message's reading warns of the protocol's own contracts.
+  const isPayee = RECIPIENTS.includes(path.at(-1) ?? "") && typeof value === "string";
+  const { problem } = useAddress(isPayee && !place.network.contractAt(value) ? value : "", "payee");
   const means = formatValue(value, shape, place);
   const [unit, ...smaller] = entryUnits(shape, place);
   const [from, to] = [bounds?.min, bounds?.max].map(
@@ -137,6 +142,7 @@ function Input(props: Props) {
       ) : (
         <Control id={id} {...props} />
       )}
+      {problem && <p className="note bad">{problem}</p>}
       <p className="dim">
         {parameter && <code>{path.at(-1)}</code>} {[doc, range].filter(Boolean).join(" ")}{" "}
         {means !== String(value) && !means?.startsWith('"') && <b>{means}</b>}

@@ -40,6 +40,6 @@ test("the refund of a second payment says that the invoice was paid", () => {
   const value = "duplicate: a payment for this invoice already exists (value tea, limit once)";
   const events = [{ type: "ibc_dest_callback", attributes: [{ key: "callback_error", value }] }];
   expect(shown("", { stage: "refunded", events })).toContain(
-    "Refunded The invoice was already paid. 4.5 USDC went back",
+    "Refunded This invoice is already paid. 4.5 USDC went back",
   );
 });

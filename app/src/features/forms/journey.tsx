@@ -1,6 +1,6 @@
 // A transfer from the current chain, followed to a receipt that says what arrived where.
 
-import { type Asset, type Event, findEvents, Network, type RefusalCode, TRANSFER_PORT } from "mars-sdk";
+import { type Asset, type Event, findEvents, Network, TRANSFER_PORT } from "mars-sdk";
 import { useRef } from "preact/compat";
 import { voucher } from "../../actions/channels";
 import { explain } from "../../actions/explain";
@@ -27,12 +27,6 @@ import { ErrorNote } from "../figures/error-note";
 
 /** How often a transfer that is on its way is looked up, in milliseconds. */
 const EVERY = 3_000;
-
-/** The refusals that have a narrower meaning for an order. */
-const REASONS: Partial<Record<RefusalCode, string>> = {
-  deadline_passed: t("The order or its invoice had expired."),
-  duplicate: t("The invoice was already paid."),
-};
 
 /** `network` is known if the network file describes the chain, and `app` if it also names a node. */
 type Destination = { name: string; network?: Network | undefined; app?: App | undefined };
@@ -96,9 +90,9 @@ export function Journey({ packet }: { packet: Packet }) {
   const reason =
     stage === "expired"
       ? t("No relayer delivered it in time.")
-      : refusal
-        ? (REASONS[refusal.code] ?? explain(refusal, now).problem)
-        : t("{to} rejected it.", { to: to.name });
+      : refusal?.code === "deadline_passed"
+        ? t("The order or its invoice had expired.")
+        : ((refusal && explain(refusal, now).problem) ?? t("{to} rejected it.", { to: to.name }));
   return (
     <div className="journey">
       <p className="dim">{t("{amount} to {to}, from {from}", { amount, from, to: to.name })}</p>

@@ -1,0 +1,130 @@
+// Double presses, wrong addresses and lost connections: nothing happens twice, and the app says what to do next.
+
+import { Mars } from "mars-sdk";
+import { expect, test } from "vitest";
+import { press, sees, sign, type } from "../act";
+import { staged } from "../stage";
+
+const stage = staged();
+const marsd = (line: string) => stage().chain.marsd(...line.split(" "));
+const TO = /^To an address on/;
+
+test("while an outcome is unknown, the form signs nothing new, and resends the same bytes", async () => {
+  const { chain } = stage();
+  const page = await stage().open(`/send?pay=5.847954USDC&memo=Rent&to=${await chain.addressOf("trader")}`);
+  const sent = new Set<string>();
+  let isLost = true;
+  await page.route(`${chain.rpc}/`, (route) => {
+    const { method, params } = route.request().postDataJSON();
+    if (method !== "broadcast_tx_sync") return route.continue();
+    sent.add(params.tx);
+    return isLost
+      ? route.fulfill({ body: "", headers: { "access-control-allow-origin": "*" } })
+      : route.continue();
+  });
+  await page.getByRole("button", { name: "Send 5.847954 USDC" }).dblclick();
+  await press(page, "Confirm");
+  await sees(page, "Looking for it.");
+  // The visitor comes back after the deadline.
+  await page.addInitScript("{ const now = Date.now; Date.now = () => now() + 700_000; }");
+  await page.reload();
+  await sees(page, "Not found yet");
+  await type(page, "You send", "1");
+  await sees(page, "Send 1 USDC");
+  expect(await page.getByRole("button", { name: "Send 1 USDC" }).isDisabled()).toBe(true);
+  isLost = false;
+  await press(page, "Resend it");
+  await sees(page, /^MemoRent$/);
+  await sees(page, /^Balance change−5\.847954 USDC$/);
+  expect(sent.size).toBe(1);
+});
+
+test("the address field says what is wrong, and takes an address in upper case", async () => {
+  const { chain } = stage();
+  const mars = new Mars(await chain.network());
+  const { lp_token } = await mars.query(mars.network.query("swap", { pool: { pool: 2 } }));
+  const friend = await chain.addressOf("trader");
+  const page = await stage().open("/send?pay=5USDC");
+  for (const [typed, words] of [
+    [friend.slice(0, -3), "It is too short or too long."],
+    [friend.slice(0, -1) + (friend.endsWith("q") ? "p" : "q"), "It has a typo."],
+    [`M${friend.slice(1)}`, "It mixes upper and lower case."],
+    [`0x${"12".repeat(20)}`, "Those start with mars1."],
+    [lp_token, "This is the address of a token."],
+    [mars.network.address("swap"), "This is the address of the swap contract."],
+    [mars.network.address("governance"), "will belong to the MarsDAO"],
+  ] as const) {
+    await page.getByLabel(TO).fill(typed);
+    await sees(page, words);
+  }
+  await page.getByLabel(TO).fill(friend.toUpperCase());
+  await sign(page, "Send 5 USDC");
+  await sees(page, `Recipient${friend}`);
+});
+
+test("a contract that the network file does not list is paid only with consent", async () => {
+  const file = await stage().chain.network();
+  const { vesting, ...contracts } = file.mars.contracts;
+  const page = await stage().open(`/send?pay=5USDC&to=${vesting?.address}`, {
+    prepare: async (page) =>
+      void (await page.route("**/network.json", async (route) => {
+        const served = await (await route.fetch()).json();
+        await route.fulfill({ json: { ...served, mars: { ...served.mars, contracts } } });
+      })),
+  });
+  await sees(page, "This looks like a contract.");
+  expect(await page.locator("main [type=submit]").isDisabled()).toBe(true);
+  await page.getByLabel("It is a wallet").check();
+  await page.getByRole("button", { name: "Send 5 USDC" }).click({ trial: true });
+});
+
+test("Activity keeps its filter, and says when nothing matches", async () => {
+  await marsd("tx treasury mint 100USDC --from minter --yes");
+  const page = await stage().open("/activity");
+  await page.getByLabel("Contract").selectOption("USDM");
+  await page.reload();
+  await sees(page, "You minted 100 USDM");
+  expect(await page.getByLabel("Contract").inputValue()).toBe("usdm");
+  await page.getByLabel("Contract").selectOption("payments");
+  await sees(page, "Nothing matches this filter.");
+});
+
+test("the composer refuses an empty change, and words a rejected value in its unit", async () => {
+  const page = await stage().open("/dao/new");
+  await press(page, "Change parameters");
+  await sees(page, "No parameter is changed yet.");
+  await sees(page, "Correct message 1 first");
+  await page.getByRole("textbox", { name: /^Exit fee/ }).fill("0.125");
+  await sees(page, "Enter a multiple of 0.01 %.");
+  await page.getByLabel("Contract of message 1").selectOption("staking");
+  await page.getByRole("textbox", { name: /^Unbonding period/ }).fill("45000");
+  await press(page, "Simulate");
+  await sees(page, /Unbonding: .* is not between .* and 30 days\./);
+});
+
+test("a till issues one invoice for a double tap, and a full refund ends in a receipt", async () => {
+  await marsd("tx treasury mint 100USDC --from trader --yes");
+  await marsd("tx treasury mint 100USDC --from minter --yes");
+  const till = await stage().open("/till");
+  await till.getByText("Join a shop as staff").click();
+  await type(till, "Number of the shop", "99");
+  await sees(till, "There is no such shop.");
+  await type(till, "Name of a new shop", "Cafe");
+  await press(till, "Open the shop");
+  await type(till, "Amount in USDM", "5");
+  await till.locator("form.slip").evaluate((form: HTMLFormElement) => [1, 2].map(() => form.requestSubmit()));
+  await press(till, "Hide");
+  const stored = await till.evaluate(() => Object.values(localStorage).join(" "));
+  const [link, ...others] = new Set(stored.match(/http[^"]+#pay[^"]+/g));
+  expect(others).toEqual([]);
+
+  await marsd(`tx payments pay ${link} --from trader --yes`);
+  await press(till, "Refund");
+  await type(till, "You refund", "5");
+  await sign(till, "Refund 5 USDM");
+  await till.getByRole("dialog").getByText("Shop 1 refunded 5 USDM.").waitFor();
+  await sees(till, "was paid, and 5.00 USDM were refunded.");
+  const buyer = await stage().open("/activity", { wallet: { account: "trader" } });
+  await sees(buyer, /Shop 1 refunded 5 USDMCafe \(shop 1\)/);
+  await sees(await stage().open(link ?? "", { wallet: { account: "voter" } }), "Somebody else paid");
+});
