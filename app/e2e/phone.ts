@@ -92,7 +92,10 @@ export async function phoneStory(
   expect(await phone.uses()).toEqual([2]);
   await inspect(page, "empty-wallet");
   await press(page, say("Receive"));
-  const address = await scan(page.locator(".qr"));
+  // The code asks for the price and its fee.
+  const request = new URL(await scan(page.locator(".qr"))).searchParams;
+  expect(Number.parseFloat(request.get("pay") ?? "")).toBeGreaterThan(4.5);
+  const address = request.get("to") ?? "";
   await type(page, say("Amount in USDM (optional)"), "120");
   await film(page.getByRole("img", { name: "120.00 USDM" }), stage.camera);
   await inspect(page, "request");

@@ -1,4 +1,4 @@
-import { type Calls, findRefusal, type Network, NodeError, type Refusal, Unreachable } from "mars-sdk";
+import { findRefusal, NodeError, type Refusal, Unreachable } from "mars-sdk";
 import type { NotSent } from "mars-sdk/signing";
 
 import { UserError } from "../i18n/user-error";
@@ -29,14 +29,6 @@ export type Failure =
   | { kind: "refused"; refusal: Refusal; contract?: string | undefined }
   | { kind: FailureCode | "worded"; text?: string };
 
-/** The contract that the last of these calls goes to, directly or through a token. */
-export function calledContract(network: Network, calls: Calls): string | undefined {
-  const last = (Array.isArray(calls) ? calls : calls(0)).at(-1);
-  if (last === undefined || !("contract" in last)) return undefined;
-  const { send } = last.msg as { send?: { contract?: string } };
-  return network.contractAt(send?.contract ?? last.contract);
-}
-
 /** Classifies an error, or the log of a transaction. Signing errors are known by name, since their code loads late. */
 export function failure(error: unknown, contract?: string): Failure {
   // Not every wallet throws an `Error`.
@@ -55,9 +47,3 @@ export function failure(error: unknown, contract?: string): Failure {
   if (!ofChain && /reject|denied|declined|cancell?ed/i.test(text)) return { kind: "declined" };
   return { kind: PATTERNS.find(([, pattern]) => pattern.test(text))?.[0] ?? "other", text };
 }
-
-/** Whether the cause lies in the transaction itself, rather than in a node or a wallet. */
-export const willRecur = (why: Failure): boolean =>
-  why.kind === "refused" ||
-  ["no fee", "no funds"].includes(why.kind) ||
-  /failed to execute message/.test(why.text ?? "");

@@ -1,6 +1,23 @@
 // Everything that needs CosmJS. It is loaded when a wallet is connected.
 
+import type { Calls, Network } from "mars-sdk";
+import type { Failure } from "./failure";
+
 export { follow, followBidding, OutcomeUnknown, plan, Sender, TransactionFailed } from "mars-sdk/signing";
 export { extraGas } from "./extra-gas";
-export { calledContract, failure, willRecur } from "./failure";
+export { failure } from "./failure";
 export { withWayOut } from "./passkey/error";
+
+/** The contract that the last of these calls goes to, directly or through a token. */
+export function calledContract(network: Network, calls: Calls): string | undefined {
+  const last = (Array.isArray(calls) ? calls : calls(0)).at(-1);
+  if (last === undefined || !("contract" in last)) return undefined;
+  const { send } = last.msg as { send?: { contract?: string } };
+  return network.contractAt(send?.contract ?? last.contract);
+}
+
+/** Whether the cause lies in the transaction itself, rather than in a node or a wallet. */
+export const willRecur = (why: Failure): boolean =>
+  why.kind === "refused" ||
+  ["no fee", "no funds"].includes(why.kind) ||
+  /failed to execute message/.test(why.text ?? "");

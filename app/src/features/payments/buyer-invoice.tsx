@@ -48,6 +48,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const isYours = inFlight || (settled && settled.payer === you);
   useStorePurchase(isYours && verified.value ? you : undefined, signed.invoice, verified.value?.price);
   const name = invoiceName(id);
+  const status = <ActionStatus place={invoicePlace(signed.invoice)} />;
   return (
     <Answer
       of={together(seller, invoice, verified)}
@@ -120,8 +121,13 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
             {isOpen && details && !lossWarning(network, shop.details.payout) && (
               <Checkout signed={signed} shop={shop} details={details} foreign={foreign} inFlight={inFlight} />
             )}
-            {step && !(payment && step.stage === "done") && (
-              <ActionStatus place={invoicePlace(signed.invoice)} />
+            {payment && step?.stage === "done" ? (
+              <details>
+                <summary>{t("Show the receipt")}</summary>
+                {status}
+              </details>
+            ) : (
+              status
             )}
             {[...byChannel].map(([channel, asset]) => (
               <OnChain key={channel} file={asset.chain.file}>
