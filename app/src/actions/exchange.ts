@@ -61,6 +61,8 @@ export type Terms = {
   quoted?: bigint[];
   /** For the treasury's own simulation: what the package is to appraise. */
   deal?: Deal;
+  /** The quote came with dollar values, and `warning` accounts for them. */
+  valued?: boolean;
   /** For a deposit of liquidity: the curve along which arbitrage moves its pool to the oracle's prices. */
   curve?: "constant product" | "stable";
   /** The way of an order for the gateway. Rehearsing a transfer cannot show that this way has closed. */
@@ -75,8 +77,6 @@ export type Terms = {
 export type Outcome = Terms & {
   /** The part of the payment that waits in the redemption queue. */
   waits?: AssetAmount[];
-  /** The quote came with dollar values, and `warning` accounts for them. */
-  valued?: boolean;
   /** It pays at least what it shows or fails, so no slippage tolerance applies. */
   exact?: boolean;
   /** Text of the button, where it says more than the verb and the amount. */

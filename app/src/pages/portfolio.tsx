@@ -110,7 +110,7 @@ function Yours({ address }: { address: string }) {
           <UncheckedPools />
           <p className="dim small">
             {t(
-              "Values use the last reported prices. USDM counts as $1, or as what it cashes out for if its backing is short. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on chains that are not listed here are not included.",
+              "Values use the last reported prices. USDM counts as $1, or as its backing if that is worth less. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on chains that are not listed here are not included.",
             )}
           </p>
           <section className="slip">

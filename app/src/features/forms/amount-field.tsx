@@ -19,6 +19,8 @@ type Props = {
   asset: Asset | undefined;
   choose: (key: string) => void;
   routes?: ComponentProps<typeof AssetPicker>["routes"];
+  /** It is traded for another asset. */
+  sold?: boolean;
   stale?: boolean;
   invalid?: boolean;
   useMaximum?: () => void;
@@ -75,7 +77,7 @@ export function AmountField(props: Props) {
         {asset && <AssetPicker label={label} assets={assets} asset={asset} choose={choose} routes={routes} />}
       </div>
       <div className="under">
-        <Worth of={asset && amount ? [{ asset, amount }] : []} />
+        <Worth of={asset && amount ? [{ asset, amount }] : []} sold={props.sold} />
         {children}
       </div>
     </div>

@@ -141,6 +141,7 @@ export function ExchangeForm({
         asset={pay}
         choose={choose("pay")}
         routes={exchange.trade && "back"}
+        sold={exchange.trade !== undefined && get?.symbol !== "USDM"}
         stale={stale}
         invalid={problem !== undefined}
         {...(had && {

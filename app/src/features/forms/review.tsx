@@ -41,12 +41,17 @@ export function Review({ action, current, consented, confirm, close }: Props) {
     current !== undefined &&
     (isRequoted(shown, current) ||
       (rehearsal.failure !== undefined && messages(shown) !== messages(current)));
+  const isTrade = Boolean(shown.valued || shown.deal);
   const ready = current !== undefined && agreed && !changed && !rehearsal.pending && !rehearsal.failure;
   return (
     <Sheet title={t("Review")} close={close}>
       {title && <h3>{title}</h3>}
       {shown.picture && <img className="picture" src={shown.picture} alt="" width="144" height="144" />}
-      <Sums label={shown.payLabel ?? t("You pay")} of={shown.pays} />
+      <Sums
+        label={shown.payLabel ?? t("You pay")}
+        of={shown.pays}
+        sold={isTrade && shown.gets[0]?.asset.symbol !== "USDM"}
+      />
       <Sums label={shown.getLabel ?? t("You get")} of={shown.gets} />
       <div className="says">
         <dl className="facts-list">

@@ -5,7 +5,7 @@ import { Worth } from "../figures/worth";
 import { ChainLabel } from "./asset-picker";
 
 /** Amounts that cannot be edited, each with its value in dollars. */
-export function Sums({ label, of }: { label: string; of: AssetAmount[] }) {
+export function Sums({ label, of, sold }: { label: string; of: AssetAmount[]; sold?: boolean }) {
   if (of.length === 0) return null;
   return (
     <div className="field">
@@ -15,7 +15,7 @@ export function Sums({ label, of }: { label: string; of: AssetAmount[] }) {
           <li key={sum.asset.key}>
             <span className="row-text">
               <b>{formatAmount(sum)}</b> <ChainLabel of={sum.asset} />
-              <Worth of={[sum]} />
+              <Worth of={[sum]} sold={sold} />
             </span>
             <AssetMark symbol={sum.asset.symbol} />
           </li>

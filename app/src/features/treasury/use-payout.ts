@@ -30,17 +30,14 @@ export type Payout = {
 };
 
 /** What a holder gets for USDM by exiting now, and what backs it. */
-export function usePayout(wanted = true): Answered<Payout> {
-  const app = useApp();
-  const { network, live } = app.home ?? app;
-  const backed = useBacking(wanted);
-  const sample = { amount: `${min(SAMPLE, backed.value?.owed ?? SAMPLE)}`, basket: ANY_BASKET };
-  const [exit = {}] = useSteadyAnswers(
-    wanted ? [network.query("treasury", { simulate_claim_basket: sample })] : [],
-    live,
-  );
-  const recovery = useAnswer(wanted ? network.query("treasury", { recovery: {} }) : undefined, live);
-  const inRecovery = Boolean(recovery.value?.running);
+export function usePayout(): Answered<Payout> {
+  const { network } = useApp();
+  const backed = useBacking();
+  const amount = min(SAMPLE, backed.value?.owed ?? SAMPLE);
+  const [exit = {}] = useSteadyAnswers([
+    network.query("treasury", { simulate_claim_basket: { amount: `${amount}`, basket: ANY_BASKET } }),
+  ]);
+  const inRecovery = Boolean(useAnswer(network.query("treasury", { recovery: {} })).value?.running);
   const receipt = exit.value?.receipt;
   const usdm = BigInt(receipt?.usdm ?? 0);
   const gets = receipt?.paid.map((each) => readAmount(network, each)) ?? [];
