@@ -67,7 +67,9 @@ test("a remembered address is offered only once the wallet has confirmed it", as
   const old = await address.innerText();
   await page.addInitScript('window.script = { account: "trader", locked: true }');
   await page.reload();
-  await sees(page, "Keplr did not confirm your address. Key store locked");
+  await sees(page, "Keplr did not confirm your address.");
+  await page.getByText("Details").click();
+  await sees(page, "Key store locked");
   await press(page, /^minter/);
   await sees(page, "Show my address");
   expect(await address.or(page.getByText("Copy address")).count()).toBe(0);

@@ -34,7 +34,7 @@ test("a locked wallet gives its reason", async () => {
   const page = await stage().open("/mint", { wallet: { locked: true } });
   await page.getByRole("banner").getByRole("button", { name: "Connect wallet" }).click();
   await sees(page, "Keplr could not be connected.");
-  await sees(page, "Key store locked");
+  await sees(page, "Your wallet is locked.");
 });
 
 test("a retry continues with its passkey, unless the user starts over", async () => {

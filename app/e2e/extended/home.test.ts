@@ -72,7 +72,7 @@ test("a buyer sees what they spent and a shop's owner their income, despite tran
   const owner = await stage().open("/", { wallet: { account: "staker" }, width: 360 });
   await sees(owner, /Bakery.*Invoice bun.*\+4\.50 USDM/);
   await owner.getByRole("link", { name: /Invoice bun/ }).click();
-  await sees(owner, "paid 4.5 USDM for invoice bun of shop no. 1");
+  await sees(owner, /paid 4\.5 USDM to shop 1.*Invoicebun/);
 
   await marsd("tx payments refund 1 bun 2USDM --from staker --yes");
   await marsd(

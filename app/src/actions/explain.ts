@@ -121,6 +121,7 @@ function each<Code extends RefusalCode>(words: () => string, ...codes: Code[]) {
 const FAILURES: Record<FailureCode, [problem: string, advice?: string]> = {
   declined: [t("You declined in the wallet.")],
   unreachable: [t("The node cannot be reached.")],
+  locked: [t("Your wallet is locked.")],
   offline: [t("There is no connection.")],
   "wrong chain": [t("The node runs another chain.")],
   "account changed": [t("Your wallet has switched to another account.")],

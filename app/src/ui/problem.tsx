@@ -8,7 +8,7 @@ export const Details = ({ of }: { of: string | undefined }) =>
   of ? (
     <details>
       <summary>{t("Details")}</summary>
-      <span className="address" translate={false}>
+      <span className="dim small" translate={false}>
         {of}
       </span>
     </details>

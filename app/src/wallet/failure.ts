@@ -11,6 +11,7 @@ const PATTERNS = [
   ["blocked address", /is not allowed to receive funds/],
   ["too large", /number too large|Overflow|out of range/],
   ["out of gas", /out of gas/],
+  ["locked", /\b(is|store) locked/i],
   ["offline", /Failed to fetch|NetworkError|Load failed/],
 ] as const;
 

@@ -1,4 +1,5 @@
 import { t } from "../../i18n";
+import { UserError } from "../../i18n/user-error";
 
 const REASONS = {
   unsupported: t("It came over a kind of connection that cannot be checked."),
@@ -12,7 +13,7 @@ const REASONS = {
 };
 
 /** Why there is no verdict on an escrow. The message never quotes a node, which could be anybody's. */
-export class Unchecked extends Error {
+export class Unchecked extends UserError {
   override name = "Unchecked";
   readonly reason: keyof typeof REASONS;
 

@@ -1,5 +1,6 @@
 import type { AssetAmount } from "mars-sdk";
 import { Link } from "wouter-preact";
+import { invoiceName } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import type { TransactionRecord } from "../../chain/record";
 import { listOf, t } from "../../i18n";
@@ -13,12 +14,14 @@ export const formatChange = ({ asset, amount }: AssetAmount): string =>
 /** The facts of a transaction's record, with full addresses and every digit. */
 export function Receipt({ of, withSender = false }: { of: TransactionRecord; withSender?: boolean }) {
   const { sender, shops, recipients, isRemote, changes, memo, fee, proposal: id } = of;
+  const invoice = of.payment ?? of.refund;
   return (
     <dl className="facts-list">
       {withSender && sender && <Row name={t("Sender")} value={sender} />}
       {shops.map((each) => (
         <ShopRow key={each} merchant={each} />
       ))}
+      {invoice && <Row name={t("Invoice")} value={invoiceName(invoice.id)} />}
       {recipients.map((each) => (
         <Row key={each} name={isRemote ? t("Recipient on another chain") : t("Recipient")} value={each} />
       ))}
