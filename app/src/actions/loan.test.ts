@@ -114,7 +114,7 @@ test("extending shows the whole loan at the new maturity, and signs for the part
 test("whoever repays everything risks a hundredth of the saved interest, and gets the collateral back", () => {
   const loan = owing("1200000000");
   const all = { notes: "1200000000", cost: "1178000000", loan: { collateral: "5", debt: "0" } };
-  const whole = outcome(repay(network, gold, loan, market, NOW), { amount: 2_000n * ONE }, all);
+  const whole = outcome(repay(network, gold, loan, market, NOW + 0.1), { amount: 2_000n * ONE }, all);
   expect(whole.label).toBe("Repay all for 1,178.00 USDM");
   expect(hookOf(whole.calls(5)[0])).toMatchObject({
     amount: "1178220000",

@@ -164,7 +164,7 @@ export function repay(
   /** What the cost grows by with time alone. */
   const accrual = (notes: bigint, cost: bigint) =>
     cost < notes
-      ? share(notes - cost, BigInt(SIGNING_TIME), BigInt(Math.max(SIGNING_TIME, date - now))) + 1n
+      ? share(notes - cost, BigInt(SIGNING_TIME), BigInt(Math.max(SIGNING_TIME, Math.floor(date - now)))) + 1n
       : lateFeeAhead(owed, market, notes, now);
 
   const outcome = (amount: bigint, receipt: RepayReceipt): Outcome => {
