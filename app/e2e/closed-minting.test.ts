@@ -107,7 +107,8 @@ test("Portfolio lists an invoice that the gateway paid without change", async ()
   await row.waitFor();
   expect(await elsewhere.locator(".feed").innerText()).not.toContain("cake");
   await row.click();
-  await sees(elsewhere, "paid 4.5 USDM for invoice cake");
+  await sees(elsewhere, "paid 4.5 USDM to shop 1");
+  await sees(elsewhere, "Invoicecake");
 });
 
 test("Portfolio shows USDC from the other chain until it arrives", async () => {

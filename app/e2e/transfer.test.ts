@@ -43,6 +43,8 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
   await type(page, "You send", "100");
 
   // The bridge accepts it, and only then the chain cannot send the packet.
+  await sees(page, "This transaction would fail.");
+  await page.getByText("Details", { exact: true }).click();
   await sees(page, "can't route message of ibc");
   expect(await page.getByRole("button", { name: "Send 100 USDM" }).isDisabled()).toBe(true);
 });
