@@ -1,7 +1,6 @@
 import {
   ANY_BASKET,
   basketTerms,
-  type Call,
   type Deal,
   exitCall,
   exitMinimums,
@@ -66,15 +65,10 @@ export const exitClaim = (network: Network, id: number) =>
     ({ receipt }) => {
       if (!receipt) return undefined;
       const deal = dealOf(network, receipt);
-      const call = (deadline: number): Call => ({
-        contract: network.address("treasury"),
-        msg: {
-          claim_basket: {
-            id,
-            basket: basketTerms(receipt, { tolerance: CLAIM_TOLERANCE, deadline }, network),
-          },
-        },
-      });
+      const basket = (deadline: number) =>
+        basketTerms(receipt, { tolerance: CLAIM_TOLERANCE, deadline }, network);
+      const call = (deadline: number) =>
+        network.call("treasury", { claim_basket: { id, basket: basket(deadline) } });
       return { deal, paid: deal.gets, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
     },
   );

@@ -120,12 +120,7 @@ export function withdraw(
     const unstaked = min(typed.amount - held, staked);
     const unstake: Call[] =
       unstaked > 0n
-        ? [
-            {
-              contract: network.address("incentives"),
-              msg: { withdraw: { pool: pool.pool, lp: unstaked.toString() } },
-            },
-          ]
+        ? [network.call("incentives", { withdraw: { pool: pool.pool, lp: unstaked.toString() } })]
         : [];
     const terms = (deadline: number): ReceiveMsg =>
       alone

@@ -1,6 +1,6 @@
 // Loans in USDM against collateral.
 
-import { mapQuery, type Network, pay, type Query } from "mars-sdk";
+import { type AssetAmount, mapQuery, type Network, pay, type Query } from "mars-sdk";
 import type {
   DateResponse,
   ExecuteMsg,
@@ -36,6 +36,14 @@ type Terms = {
   /** The market's `min_debt`. */
   minimum: string;
 };
+
+const borrowCalls =
+  (network: Network, locked: AssetAmount, terms: { date: number; notes: string; min_out: string }) =>
+  (deadline: number) => {
+    const hook = { borrow: { ...terms, deadline } };
+    const direct: ExecuteMsg = { borrow: { ...hook.borrow, asset: locked.asset.id } };
+    return [pay(network.address("fixed-income"), locked, direct, hook)];
+  };
 
 /** Borrows USDM. */
 export function borrow(
@@ -98,14 +106,7 @@ export function borrow(
                   rateWarning(borrowApr(rate, date - now), BigInt(yearly)),
                 healthWarning(priced, loan),
               ),
-              calls: (deadline) => [
-                pay(
-                  network.address("fixed-income"),
-                  { asset, amount: collateral },
-                  { borrow: { ...terms, deadline, asset: asset.id } } satisfies ExecuteMsg,
-                  { borrow: { ...terms, deadline } },
-                ),
-              ],
+              calls: borrowCalls(network, { asset, amount: collateral }, terms),
             };
           },
           t("Borrow at least {amount}.", {
@@ -316,14 +317,7 @@ export function addCollateral(network: Network, priced: Collateral, { date, borr
           gets: [],
           facts: loanFacts(priced, loan, amount, 0n),
           warning: healthWarning(priced, loan),
-          calls: (deadline) => [
-            pay(
-              network.address("fixed-income"),
-              { asset, amount },
-              { borrow: { ...terms, deadline, asset: asset.id } } satisfies ExecuteMsg,
-              { borrow: { ...terms, deadline } },
-            ),
-          ],
+          calls: borrowCalls(network, { asset, amount }, terms),
         }),
       ),
     ],
@@ -353,10 +347,7 @@ export function takeCollateral(network: Network, priced: Collateral, { date, bor
           facts: loanFacts(priced, left, -amount, 0n),
           warning: healthWarning(priced, left),
           calls: () => [
-            {
-              contract: network.address("fixed-income"),
-              msg: { take: { date, asset: asset.id, amount: amount.toString() } },
-            },
+            network.call("fixed-income", { take: { date, asset: asset.id, amount: amount.toString() } }),
           ],
         }),
       ),

@@ -116,9 +116,7 @@ export function sellNotes(
             ],
             warning: impactWarning(discounted(amount, borrow_rate, date - now), out),
             label: t("Sell for {amount}", { amount: usdm.payment(out) }),
-            calls: (deadline) => [
-              { contract: network.address("fixed-income"), msg: { sell: { ...sell, deadline } } },
-            ],
+            calls: (deadline) => [network.call("fixed-income", { sell: { ...sell, deadline } })],
           };
         },
       ),
@@ -245,12 +243,7 @@ export function withdrawTerm(network: Network, date: number, address: string): E
           gets: [{ asset: network.asset("USDM"), amount: BigInt(receipt.usdm) }],
           facts: [{ name: t("Plus notes, paid at maturity"), value: usdm.payment(receipt.notes) }],
           label: t("Withdraw {amount} units", { amount: formatExact(amount, 6) }),
-          calls: () => [
-            {
-              contract: network.address("fixed-income"),
-              msg: { withdraw: { date, units: amount.toString() } },
-            },
-          ],
+          calls: () => [network.call("fixed-income", { withdraw: { date, units: amount.toString() } })],
         }),
       ),
     ],

@@ -212,10 +212,11 @@ function Holdings({ pool }: { pool: PoolResponse }) {
       <h2>{t("Reserves")}</h2>
       <dl className="facts-list">
         {pool.assets.map(({ asset, decimals }, at) => (
-          <div key={network.assetOf(asset).key}>
-            <dt>{network.assetOf(asset).symbol}</dt>
-            <dd>{formatSignificant(BigInt(pool.reserves[at] ?? 0), decimals)}</dd>
-          </div>
+          <Row
+            key={network.assetOf(asset).key}
+            name={network.assetOf(asset).symbol}
+            value={formatSignificant(BigInt(pool.reserves[at] ?? 0), decimals)}
+          />
         ))}
       </dl>
       <div className="more">
