@@ -31,7 +31,7 @@ export const PAGES = {
   "/tx/00": "This node does not know the transaction",
   "/dao/99": "There is no such proposal",
   "/pools/x": "There is no such pool",
-  "/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.12 XMS",
+  "/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.123456 XMS",
   "/activity": "Activity",
   "/node": "Move time forward",
 };

@@ -21,7 +21,7 @@ test.each([
     ["/mint?way=redeem", "You pay", "Redeem", "redeemed", "USDM"],
     ["/stake", "You stake", "Stake", "staked", "XMS"],
     ["/swap?way=swap", "You pay", "Swap", "swapped", "USDM"],
-    ["/mint?way=exit", "You pay", "Cash out", "exchanged", "USDM"],
+    ["/mint?way=exit", "You pay", "Cash out", "cashed out", "USDM"],
   ] as const) {
     await go(page, path);
     await page.getByRole("heading", { level: 1, name: verb === "Stake" ? verb : "Sell USDM" }).waitFor();
