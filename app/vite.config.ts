@@ -39,6 +39,8 @@ const HEAD_START = /app\/src\/(head-start|i18n\/catalog)\.ts$|vite\/preload-help
 const FIRST_PAGES = /app\/src\/main\.tsx$/;
 /** Likewise for the trade page, whose form most other pages use too. */
 const TRADE_PAGE = /app\/src\/pages\/trade\.tsx$/;
+/** An invoice needs only a part of that form, and must not wait for the rest. */
+const INVOICE_PAGE = /app\/src\/pages\/pay\.tsx$/;
 /** What it shares with the trade page is in the first file too, so that it loads without the forms. */
 const PORTFOLIO = /app\/src\/pages\/portfolio\.tsx$/;
 
@@ -92,7 +94,12 @@ export default defineConfig({
               test: (id) => SOURCES.test(id) || SHARED.test(id),
             },
             {
-              name: (id, graph) => (isUsedBy(TRADE_PAGE, id, graph) ? "forms" : null),
+              name: (id, graph) =>
+                isUsedBy(TRADE_PAGE, id, graph) && isUsedBy(INVOICE_PAGE, id, graph) ? "forms" : null,
+              test: SOURCES,
+            },
+            {
+              name: (id, graph) => (isUsedBy(TRADE_PAGE, id, graph) ? "exchange" : null),
               test: SOURCES,
               minShareCount: 2,
             },
