@@ -1,4 +1,4 @@
-import type { AssetAmount } from "mars-sdk";
+import type { Asset, AssetAmount } from "mars-sdk";
 import { balance, bankBalances, feeReserve, gasPrices } from "mars-sdk";
 import { amountOf, usdm } from "../../actions/preview";
 import { chainName } from "../../chain/name";
@@ -9,15 +9,21 @@ import { useAccount, useAnswer, useApp, useLoad } from "../../state/hooks";
 import { AddFundsButton, ReceiveButton } from "./fund-buttons";
 import { TestCoins } from "./test-coins";
 
-/** What the account must receive to make a payment, with ample room for the fee unless another coin pays that. */
-export function useLacking(cost: AssetAmount | undefined): bigint {
+/** What the account should keep of an asset for network fees: nothing if another coin pays them. */
+export function useFeeReserve(asset: Asset | undefined): bigint {
   const { live, network } = useApp();
   const address = useAccount()?.address;
-  const denom = address && cost && feeDenom(network, cost.asset);
-  const had = useAnswer(address && cost ? balance(address, cost.asset) : undefined).value;
+  const denom = address && asset && feeDenom(network, asset);
   const coins = useAnswer(denom ? bankBalances(address, network) : undefined).value;
   const prices = useLoad(["gas prices"], denom ? () => gasPrices(live, network) : undefined).value;
-  const fee = denom && coins && prices ? feeReserve(prices, coins, denom) : 0n;
+  return denom && coins && prices ? feeReserve(prices, coins, denom) : 0n;
+}
+
+/** What the account must receive to make a payment, with ample room for the fee. */
+export function useLacking(cost: AssetAmount | undefined): bigint {
+  const address = useAccount()?.address;
+  const had = useAnswer(address && cost ? balance(address, cost.asset) : undefined).value;
+  const fee = useFeeReserve(cost?.asset);
   return cost === undefined || had === undefined ? 0n : max(0n, cost.amount + fee - had);
 }
 

@@ -1,16 +1,17 @@
 import type { AssetAmount, GasPrice } from "mars-sdk";
-import { type Asset, balance, bankBalances, type Calls, feeReserve, gasPrices } from "mars-sdk";
+import { balance, type Calls } from "mars-sdk";
 import { useEffect, useRef, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { amountOf, formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
 import { dollarValue } from "../../money/dollars";
-import { feeDenom, ownKey } from "../../money/located";
+import { ownKey } from "../../money/located";
 import { type App, useAccount, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 import { Row } from "../../ui/row";
 import type { Failure } from "../../wallet/failure";
 import { useUnfunded } from "../account/account-gate";
+import { useFeeReserve } from "../account/fee-help";
 import { Failed } from "./transaction-status";
 
 /** How long a form must be left alone before its transaction is simulated, and how long results hold; milliseconds. */
@@ -74,7 +75,7 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
   const account = useAccount();
   const unfunded = useUnfunded();
   const had = useAnswer(account && fee && balance(account.address, fee.asset)).value;
-  const lastFeeCoin = useIsLastFeeCoin(fee?.asset);
+  const lastFeeCoin = useFeeReserve(fee?.asset) > 0n;
   const claim = fee && terms?.accrues && terms.gets.length > 0 ? [terms.gets, [fee]] : [];
   const prices = usePrices(claim.flat().map(({ asset }) => asset)).value;
   const [reward, cost] = claim.map((each) => prices && dollarValue(each, prices));
@@ -100,14 +101,4 @@ export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
       )}
     </>
   );
-}
-
-/** Whether the account has no other coin to pay fees with. */
-function useIsLastFeeCoin(asset: Asset | undefined): boolean {
-  const { network, live } = useApp();
-  const account = useAccount();
-  const denom = account && asset && feeDenom(network, asset);
-  const coins = useAnswer(denom ? bankBalances(account.address, network) : undefined).value;
-  const prices = useLoad(["gas prices"], denom ? () => gasPrices(live, network) : undefined).value;
-  return Boolean(denom && coins && prices && feeReserve(prices, coins, denom));
 }
