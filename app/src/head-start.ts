@@ -3,6 +3,7 @@
 import { latestBlock, Network, type NetworkFile, Rpc } from "mars-sdk";
 import { language } from "./i18n/language";
 import { unpackLink } from "./packed-link";
+import { deviceStore, LAST_WALLET } from "./state/storage";
 
 export function followLink(go: (url: URL) => void): void {
   const url = unpackLink(new URL(location.href));
@@ -23,5 +24,10 @@ networkFile
   .then((file) => (language === "en" ? null : latestBlock(new Rpc(new Network(file).rpcs))))
   .catch(() => {});
 
-const invoiceScripts = document.querySelector<HTMLTemplateElement>("#invoice-scripts");
-if (invoiceScripts && location.hash.startsWith("#pay=")) document.head.append(invoiceScripts.content);
+const preload = (id: string) =>
+  document.head.append(document.querySelector<HTMLTemplateElement>(id)?.content ?? "");
+
+if (location.hash.startsWith("#pay=")) {
+  preload("#invoice-scripts");
+  if (deviceStore.getItem(LAST_WALLET) !== null) preload("#signing-scripts");
+}

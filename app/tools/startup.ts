@@ -5,6 +5,8 @@ import type { HtmlTagDescriptor, Plugin, Rolldown } from "vite";
 export const MAIN = /app\/src\/main\.tsx$/;
 /** An invoice shows no price until its signature is checked. */
 const INVOICE = /app\/src\/pages\/pay\.tsx$|@cosmjs\/crypto\/build\/index\.js$/;
+/** A buyer who already has a wallet needs this for the network fee. */
+const SIGNING = /app\/src\/wallet\/sign\.ts$/;
 
 type Chunk = Pick<Rolldown.RenderedChunk, "facadeModuleId" | "moduleIds" | "fileName" | "imports">;
 
@@ -31,7 +33,7 @@ function filesOf(modules: RegExp, bundle: Rolldown.OutputBundle): string[] {
   ]);
 }
 
-/** Lets the browser fetch scripts that may not run before the catalog is there. head-start.ts uses the template. */
+/** Lets the browser fetch scripts that may not run before the catalog is there. head-start.ts uses the templates. */
 export const preloads = (): Plugin => ({
   name: "preloads",
   apply: "build",
@@ -50,9 +52,11 @@ export const preloads = (): Plugin => ({
         }));
     const main = filesOf(MAIN, bundle);
     const invoice = filesOf(INVOICE, bundle).filter((file) => !main.includes(file));
+    const signing = filesOf(SIGNING, bundle).filter((file) => ![...main, ...invoice].includes(file));
     return [
       ...links(main),
       { tag: "template", attrs: { id: "invoice-scripts" }, children: links(invoice), injectTo: "head" },
+      { tag: "template", attrs: { id: "signing-scripts" }, children: links(signing), injectTo: "head" },
     ];
   },
 });

@@ -5,6 +5,9 @@ export type Store = Pick<Storage, "getItem" | "setItem" | "removeItem"> & {
   keeps(key: string): boolean;
 };
 
+/** The key of the wallet that was connected last. */
+export const LAST_WALLET = "mars.wallet";
+
 const watchers = new Set<() => void>();
 
 /** Reports writes from this tab and from others. Returns the function that stops it. */

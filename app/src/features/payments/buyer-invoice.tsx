@@ -13,10 +13,12 @@ import { useForeignAssets } from "../../state/use-reach";
 import { OnChain } from "../account/other-chains";
 import { Answer, together } from "../figures/answer";
 import { ActionStatus } from "../forms/action-button";
+import { useRehearsal } from "../forms/network-fee";
 import { busy } from "../forms/transaction-status";
 import { Checkout } from "./checkout";
 import { ForeignStatus } from "./foreign-status";
 import { DetailList, useDetails } from "./invoice-details";
+import { payInUsdm } from "./local-payment";
 import { PriceTag } from "./price-tag";
 import { useStorePurchase } from "./purchases";
 import { ShopName, ShopWarnings } from "./shop";
@@ -35,6 +37,10 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
   const invoice = useSettlement(signed);
   const verified = useDetails(signed, seller.value?.details.keys);
+  const terms = together(seller, invoice, verified);
+  const isLoading = terms.value === undefined && terms.error === undefined;
+  // The fee takes the most round trips, so its simulation starts before the form that shows it.
+  useRehearsal(isLoading ? payInUsdm(network, signed) : undefined);
   const step = usePaymentProgress(signed.invoice);
   const [transfers, setTransfers] = useState(0);
   const countTransfer = useCallback(() => {
@@ -50,11 +56,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const name = invoiceName(id);
   const status = <ActionStatus place={invoicePlace(signed.invoice)} />;
   return (
-    <Answer
-      of={together(seller, invoice, verified)}
-      height="30rem"
-      missing={<h1>{t("The shop in this link does not exist")}</h1>}
-    >
+    <Answer of={terms} height="30rem" missing={<h1>{t("The shop in this link does not exist")}</h1>}>
       {([shop, { payment, paid }, details]) => {
         // With the same amount, another invoice's payment would look like a receipt for this one.
         const receipt = paid || payment?.usdm !== `${BigInt(signed.invoice.usdm)}` ? payment : undefined;

@@ -1,4 +1,12 @@
-import { type Asset, balance, type Network, type PaymentQuote, payCall, paymentWays } from "mars-sdk";
+import {
+  type Asset,
+  balance,
+  type Network,
+  type PaymentQuote,
+  payCall,
+  paymentWays,
+  type SignedInvoice,
+} from "mars-sdk";
 import { useState } from "preact/compat";
 import type { Outcome } from "../../actions/exchange";
 import { type Explanation, explain, explainError } from "../../actions/explain";
@@ -31,6 +39,12 @@ function paymentOutcome(network: Network, quote: PaymentQuote): Outcome {
   const exact = change.length === 0 && isFixedMint(quote);
   return { ...outcome, exact, facts: [{ name: t("Route"), value: WAY_NAMES.mint }, ...change] };
 }
+
+/** USDM needs no quote. */
+export const payInUsdm = (network: Network, signed: SignedInvoice) => (deadline: number) => {
+  const amount = BigInt(signed.invoice.usdm);
+  return [payCall(network, network.asset("USDM"), signed, { route: [], amount }, deadline)];
+};
 
 /** Pays an invoice with an asset on this chain. */
 export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentProps<Asset>) {
@@ -71,9 +85,7 @@ export function LocalPayment({ signed, asset, assets, choose, facts }: PaymentPr
   const awaitsQuote = cost === undefined && (quoted.value === undefined || quoted.stale === true);
   const awaitsTerms = failure === undefined && (verdict.value === undefined || awaitsQuote);
   const isLoading = account !== undefined && (awaitsTerms || (had === undefined && unread === undefined));
-  const calls =
-    quote?.calls ??
-    ((deadline: number) => (cost ? [payCall(network, usdm, signed, { route: [], amount }, deadline)] : []));
+  const calls = quote?.calls ?? (cost ? payInUsdm(network, signed) : []);
   const refusal = verdict.value?.refusal ?? quoted.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const lacking = useLacking(cost);
