@@ -20,7 +20,6 @@ export {
   voteCall,
 } from "./calls.js";
 export {
-  DETAILS_MARK,
   hasDetails,
   type InvoiceDetails,
   type IssuedInvoice,
@@ -76,6 +75,7 @@ export {
   TRANSFER_PORT,
 } from "./ibc.js";
 export {
+  DETAILS_MARK,
   type Invoice,
   invoiceText,
   isPaymentLink,

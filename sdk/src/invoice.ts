@@ -3,6 +3,9 @@
 import { fromBase64Url, signText, toBase64Url } from "./checkout/signature.js";
 import { fromHex, toHex } from "./wire.js";
 
+/** Ends the id of an invoice with details. The chain verifies the id, so nobody can remove them unnoticed. */
+export const DETAILS_MARK = "._d";
+
 export type Invoice = {
   merchant: number;
   /** Chosen by the merchant, and paid once. */

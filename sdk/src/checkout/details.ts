@@ -1,6 +1,6 @@
 // What a link says beyond its invoice. The chain never sees it, so clients verify the till's second signature.
 
-import { type Invoice, invoiceText, paymentLink, type SignedInvoice } from "../invoice.js";
+import { DETAILS_MARK, type Invoice, invoiceText, paymentLink, type SignedInvoice } from "../invoice.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { toHex } from "../wire.js";
@@ -21,8 +21,6 @@ export type InvoiceDetails = {
 export type IssuedInvoice = { link: string; invoice: Invoice; details: InvoiceDetails };
 type Unsigned = Pick<SignedInvoice, "chainId" | "contract" | "invoice">;
 
-/** Ends the id of an invoice with details. The chain verifies the id, so nobody can remove them unnoticed. */
-export const DETAILS_MARK = "._d";
 const MAX_ID = 48;
 const SIGNATURE_BYTES = 64;
 /** Control, invisible and bidirectional characters. Persian and emoji need the joiners, so those are allowed. */
