@@ -58,7 +58,7 @@ async function payroll(payees: string[]): Promise<string> {
   const path = join(home, "payroll.toml");
   writeFileSync(path, JSON.stringify({ title: "Payroll", description: "For new people.", messages }));
   const { receipt } = await result<{ receipt: { proposal: string } }>(
-    ...["tx", "gov", "propose", path, "--from", "voter"],
+    ...["tx", "gov", "propose", path, "--allow-failing", "--from", "voter"],
   );
   await pass(receipt.proposal);
   await output("tx", "gov", "queue", receipt.proposal, "--from", "voter");

@@ -140,7 +140,7 @@ test("a grantee spends the granter's coins, and pays in the coin of its fee allo
 test("a payee that cannot have coins blocks nothing", async () => {
   const module = toBech32("mars", createHash("sha256").update("fee_collector").digest().subarray(0, 20));
   const { messages } = await run<Preview>(
-    `tx treasury mint 5USDC --recipient ${module} --from sponsor --dry-run`,
+    `tx treasury mint 5USDC --recipient ${module} --gift --from sponsor --dry-run`,
   );
   assert.equal(messages.length, 1);
 });

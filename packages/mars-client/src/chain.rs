@@ -9,6 +9,7 @@ pub mod governance;
 pub mod health_check;
 pub(crate) mod history;
 mod lookup;
+pub mod modules;
 mod pace;
 pub(crate) mod response;
 pub mod rpc;

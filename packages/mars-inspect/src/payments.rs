@@ -25,14 +25,14 @@ pub fn text(view: &NetworkView, payment: &Payment) -> String {
 pub struct Execution {
     pub txhash: String,
     pub height: u64,
-    /// In seconds since 1970.
-    pub time: u64,
+    /// In seconds since 1970. None if the node has pruned the block.
+    pub time: Option<u64>,
     /// Only those that its messages made.
     pub payments: Vec<Payment>,
 }
 
 impl Execution {
-    /// Needs a node with an index and that block.
+    /// Needs a node with an index.
     pub async fn find(view: &NetworkView, chain: &Chain, proposal: u64) -> Result<Self> {
         let dao = view.network()?.contract(DAO)?.address.as_str();
         let ([kind, step], id) =
@@ -52,7 +52,7 @@ impl Execution {
             return Ok(Self {
                 txhash: tx.txhash,
                 height: tx.height,
-                time: chain.time_of(tx.height).await?,
+                time: chain.time_of(tx.height).await.ok(),
                 payments,
             });
         }

@@ -1,6 +1,7 @@
 //! Recognizes the addresses at which funds are lost.
 
 use mars_client::AccountId;
+use mars_client::chain::modules::{self, GOV};
 use mars_client::network::names::{COLLECTOR, DAO};
 use mars_client::tx::recipient::is_burn_address;
 use mars_types::{AssetUnchecked, Contract};
@@ -18,6 +19,13 @@ pub fn passive_account(view: &NetworkView, address: &str) -> Option<String> {
     let name = view.name(address);
     if name != address {
         return (name != DAO).then_some(name);
+    }
+    // The chain's governance can spend by proposal too.
+    let is_at = |module: &&str| {
+        *module != GOV && modules::address(view.prefix(), module).is_some_and(|it| it == address)
+    };
+    if let Some(module) = modules::ALL.into_iter().find(is_at) {
+        return Some(format!("the chain's module {module}"));
     }
     let token = may_be_contract(address).then(|| view.listed(&AssetUnchecked::cw20(address)))??;
     Some(format!("the contract of {}", token.symbol))

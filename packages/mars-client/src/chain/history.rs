@@ -65,11 +65,16 @@ impl Chain {
     /// The height and time of every block in the range.
     async fn headers(&self, range: RangeInclusive<u64>) -> Result<Vec<(u64, u64)>> {
         let params = json!({"minHeight": range.start().to_string(), "maxHeight": range.end().to_string()});
-        let Blockchain { block_metas } = self.call("blockchain", params).await?;
-        // A node silently leaves out the blocks that it does not have.
+        let lacks =
+            || Error::NotFound(format!("the node lacks blocks from {} to {}", range.start(), range.end()));
+        let Blockchain { block_metas } =
+            self.call("blockchain", params).await.map_err(|error| match error {
+                Error::Protocol { reason, .. } if reason.starts_with("min height") => lacks(),
+                other => other,
+            })?;
+        // A node that has some of them silently leaves out the others.
         if !block_metas.iter().rev().map(|meta| meta.header.height).eq(range.clone()) {
-            let (first, last) = range.into_inner();
-            return Err(Error::NotFound(format!("the node lacks some of the blocks {first} to {last}")));
+            return Err(lacks());
         }
         let entry =
             |BlockMeta { header }| (header.height, header.time.unix_timestamp().try_into().unwrap_or(0));

@@ -24,7 +24,8 @@ const CURRENCIES: &str = "aed afn amd ang aoa ars aud awg azn bbd bdt bgn bhd bi
 /// Its other codes. They count in capitals, or where a unit is announced.
 const WORDLIKE_CURRENCIES: &str = "all bam bob cup gel mad mop pen ron sos top try";
 /// Words that announce a unit.
-pub const LABELS: &str = "denom denomination unit units currency token symbol ticker asset coin decimals";
+pub const LABELS: &str =
+    "denom denomination unit units currency token ccy moneda moeda devise symbol ticker asset coin decimals";
 
 /// The unit of a table's amounts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

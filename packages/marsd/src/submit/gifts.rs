@@ -95,9 +95,9 @@ impl Gift {
                        if it is a wallet, such as a multisig or a DAO, add --gift"
                     .into(),
             }),
-            Err(error) if error.kind() == Kind::Unreachable => Err(error.into()),
             // Other accounts have long addresses too, such as interchain accounts.
-            Err(_) => Ok(()),
+            Err(error) if error.kind() == Kind::NotFound => Ok(()),
+            Err(error) => Err(error.into()),
         }
     }
 

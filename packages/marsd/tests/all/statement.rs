@@ -72,6 +72,15 @@ fn pay_usdc(sender: &Sender, amount: u32) -> Any {
     )
 }
 
+/// The command for the trader's statement, from a node whose replies are edited.
+fn through(chain: &Running, edit: impl Fn(&Value, &mut Value) + Send + 'static) -> String {
+    let node = proxy::start(&chain.rpc, move |call, mut reply| {
+        edit(call, &mut reply);
+        Some(reply)
+    });
+    format!("query statement trader --node {node}")
+}
+
 fn node_error(call: &Value, data: &str) -> Value {
     json!({"jsonrpc": "2.0", "id": call["id"], "error": {"code": -32603, "message": "Internal error", "data": data}})
 }
@@ -155,37 +164,30 @@ fn a_statement_that_may_be_incomplete_is_not_printed() {
     let genesis = http("GET", &format!("{}/genesis", chain.rpc), "");
     let genesis: Value = serde_json::from_str(genesis.split_once("\r\n\r\n").unwrap().1).unwrap();
     fs::write(mars.path("genesis.json"), genesis["result"]["genesis"].to_string()).unwrap();
-    let through = |edit: Box<dyn Fn(&Value, &mut Value) + Send>| {
-        let node = proxy::start(&chain.rpc, move |call, mut reply| {
-            edit(call, &mut reply);
-            Some(reply)
-        });
-        format!("query statement trader --node {node}")
-    };
     let failing = |method: &'static str, data: &'static str| {
-        through(Box::new(move |call, reply| {
+        through(&chain, move |call, reply| {
             if call["method"] == method {
                 *reply = node_error(call, data);
             }
-        }))
+        })
     };
 
-    let pruned = through(Box::new(|call, reply| {
+    let pruned = through(&chain, |call, reply| {
         if call["method"] == "status" {
             reply["result"]["sync_info"]["earliest_block_height"] = json!("3");
         }
-    }));
+    });
     assert!(refusal(&mars, &pruned).contains("nor the blocks before 3"));
     let no_index = failing("tx_search", "transaction indexing is disabled");
     assert!(refusal(&mars, &no_index).contains("use a node with an index"));
-    let gap = through(Box::new(move |call, reply| {
+    let gap = through(&chain, move |call, reply| {
         if call["params"]["query"].as_str().is_some_and(|query| query.starts_with("coin_"))
             && let Some(txs) = reply["result"]["txs"].as_array_mut()
         {
             txs.retain(|tx| tx["hash"] != hash);
             reply["result"]["total_count"] = json!(txs.len().to_string());
         }
-    }));
+    });
     assert!(refusal(&mars, &gap).contains(" USDC, but it held "));
     let proxied = failing("genesis_chunked", "not served");
     assert!(refusal(&mars, &proxied).contains("give its file"));

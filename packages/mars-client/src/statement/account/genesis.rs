@@ -6,7 +6,7 @@ use mars_types::AssetUnchecked;
 use serde::Deserialize;
 
 use super::super::Payment;
-use super::labels::{BONDED, FEE_COLLECTOR, module};
+use crate::chain::modules::{self, BONDED, FEE_COLLECTOR};
 use crate::network::Network;
 use crate::{Error, Result};
 
@@ -87,7 +87,7 @@ pub fn payments(file: &[u8], network: &Network) -> Result<Vec<Payment>> {
     for Account { address, coins } in app_state.bank.balances {
         payments.extend(coins.into_iter().map(|coin| pay(None, Some(&address), coin)));
     }
-    let [fees, stakes] = [FEE_COLLECTOR, BONDED].map(|name| module(network, name));
+    let [fees, stakes] = [FEE_COLLECTOR, BONDED].map(|name| modules::address(&network.bech32_prefix, name));
     for Gentx { body: Body { messages: (message,) }, auth_info } in app_state.genutil.gen_txs {
         let operator = AccountId::new(&network.bech32_prefix, &message.validator_address.to_bytes());
         let operator = operator.map_err(|error| invalid(&error))?;

@@ -3,19 +3,19 @@
 
 use std::collections::BTreeMap;
 
+use cosmrs::Any;
 use cosmrs::proto::cosmos::authz::v1beta1::MsgExec;
 use cosmrs::proto::cosmwasm::wasm::v1::MsgExecuteContract;
-use cosmrs::{AccountId, Any};
 use cosmwasm_std::Binary;
 use mars_types::AssetUnchecked;
 use prost::Message;
 use serde_json::Value;
-use sha2::{Digest, Sha256};
 
 use super::super::Payment;
 use super::assets::Assets;
 use super::history::Change;
 use crate::chain::Event;
+use crate::chain::modules::{self, DISTRIBUTION, UNBONDING};
 use crate::network::Network;
 use crate::tx::message::name_of;
 
@@ -27,20 +27,11 @@ const IBC_SEND: &str = "ibc_send";
 const IBC_RECEIVE: &str = "ibc_receive";
 const IBC_REFUND: &str = "ibc_refund";
 
-pub const FEE_COLLECTOR: &str = "fee_collector";
-pub const BONDED: &str = "bonded_tokens_pool";
-const UNBONDING: &str = "not_bonded_tokens_pool";
-const DISTRIBUTION: &str = "distribution";
-const MODULES: [&str; 7] = [FEE_COLLECTOR, BONDED, UNBONDING, DISTRIBUTION, "gov", "mint", "transfer"];
-
-/// The account of one of the chain's modules.
-pub fn module(network: &Network, name: &str) -> Option<String> {
-    Some(AccountId::new(&network.bech32_prefix, Sha256::digest(name).get(..20)?).ok()?.to_string())
-}
-
 /// The names of the protocol's contracts and the chain's modules, by address.
 pub fn names(network: &Network) -> BTreeMap<String, String> {
-    let modules = MODULES.iter().filter_map(|name| Some((module(network, name)?, name.to_string())));
+    let modules = modules::ALL
+        .iter()
+        .filter_map(|name| Some((modules::address(&network.bech32_prefix, name)?, name.to_string())));
     let contracts = network.mars.contracts.iter().map(|(name, it)| (it.address.clone(), name.clone()));
     modules.chain(contracts).collect()
 }

@@ -8,10 +8,9 @@ use serde_json::json;
 
 use super::assets::{Assets, Balances};
 use super::history::{History, Step};
-use super::labels::module;
 use super::{genesis, signed_text};
 use crate::AccountId;
-use crate::chain::{Attribute, Event, Included};
+use crate::chain::{Attribute, Event, Included, modules};
 use crate::network::Network;
 use crate::tx::{authz, message};
 
@@ -73,7 +72,7 @@ fn of_type(type_url: &str) -> Any {
 
 #[test]
 fn a_delegation_has_its_fee_and_its_reward() {
-    let rewards = module(&network(), "distribution").unwrap();
+    let rewards = modules::address("mars", "distribution").unwrap();
     let lines = format!(
         "coin_spent spender=me amount=2uxms
          coin_received receiver=fees amount=2uxms
@@ -151,7 +150,7 @@ fn coins_that_are_sent_to_their_token_without_a_conversion_are_a_loss() {
 
 #[test]
 fn an_unbonding_ends_after_the_transactions_of_its_block() {
-    let pool = module(&network(), "not_bonded_tokens_pool").unwrap();
+    let pool = modules::address("mars", "not_bonded_tokens_pool").unwrap();
     let lines = format!(
         "coin_spent spender={pool} amount=50uxms mode=EndBlock
          coin_received receiver=me amount=50uxms mode=EndBlock"
@@ -176,7 +175,7 @@ fn a_first_validator_stakes_in_the_genesis() {
     let payments = genesis::payments(file.to_string().as_bytes(), &network).unwrap();
     let found: Vec<_> =
         payments.iter().map(|it| (it.from.clone(), it.to.clone(), it.units().u128())).collect();
-    let (account, pool) = (Some(account.to_string()), module(&network, "bonded_tokens_pool"));
+    let (account, pool) = (Some(account.to_string()), modules::address("mars", "bonded_tokens_pool"));
     assert_eq!(found, [(None, account.clone(), 100), (account, pool, 60)]);
 
     file["chain_id"] = json!("other-1");

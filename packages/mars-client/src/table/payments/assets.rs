@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::io::text::quoted;
 use crate::network::Asset;
 use crate::network::amount::{AmountError, find_unit};
-use crate::table::cells::{is_in, mentions, words};
+use crate::table::cells::{is_currency_sign, is_in, mentions, words};
 use crate::table::columns::NOTE_WORDS;
 use crate::table::grid::{Grid, Row};
 use crate::table::problems::Problem;
@@ -20,6 +20,11 @@ const DOLLARS: &str = "$ us$ usd dollar dollars";
 const SCALES: &str = "000s thousands millions cents";
 /// Units that are also ordinary words, as in "Mars DAO" and "base pay".
 const AMBIGUOUS: &str = "mars base";
+/// Columns that describe a payee, who may be called Dai or Yuan, or work in PHP.
+const PAYEE_WORDS: &str =
+    "name surname first last employee contributor payee member role title job team department business";
+/// Followed by "in", these announce a unit, whether we know it or not.
+const ANNOUNCERS: &str = "amount amounts figures values salaries wages";
 
 /// An asset, counted in units of 10^`exponent` base units.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -58,33 +63,39 @@ impl<'a> Assets<'a> {
         let mut common: Vec<Mention> =
             chosen.iter().map(|unit| mention(unit.trim(), "--asset".into(), true)).collect();
         let mut named: Vec<String> = words(&amounts.name).into_iter().filter(is_in_header).collect();
+        named.extend(suspects(&amounts.name).chain(abbreviation_in_brackets(&amounts.name)));
         named.sort_unstable();
         named.dedup();
         common.extend(named.iter().map(|word| mention(word, amounts.to_string(), true)));
 
         let is_in_title = |word: &str| assets.is_money(word) && !is_in(word, AMBIGUOUS);
-        let titles = grid
-            .titles
-            .iter()
-            .flat_map(|title| units::in_title(title, is_in_title).into_iter().map(|word| (word, title.line)));
+        let titles = grid.titles.iter().flat_map(|title| {
+            let text = title.cells.join(" ");
+            let found = units::in_title(title, is_in_title).into_iter().chain(suspects(&text));
+            found.map(|word| (word, title.line)).collect::<Vec<_>>()
+        });
         let titles: BTreeMap<String, usize> = titles.collect();
         common.extend(titles.iter().map(|(word, line)| mention(word, format!("line {line}"), false)));
         // A mistake here would otherwise be reported for every row.
         assets.agree(&common).map_err(|problem| (grid.first_line(), problem))?;
 
         let others = (0..grid.width()).filter(|index| *index != amounts.index);
-        let columns = others.filter_map(|index| {
+        let is_of_payee = |name: &str| {
+            mentions(name, PAYEE_WORDS)
+                && words(name).iter().all(|word| word == "unit" || !is_in(word, units::LABELS))
+        };
+        let columns = others.filter(|index| !is_of_payee(grid.name(*index))).map(|index| {
             let name = grid.name(index);
             let cells = || grid.rows.iter().map(|row| row.cell(index)).filter(|cell| !cell.is_empty());
             let is_note = mentions(name, NOTE_WORDS) && !mentions(name, units::LABELS);
             let has_units = units::is_label(name)
+                || words(name).last().is_some_and(|word| word == "in")
                 || cells().all(|cell| assets.is_money(cell))
                 || (!is_note
                     && cells().any(|cell| {
                         (assets.find(cell).is_some() || is_in(cell, DOLLARS)) && !is_in(cell, AMBIGUOUS)
                     }));
-            // A payee may be called Dai or Luna.
-            (has_units || !mentions(name, "name")).then(|| (Column { index, name: name.into() }, has_units))
+            (Column { index, name: name.into() }, has_units)
         });
         (assets.columns, assets.common) = (columns.collect(), common);
         Ok(assets)
@@ -125,7 +136,7 @@ impl<'a> Assets<'a> {
         for mention in &others {
             let unit = self.find(&mention.text).ok_or_else(|| {
                 format!(
-                    "{}, which is not an asset of this network; amounts are never converted",
+                    "{}, which is not an asset of this network; amounts are never converted, so remove it only if it is not their unit",
                     says(mention)
                 )
             })?;
@@ -158,4 +169,33 @@ impl<'a> Assets<'a> {
             || is_in(word, SCALES)
             || self.find(word).is_some()
     }
+}
+
+/// What may be a foreign unit in a title or a header, although its words in lower case do not show that: `R$`,
+/// `TRY`, or whatever follows "amounts in".
+fn suspects(text: &str) -> impl Iterator<Item = String> + use<> {
+    let tokens: Vec<&str> = text
+        .split(|c: char| !c.is_alphabetic() && !is_currency_sign(c))
+        .filter(|it| !it.is_empty())
+        .collect();
+    let is_foreign = |token: &&&str| {
+        token.contains(is_currency_sign) || (units::is_currency(token) && !is_in(token, "all top"))
+    };
+    let announced = tokens.windows(3).filter_map(|three| match three {
+        [noun, word, unit] if is_in(noun, ANNOUNCERS) && is_in(word, "in") && !is_in(unit, "us") => {
+            Some(unit)
+        }
+        _ => None,
+    });
+    let found: Vec<String> =
+        tokens.iter().filter(is_foreign).chain(announced).map(|it| it.to_lowercase()).collect();
+    found.into_iter()
+}
+
+/// Like `rs` in `Amount (Rs.)`.
+fn abbreviation_in_brackets(header: &str) -> Option<String> {
+    let inside = header.split(['(', '[']).nth(1)?.split([')', ']']).next()?;
+    let word = inside.trim().trim_end_matches('.').to_lowercase();
+    let is_short = (1..=3).contains(&word.chars().count()) && word.chars().all(char::is_alphabetic);
+    (is_short && !is_in(&word, "net due")).then_some(word)
 }

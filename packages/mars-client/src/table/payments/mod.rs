@@ -78,16 +78,20 @@ impl Payments {
             Some((last, body)) if is_total(last, &address_column) && !body.is_empty() => (body, Some(last)),
             _ => (grid.rows.as_slice(), None),
         };
-        let (mut rows, mut problems) = (Vec::with_capacity(body.len()), vec![]);
+        let (mut rows, mut problems, mut sum) = (Vec::with_capacity(body.len()), vec![], Uint128::zero());
         for row in body {
             let payment = columns.check_fit(row).and_then(|()| {
                 let account = cells::address(row.cell(address_column.index), prefix)?;
-                if row.cells.iter().any(|cell| is_total_label(cell)) {
+                let amount = reader.amount(row, None)?;
+                let is_sum =
+                    row.cells.iter().any(|cell| cells::mentions(cell, TOTAL_WORDS)) && amount.value == sum;
+                if is_sum || row.cells.iter().any(|cell| is_in(cell, "total")) {
                     return Err(
                         "the row is labeled as a total, but has an address; remove one of them".into()
                     );
                 }
-                Ok(Payment { line: row.line, account, amount: reader.amount(row, None)? })
+                sum = sum.saturating_add(amount.value);
+                Ok(Payment { line: row.line, account, amount })
             });
             match payment {
                 Ok(payment) => rows.push(payment),

@@ -225,7 +225,8 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     let mut paid = String::new();
     match &execution {
         Some(Ok(Execution { txhash, height, time, payments })) => {
-            rows.push(("executed", format!("{}, in block {height}", utc(*time))));
+            let time = time.map(|time| format!(", at {}", utc(time))).unwrap_or_default();
+            rows.push(("executed", format!("in block {height}{time}")));
             rows.push(("txhash", txhash.clone()));
             let lines: Vec<String> =
                 payments.iter().map(|payment| payments::text(context, payment)).collect();

@@ -113,7 +113,10 @@ fn a_key_pays_all_or_nobody(mars: &Protocol) {
     // The bank refuses to pay the chain's modules.
     let module = AccountId::new("mars", &mars_codec::address::module("fee_collector")).unwrap();
     fs::write(mars.path("list.csv"), format!("{},5USDM\n{module},5USDM", stranger(1))).unwrap();
-    assert!(fails(mars, 7, &format!("{pay} --gas 900000")).contains("not allowed to receive"));
+    assert!(fails(mars, 6, pay).contains("the chain's module fee_collector"));
+    assert!(
+        fails(mars, 7, &format!("{pay} --gas 900000 --gift {module}")).contains("not allowed to receive")
+    );
     assert_eq!(usdm(mars, &stranger(1)), 0);
 
     let (file, contract) =
