@@ -7,8 +7,8 @@ import { test } from "node:test";
 import { invoiceText, readStatement, statementFile } from "mars-sdk";
 
 import * as chain from "./chain.ts";
-import { output, result } from "./marsd.ts";
 import { accountWith, timedStatement } from "./long-statement.ts";
+import { output, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { withUsdm } from "./stage.ts";
 
@@ -88,7 +88,9 @@ test("an account's statement of 100,000 rows takes at most 12 times as long as o
   const [small, large] = [await accountWith(10_000), await accountWith(100_000)];
   for (const format of [["--csv"], ["--output", "json"], []]) {
     const [short, long] = [await timedStatement(small, format), await timedStatement(large, format)];
-    const figures = [short, long].map(({ seconds, megabytes }) => `${seconds.toFixed(1)} s in ${megabytes} MB`);
+    const figures = [short, long].map(
+      ({ seconds, megabytes }) => `${seconds.toFixed(1)} s in ${megabytes} MB`,
+    );
     t.diagnostic(`${format.join(" ") || "text"}: ${figures.join(" and ")}`);
     assert(long.seconds <= 12 * short.seconds && long.megabytes < 500, figures.join(" and "));
     assert.match(long.progress, /reading/);

@@ -38,13 +38,25 @@ test("a statement has IBC transfers, refunds and the fees of failed transactions
   // Orbit refuses payments to its fee collector.
   const blocked = toBech32("orbit", createHash("sha256").update("fee_collector").digest().subarray(0, 20));
   await send("3USDC", blocked);
-  const failed = await marsd(["tx", "wasm", "execute", "usdm", '{"burn_lost":7}', "--gas", "200000", "--from", "trader"]);
+  const failed = await marsd([
+    "tx",
+    "wasm",
+    "execute",
+    "usdm",
+    '{"burn_lost":7}',
+    "--gas",
+    "200000",
+    "--from",
+    "trader",
+  ]);
   assert.equal(failed.status, 7, failed.stderr);
 
   const rows = (await rowsOf("trader")).slice(known);
   assert.equal(rows.filter(({ kind }) => kind === "fee").length, 3);
   assert.deepEqual(
-    rows.filter(({ kind }) => kind !== "fee").map((row) => [row.kind, row.counterparty, row.amount, row.memo]),
+    rows
+      .filter(({ kind }) => kind !== "fee")
+      .map((row) => [row.kind, row.counterparty, row.amount, row.memo]),
     [
       ["ibc_receive", trader.address, "7000000", "invoice 7"],
       ["ibc_send", trader.address, "-2000000", ""],
@@ -56,7 +68,14 @@ test("a statement has IBC transfers, refunds and the fees of failed transactions
 
 test("a validator's statement begins with its genesis stake, and has its rewards", async () => {
   const operator = await wasmd(0, "keys", "show", "validator", "--address");
-  const { hash } = await asOperator(0, XMS_GAS_PRICE, "staking", "delegate", await validatorAddress(0), "5uxms");
+  const { hash } = await asOperator(
+    0,
+    XMS_GAS_PRICE,
+    "staking",
+    "delegate",
+    await validatorAddress(0),
+    "5uxms",
+  );
   const rows = await rowsOf(operator);
   assert(rows.some(({ kind, txhash, amount }) => kind === "genesis" && !txhash && amount.startsWith("-")));
   const kinds = new Set(rows.filter(({ txhash }) => txhash === hash).map(({ kind }) => kind));
