@@ -127,7 +127,7 @@ export {
   Network,
   type NetworkFile,
 } from "./network.js";
-export { latestBlock, nextTime, type Querier, runQuery, unlessRefused } from "./node.js";
+export { latestBlock, nextTime, type Querier, QueryFailed, runQuery, unlessRefused } from "./node.js";
 export {
   foreclosesPausedCollateral,
   lateBonusIgnoresPauses,

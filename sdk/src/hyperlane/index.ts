@@ -6,6 +6,7 @@ export { type EvmLog, type EvmProvider, EvmToken, type EvmTransaction, type Retu
 export { decodeMessage, sentMessages, type TransferMessage } from "./message.js";
 export {
   checkReturnRecipient,
+  isModule,
   type ReturnOutlook,
   type ReturnState,
   returnOutlook,

@@ -37,7 +37,8 @@ const accountType = (address: string): Query<string> => ({
   shownAs: { message: { auth: { account: { address } } } },
 });
 
-async function isModule(querier: Querier, address: string): Promise<boolean> {
+/** Whether an address is the account of one of the chain's modules, such as the fee collector. */
+export async function isModule(querier: Querier, address: string): Promise<boolean> {
   if (MODULES.map(moduleWord).includes(localWord(address))) return true;
   try {
     return (await querier.query(accountType(address))).endsWith(".ModuleAccount");

@@ -1,9 +1,9 @@
 import { fromBech32 } from "@cosmjs/encoding";
-import { contractQuery, type Network, unlessRefused } from "mars-sdk";
-import { encodeFields } from "mars-sdk/wire";
+import type { Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "preact/compat";
 import { addressProblem, cleanAddress } from "../../actions/addresses";
 import { lossWarning } from "../../actions/loss";
+import { kindAt } from "../../chain/account-kind";
 import type { Live } from "../../chain/live";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
@@ -35,15 +35,6 @@ export type AddressChain = {
 /** The addresses of keys are shorter. */
 const CONTRACT_BYTES = 32;
 
-/** Other accounts have long addresses too, such as interchain accounts. */
-async function kindAt(live: Live, address: string): Promise<"token" | "contract" | "account"> {
-  const token = contractQuery(address, { token_info: {} });
-  const path = "/cosmwasm.wasm.v1.Query/ContractInfo";
-  const queries = [token, { ...token, path, data: encodeFields(address), read: () => true }];
-  const [isToken, isContract] = await Promise.all(queries.map((each) => unlessRefused(live.query(each))));
-  return isToken ? "token" : isContract ? "contract" : "account";
-}
-
 /** Checks a typed address by the rules of marsd, by default on the current chain. Consent stands for its --gift. */
 export function useAddress(typed: string, role: Role, on?: AddressChain): CheckedAddress {
   const app = useApp();
@@ -56,12 +47,14 @@ export function useAddress(typed: string, role: Role, on?: AddressChain): Checke
   const problem = addressProblem(address, name, prefix) ?? loss;
   const isUnlisted = role !== "lookup" && !problem && !listed;
   const isLong = isUnlisted && fromBech32(address, address.length).data.length === CONTRACT_BYTES;
-  const read = isLong && live ? () => kindAt(live, address) : undefined;
+  const read = isUnlisted && live ? () => kindAt(live, address, isLong) : undefined;
   const { value: kind, error } = useLoad(["account kind", address], read);
   const [accepted, accept] = useState<string>();
   if (problem) return address === "" ? {} : { problem };
   if (isGift) return { address, note: t("Anything sent to it will belong to the MarsDAO.") };
-  if (!isLong || kind === "account") return { address };
+  if (!(read || isLong) || kind === "account") return { address };
+  if (kind === "module")
+    return { problem: t("This account belongs to the chain itself. Anything sent to it is lost.") };
   if (kind === "token") return { problem: t("This is the address of a token. Anything sent to it is lost.") };
   if (live && !kind) return error ? { problem: t("The node cannot be reached.") } : { note: t("Checking…") };
   return {
