@@ -62,6 +62,7 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   await phone.getByRole("link", { name: /^Block/ }).click();
   await sees(phone, `Sender${newcomer}`);
   const receipt = await phone.locator(".receipt").textContent();
-  expect(receipt).toContain(`Sender${newcomer}Recipient${friend}Balance change−35.`);
+  expect(receipt).toContain(`Sender${newcomer}Recipient${friend}Amount received35.`);
+  expect(receipt).toContain("USDMBalance change−35.");
   expect(receipt).toContain(reviewed?.replace("Network fee", "Fee paid"));
 });

@@ -26,21 +26,20 @@ export function describeTransfers(
     type === "transfer" && s.msg_index !== undefined && !hasCoin(s.sender) && !hasCoin(s.recipient);
 
   // The module's event names a voucher by its path, and in some versions has no amount. The bank's comes with it.
-  const away = all
-    .filter(({ type }) => type === "ibc_transfer")
-    .map(({ s }) => {
-      const paid = all.findLast(
-        (each) => isPayment(each) && each.s.sender === s.sender && each.s.msg_index === s.msg_index,
-      );
-      return t("{who} sent {amount} to …{receiver} on another chain", {
-        who: who(s.sender),
-        amount: coins(paid?.s.amount) || t("coins"),
-        receiver: s.receiver?.slice(-5),
-      });
+  const abroad = all.filter(({ type }) => type === "ibc_transfer");
+  const away = abroad.map(({ s }) => {
+    const paid = all.findLast(
+      (each) => isPayment(each) && each.s.sender === s.sender && each.s.msg_index === s.msg_index,
+    );
+    return t("{who} sent {amount} to …{receiver} on another chain", {
+      who: who(s.sender),
+      amount: coins(paid?.s.amount) || t("coins"),
+      receiver: s.receiver?.slice(-5),
     });
-  if (away.length > 0) return away;
+  });
 
   const told = all.flatMap(({ type, s }) => {
+    if (abroad.some((each) => each.s.msg_index === s.msg_index)) return [];
     if (isPayment({ type, s })) return say(s.sender, coins(s.amount), s.recipient);
     if (type === "delegate")
       return t("{who} staked {amount} with a validator", { who: who(s.delegator), amount: coins(s.amount) });
@@ -56,7 +55,7 @@ export function describeTransfers(
     if (s.action === "burn") return t("{who} burned {amount}", { who: who(s.from), amount });
     return TOKEN_TRANSFERS.includes(s.action ?? "") ? say(s.from, amount, s.to) : [];
   });
-  if (told.length > 0) return told;
+  if (away.length + told.length > 0) return [...away, ...told];
 
   return all.flatMap(({ type, s }) => {
     if (!["wasm-mars_to_coins", "wasm-mars_from_coins"].includes(type) || !hasCoin(s._contract_address))

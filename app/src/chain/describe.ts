@@ -1,6 +1,6 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
-import { type Asset, type Event, type Network, protocolEvents } from "mars-sdk";
+import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
 import { buyerOf, invoiceName } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { tillTag } from "../actions/till";
@@ -8,7 +8,7 @@ import { listOf, t, translate } from "../i18n";
 import { formatExact, inDollars, percent } from "../money/amount";
 import { formatDate } from "../money/time";
 import { describeTransfers } from "./describe-transfers";
-import { type Move, movesOf } from "./moves";
+import { isTopUp, type Move, movesOf } from "./moves";
 import meanings from "./schema/events.json";
 import type { SignedMessage } from "./signed";
 import { capitalize, humanize } from "./words";
@@ -266,7 +266,12 @@ export function describe(
   names: ItemNames = {},
   messages: SignedMessage[] = [],
 ): string[] {
-  const moves = events.flatMap((event) => movesOf(network, event));
+  const said = ownEvents(network, events).filter(isWorthTelling).flatMap(withoutRepeats);
+  // Other messages of the same transaction can be plain transfers.
+  const explained = new Set(said.map(({ attributes }) => attributes.msg_index));
+  const isPlain = (event: Event) =>
+    !explained.has(undefined) && !explained.has(attributesOf(event).msg_index) && !isTopUp(event);
+  const moves = events.flatMap((event) => (isPlain(event) ? [] : movesOf(network, event)));
   /** The amounts that were put into words. The sentences use only some. */
   const sums: string[] = [];
   const amount = (asset: Asset, units?: string) => {
@@ -311,7 +316,6 @@ export function describe(
     },
     message: (s) => [messages[Number(s.msg_index)]].find((each) => each?.to === s._contract_address),
   };
-  const said = ownEvents(network, events).filter(isWorthTelling).flatMap(withoutRepeats);
   if (said.length === 0) return describeTransfers(network, events, formatters);
   const told = said.map(({ name, attributes: s }) => {
     const words = wordsOf(s, formatters);
@@ -325,7 +329,8 @@ export function describe(
       vague.some(({ attributes: s }) => [move.from, move.to].includes(s._contract_address)) &&
       !told.some((sentence) => hasAmount(sentence, formatAmount(move))),
   );
-  return [...told, ...untold.map((move) => describeMove(network, move, you))];
+  const plain = describeTransfers(network, events.filter(isPlain), formatters);
+  return [...told, ...untold.map((move) => describeMove(network, move, you)), ...plain];
 }
 
 /** 15 USDC does not count as 5 USDC. */

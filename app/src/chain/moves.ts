@@ -12,6 +12,12 @@ export const isSignedBy = (events: Event[], account: string | undefined): boolea
     .map(attributesOf)
     .some(({ action, sender }) => action !== undefined && sender === account);
 
+/** An account converts its own balance to make a payment, which is no payment of its own. */
+export function isTopUp(event: Event): boolean {
+  const { owner, recipient = owner } = attributesOf(event);
+  return /^wasm-mars_(to|from)_coins$/.test(event.type) && owner === recipient;
+}
+
 /** `unlisted`: further tokens that count. */
 export function movesOf(network: Network, event: Event, unlisted: Asset[] = []): Move[] {
   const said = attributesOf(event);

@@ -1,12 +1,17 @@
 import type { AssetAmount, Event, Network } from "mars-sdk";
 import { attributesOf } from "mars-sdk";
+import { movesOf, netOf } from "./moves";
+
+export type Recipient = {
+  address: string;
+  /** The listed assets that it received. Undefined on another chain, where anybody can imitate an address of this one. */
+  got?: AssetAmount[];
+};
 
 export type Parties = {
   sender: string | undefined;
-  /** Everybody who received something, other than the sender and the protocol's contracts. */
-  recipients: string[];
-  /** Whether they are on another chain, where anybody can imitate an address of this one. */
-  isRemote: boolean;
+  /** Whom an invoice paid, then everybody who received something, other than the sender and the protocol's contracts. */
+  recipients: Recipient[];
   /** The numbers of the shops that were paid, or that refunded. */
   shops: number[];
   fee: AssetAmount[];
@@ -38,11 +43,19 @@ export function partiesOf(network: Network, events: Event[]): Parties {
   const payments = [...all("wasm-mars_payment"), ...all("wasm-mars_refund")].filter(
     (each) => ours(each) === "payments",
   );
+  const payouts = payments.flatMap(({ payout }) => payout ?? []);
+  const moves = events.flatMap((event) => movesOf(network, event)).filter(({ from, to }) => from !== to);
+  const local = [...new Set([...payouts, ...(remote.length > 0 ? [] : others)])].map((address) => ({
+    address,
+    got: netOf(
+      moves.filter(({ to }) => to === address),
+      address,
+    ),
+  }));
   return {
     sender,
     shops: [...new Set(payments.map(({ merchant }) => Number(merchant)))],
-    recipients: [...new Set(remote.length > 0 ? remote : others)],
-    isRemote: remote.length > 0,
+    recipients: [...local, ...[...new Set(remote)].map((address) => ({ address }))],
     fee: [...fee.matchAll(/(\d+)([^,]+)/g)].map(([, amount = 0, denom = ""]) => ({
       asset: network.assetOfCoin(denom),
       amount: BigInt(amount),

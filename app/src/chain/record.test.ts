@@ -169,3 +169,39 @@ test("a change of tills names them", () => {
     "The tills of shop 1 are now: 1111-1111",
   ]);
 });
+
+test("a payment shows its payout, and a transfer beside it shows its own amount", () => {
+  const [thief, victim, payments] = ["mars1thief", "mars1victim", network.address("payments")];
+  const transfer = (from: string, to: string, amount: string, msg_index: string) =>
+    event("wasm", { _contract_address: "mars1usdm", action: "transfer", from, to, amount, msg_index });
+  const { actions, recipients } = recordOf(thief, [
+    transfer(thief, payments, "2000000", "0"),
+    emitted("payment", {
+      ...PAYMENT,
+      _contract_address: payments,
+      amount: "",
+      payer: thief,
+      payout: thief,
+      msg_index: "0",
+    }),
+    transfer(payments, thief, "2000000", "0"),
+    transfer(thief, victim, "1", "1"),
+  ]);
+  expect(actions).toEqual([
+    expect.stringMatching(/^…thief paid 2 USDM/),
+    "…thief sent 0.000001 USDM to …ictim",
+  ]);
+  expect(recipients.map(({ address, got }) => `${address} ${got?.map(formatAmount)}`)).toEqual([
+    "mars1thief 2 USDM",
+    "mars1victim 0.000001 USDM",
+  ]);
+});
+
+test("a transfer to another chain hides none on this one", () => {
+  const coins = (recipient: string, amount: string, msg_index: string) =>
+    event("transfer", { sender: ME, recipient, amount, msg_index });
+  const away = event("ibc_transfer", { sender: ME, receiver: "noble1there", msg_index: "0" });
+  expect(read(ME, coins("mars1escrow", "1uusdc", "0"), away, coins("mars1other", "2000000uusdc", "1"))).toBe(
+    "You sent 0.000001 USDC to …there on another chain,You sent 2 USDC to …other",
+  );
+});

@@ -11,7 +11,7 @@ import {
 } from "mars-sdk";
 import { buyerOf } from "../actions/pay-invoice";
 import { describe, describeAttempt, type ItemNames, ownEvents } from "./describe";
-import { isSignedBy, movesFor, netOf } from "./moves";
+import { isSignedBy, isTopUp, movesFor, netOf } from "./moves";
 import { ownPart } from "./own-part";
 import { type Parties, partiesOf } from "./parties";
 import { readSigned } from "./signed";
@@ -107,12 +107,6 @@ export function readTransaction(
     refund: invoiceIn(network, events, "mars_refund"),
     proposal: ours.find((s) => network.contractAt(s._contract_address ?? "") === "governance")?.proposal,
   };
-}
-
-/** An account converts its own balance to make a payment, which is no payment of its own. */
-function isTopUp(event: Event): boolean {
-  const { owner, recipient = owner } = attributesOf(event);
-  return /^wasm-mars_(to|from)_coins$/.test(event.type) && owner === recipient;
 }
 
 function invoiceIn(network: Network, events: Event[], name: string): Payment | undefined {

@@ -1,4 +1,5 @@
 import type { AssetAmount } from "mars-sdk";
+import { Fragment } from "preact/compat";
 import { Link } from "wouter-preact";
 import { invoiceName } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
@@ -13,7 +14,7 @@ export const formatChange = ({ asset, amount }: AssetAmount): string =>
 
 /** The facts of a transaction's record, with full addresses and every digit. */
 export function Receipt({ of, withSender = false }: { of: TransactionRecord; withSender?: boolean }) {
-  const { sender, shops, recipients, isRemote, changes, memo, fee, proposal: id } = of;
+  const { sender, shops, recipients, changes, memo, fee, proposal: id } = of;
   const invoice = of.payment ?? of.refund;
   return (
     <dl className="facts-list">
@@ -22,8 +23,13 @@ export function Receipt({ of, withSender = false }: { of: TransactionRecord; wit
         <ShopRow key={each} merchant={each} />
       ))}
       {invoice && <Row name={t("Invoice")} value={invoiceName(invoice.id)} />}
-      {recipients.map((each) => (
-        <Row key={each} name={isRemote ? t("Recipient on another chain") : t("Recipient")} value={each} />
+      {recipients.map(({ address, got }) => (
+        <Fragment key={`${address} ${!got}`}>
+          <Row name={got ? t("Recipient") : t("Recipient on another chain")} value={address} />
+          {got && (
+            <Row name={t("Amount received")} value={listOf(got.map(formatAmount)) || t("No listed asset")} />
+          )}
+        </Fragment>
       ))}
       {id && (
         <Row
