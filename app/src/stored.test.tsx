@@ -125,13 +125,13 @@ describe("0.16.0", () => {
   test("the transactions that were on their way", async () => {
     vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
     const live = connectTo({ tx: () => ({ height: "11", tx_result: { code: 0, events: [] } }) });
-    const transactions = new Transactions(network, live, {} as WalletLink);
+    const transactions = new Transactions(network, live, { wallet: { state: "idle" } } as WalletLink);
     const finished = new Promise<void>((resolve) =>
       transactions.watch(() => {
         if ([...transactions.all().values()].every(({ stage }) => stage !== "waiting")) resolve();
       }),
     );
-    expect([...transactions.all().keys()]).toEqual(["mint", "swap"]);
+    expect([...transactions.all().keys()]).toEqual([`${YOU} mint`, `${YOU} swap`]);
     await finished;
     expect(transactions.progress("mint")).toMatchObject({ stage: "done", hash: "AA11", height: 11 });
     expect(transactions.progress("swap")).toMatchObject({ stage: "done", hash: "BB22", height: 11 });
@@ -169,9 +169,11 @@ describe("0.18.0", () => {
 
   test("a transaction whose fee another tab has raised", async () => {
     const live = connectTo({ tx: () => ({ height: "11", tx_result: { code: 0, events: [] } }) });
-    const transactions = new Transactions(network, live, {} as WalletLink);
+    const transactions = new Transactions(network, live, { wallet: { state: "idle" } } as WalletLink);
     const [cheap, raised] = [/^B92424BF/, /^8A08EB43/].map((hash) => expect.stringMatching(hash));
-    expect([...transactions.all()]).toEqual([["send", { stage: "waiting", hashes: [cheap, raised] }]]);
+    expect([...transactions.all()]).toEqual([
+      [expect.stringMatching(/ar94c send$/), { stage: "waiting", hashes: [cheap, raised] }],
+    ]);
     await new Promise<void>((resolve) => transactions.watch(resolve));
     expect(transactions.progress("send")).toMatchObject({ stage: "done", hash: raised, height: 11 });
   });
@@ -250,8 +252,16 @@ describe("0.21.0", () => {
     for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
     vi.stubGlobal("document", { addEventListener });
     const done = { stage: "done" };
-    const transactions = { watch: () => () => undefined, progress: () => done, clear: () => undefined };
-    const app = { network, live: connectTo({}), transactions };
+    const nothing = () => undefined;
+    const watch = () => nothing;
+    const transactions = {
+      watch,
+      watchOtherTabs: watch,
+      progress: () => done,
+      adopt: nothing,
+      clear: nothing,
+    };
+    const app = { network, live: connectTo({}), link: { watch }, transactions };
     const page = (
       <AppContext value={app as unknown as App}>
         <ComposeEffects />

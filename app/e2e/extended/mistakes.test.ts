@@ -1,5 +1,6 @@
 // Double presses, wrong addresses and lost connections: nothing happens twice, and the app says what to do next.
 
+import { toBech32 } from "@cosmjs/encoding";
 import { Mars } from "mars-sdk";
 import { expect, test } from "vitest";
 import { press, sees, sign, type } from "../act";
@@ -32,11 +33,51 @@ test("while an outcome is unknown, the form signs nothing new, and resends the s
   await type(page, "You send", "1");
   await sees(page, "Send 1 USDC");
   expect(await page.getByRole("button", { name: "Send 1 USDC" }).isDisabled()).toBe(true);
+  await press(page, "Resend it");
+  await sees(page, "Resending failed.");
   isLost = false;
   await press(page, "Resend it");
   await sees(page, /^MemoRent$/);
   await sees(page, /^Balance change−5\.847954 USDC$/);
   expect(sent.size).toBe(1);
+  expect(await page.getByLabel("You send", { exact: true }).inputValue()).toBe("");
+});
+
+test("an unknown outcome locks the form in a tab that was already open, but not for another account", async () => {
+  const { chain } = stage();
+  const first = await stage().open(`/send?pay=5USDC&to=${await chain.addressOf("voter")}`);
+  const url = first.url();
+  const openTab = async (account: string) => {
+    const page = await first.context().newPage();
+    await page.addInitScript(
+      `localStorage["mars.wallet"] = "Test account"; localStorage["mars.test-account"] = "${account}";`,
+    );
+    await page.goto(url);
+    await page.getByRole("button", { name: "Send 5 USDC" }).click({ trial: true });
+    return page;
+  };
+  await first.getByRole("button", { name: "Send 5 USDC" }).click({ trial: true });
+  const second = await openTab("minter");
+  await first
+    .context()
+    .route(`${chain.rpc}/`, (route) =>
+      route.request().postDataJSON().method === "broadcast_tx_sync"
+        ? route.fulfill({ body: "", headers: { "access-control-allow-origin": "*" } })
+        : route.continue(),
+    );
+  await press(first, "Send 5 USDC");
+  await press(first, "Confirm");
+  await sees(first, "Looking for it.");
+  await sees(second, "Wait for a block");
+  expect(await second.locator("main [type=submit]").isDisabled()).toBe(true);
+  await first.close();
+
+  const trader = await openTab("trader");
+  await second.context().unrouteAll();
+  await sees(second, "You sent 5 USDC");
+  expect(await second.getByLabel("You send", { exact: true }).inputValue()).toBe("");
+  expect(await trader.locator("main .note.good").count()).toBe(0);
+  expect(await trader.getByLabel("You send", { exact: true }).inputValue()).toBe("5");
 });
 
 test("the address field says what is wrong, and takes an address in upper case", async () => {
@@ -50,6 +91,7 @@ test("the address field says what is wrong, and takes an address in upper case",
     [friend.slice(0, -1) + (friend.endsWith("q") ? "p" : "q"), "It has a typo."],
     [`M${friend.slice(1)}`, "It mixes upper and lower case."],
     [`0x${"12".repeat(20)}`, "Those start with mars1."],
+    ["mars17xpfvakm2amg962yls6f84z3kell8c5ldy6e7x", "This account belongs to the chain itself."],
     [lp_token, "This is the address of a token."],
     [mars.network.address("swap"), "This is the address of the swap contract."],
     [mars.network.address("governance"), "will belong to the MarsDAO"],
@@ -57,6 +99,14 @@ test("the address field says what is wrong, and takes an address in upper case",
     await page.getByLabel(TO).fill(typed);
     await sees(page, words);
   }
+  // An interchain account has a long address, but no contract.
+  await page.getByLabel(TO).fill(
+    toBech32(
+      "mars",
+      Uint8Array.from({ length: 32 }, (_, at) => at * 7),
+    ),
+  );
+  await page.getByRole("button", { name: "Send 5 USDC" }).click({ trial: true });
   await page.getByLabel(TO).fill(friend.toUpperCase());
   await sign(page, "Send 5 USDC");
   await sees(page, `Recipient${friend}`);

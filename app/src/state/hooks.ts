@@ -128,9 +128,16 @@ export function useAccount(): Account | undefined {
   return wallet.state === "connected" ? wallet.account : undefined;
 }
 
-/** Progress of the last transaction that was sent from a place in the app. */
+/** Progress of the last transaction that the account sent from a place in the app, in whichever tab. */
 export function useProgress(place: string): Progress | undefined {
   const { transactions } = useApp();
+  // Another account has another progress.
+  useWallet();
+  useEffect(() => {
+    const adopt = () => transactions.adopt(place);
+    adopt();
+    return transactions.watchOtherTabs(adopt);
+  }, [transactions, place]);
   const progress = useStore(transactions.watch, () => transactions.progress(place));
   useEffect(() => progress && seen.showing(progress), [progress]);
   return progress;

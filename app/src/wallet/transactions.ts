@@ -35,6 +35,10 @@ export const busy = (progress: Progress | undefined) =>
 
 type Stored = Pending & { place: string };
 
+/** Each account has its own progress at a place. */
+const slotOf = (sender: string, place: string) => `${sender} ${place}`;
+const placeOf = (slot: string) => slot.slice(slot.indexOf(" ") + 1);
+
 const hashesOf = ({ hash, replaces = [] }: Pending) => [...replaces, hash];
 /** A transaction keeps the identity of its first version when its fee is raised. */
 const idOf = (pending: Pending) => hashesOf(pending)[0];
@@ -49,7 +53,7 @@ const REMEMBERED = 86_400_000;
  */
 const storages = (): Store[] => [deviceStore, tabStore];
 
-/** Sends transactions in turn. Each place in the app that sends has its own progress, which outlives its tab. */
+/** Sends each account's transactions in turn. Each place in the app that sends has its own progress, which outlives its tab. */
 export class Transactions {
   private readonly network: Network;
   private readonly live: Live;
@@ -57,10 +61,10 @@ export class Transactions {
   /** Where the browser keeps the transactions that are on their way. */
   private readonly key: string;
   private readonly senders = new Map<string, Sender>();
-  /** The bytes that each place has signed last, for its receipt. */
+  /** The bytes that each slot has signed last, for its receipt. */
   private readonly signed = new Map<string, string>();
-  private turn: Promise<unknown>;
-  private places: ReadonlyMap<string, Progress> = new Map();
+  private readonly turns = new Map<string, Promise<unknown>>();
+  private slots: ReadonlyMap<string, Progress> = new Map();
   private watchers = new Set<() => void>();
 
   constructor(network: Network, live: Live, link: WalletLink) {
@@ -71,7 +75,7 @@ export class Transactions {
     const stored = storages().flatMap((storage) => this.stored(storage));
     stored.sort((a, b) => hashesOf(a).length - hashesOf(b).length);
     const latest = new Map(stored.map((pending) => [idOf(pending), pending]));
-    this.turn = Promise.allSettled([...latest.values()].map((pending) => this.resume(pending)));
+    for (const pending of latest.values()) this.queue(pending.sender, this.resume(pending));
   }
 
   watch = (changed: () => void) => {
@@ -90,20 +94,33 @@ export class Transactions {
     return () => removeEventListener("storage", listener);
   }
 
-  progress = (place: string): Progress | undefined => this.places.get(place);
+  progress = (place: string): Progress | undefined => this.slots.get(this.slotAt(place));
 
-  /** The progress of every place; a new map after each change. */
-  all = (): ReadonlyMap<string, Progress> => this.places;
+  /** The progress of every account at every place; a new map after each change. */
+  all = (): ReadonlyMap<string, Progress> => this.slots;
 
-  /** Follows what another tab has sent from this place since this one was opened. */
+  /** Follows what other tabs have sent from this place since this one was opened. */
   adopt(place: string): void {
-    const pending = this.stored(deviceStore).findLast((each) => each.place === place);
-    if (pending && !busy(this.progress(place))) void this.resume(pending);
+    for (const pending of this.stored(deviceStore).reverse()) {
+      const { sender, until } = pending;
+      if (pending.place !== place || busy(this.slots.get(slotOf(sender, place)))) continue;
+      const isOpen = () => this.stored(deviceStore).some((each) => idOf(each) === idOf(pending));
+      // Once its own tab has reported it as not sent, this one must not broadcast it.
+      this.queue(
+        sender,
+        this.resume({
+          ...pending,
+          get until() {
+            return isOpen() ? until : 0;
+          },
+        }),
+      );
+    }
   }
 
   clear(place: string): void {
-    const stage = this.progress(place)?.stage;
-    if (stage === "done" || stage === "failed") this.set(place, undefined);
+    const step = this.progress(place);
+    if (step && !busy(step)) this.set(this.slotAt(place), undefined);
   }
 
   /**
@@ -111,102 +128,128 @@ export class Transactions {
    * no higher gas price than was `shown`, until the user raises the fee.
    */
   async send(place: string, address: string, calls: Calls, shown?: GasPrice[], memo = ""): Promise<void> {
-    if (busy(this.progress(place))) return;
-    this.set(place, { stage: [...this.places.values()].some(busy) ? "queued" : "checking" });
-    this.turn = Promise.allSettled([this.turn]).then(async () => {
+    const slot = slotOf(address, place);
+    // A sleeping tab can miss the event of another.
+    this.adopt(place);
+    if (busy(this.slots.get(slot))) return;
+    const isQueued = [...this.slots].some(([each, step]) => each.startsWith(address) && busy(step));
+    this.set(slot, { stage: isQueued ? "queued" : "checking" });
+    const sent = Promise.resolve(this.turns.get(address)).then(async () => {
       const library = await loadSendingCode();
-      if (library === undefined) return this.set(place, { stage: "failed", why: { kind: "not loaded" } });
-      const outcome = this.sign(library, place, address, calls, memo, shown);
-      await this.settle(library, place, outcome, calls);
+      if (library === undefined) return this.set(slot, { stage: "failed", why: { kind: "not loaded" } });
+      const outcome = this.sign(library, slot, address, calls, memo, shown);
+      await this.settle(library, slot, outcome, calls);
     });
-    await this.turn;
+    this.queue(address, sent);
+    await sent;
+  }
+
+  /** That of the connected account, or without one, of whoever sent from this place. */
+  private slotAt(place: string): string {
+    const { wallet } = this.link;
+    if (wallet.state === "connected") return slotOf(wallet.account.address, place);
+    return [...this.slots.keys()].findLast((slot) => placeOf(slot) === place) ?? "";
+  }
+
+  /** The account's next transaction waits for `work`. */
+  private queue(address: string, work: Promise<void>): void {
+    this.turns.set(address, Promise.allSettled([this.turns.get(address), work]));
   }
 
   private async sign(
     { Sender, extraGas }: Library,
-    place: string,
+    slot: string,
     address: string,
     calls: Calls,
     memo: string,
     maxGasPrices?: GasPrice[],
   ): Promise<Included> {
-    this.set(place, { stage: "checking" });
+    this.set(slot, { stage: "checking" });
     const signer = await this.link.signer(address);
     const sender =
       this.senders.get(address) ?? new Sender({ network: this.network, rpc: this.live.rpc }, signer, address);
     sender.signer = signer;
     this.senders.set(address, sender);
     return sender.send(calls, {
-      onQueued: () => this.set(place, { stage: "queued" }),
-      onPlanned: ({ fee }) => this.set(place, { stage: "signing", fee }),
-      onUnclear: (pending) => this.set(place, { ...waiting(pending), unclear: true }),
+      onQueued: () => this.set(slot, { stage: "queued" }),
+      onPlanned: ({ fee }) => this.set(slot, { stage: "signing", fee }),
+      onUnclear: (pending) => this.set(slot, { ...waiting(pending), unclear: true }),
       maxGasPrices,
       extraGas,
       memo,
-      ...this.bidding(place),
+      ...this.bidding(slot),
     });
   }
 
-  private bidding(place: string, id?: string): BiddingOptions {
+  private bidding(slot: string, id?: string): BiddingOptions {
     return {
       onSigned: (pending) => {
         id = idOf(pending);
-        this.signed.set(place, pending.tx);
-        this.store((all) => [...all.filter((each) => idOf(each) !== id), { ...pending, place }]);
-        this.set(place, waiting(pending));
+        this.signed.set(slot, pending.tx);
+        this.store((all) => [
+          ...all.filter((each) => idOf(each) !== id),
+          { ...pending, place: placeOf(slot) },
+        ]);
+        this.set(slot, waiting(pending));
       },
       onOutbid: (raise) => {
-        const shown = this.progress(place);
-        if (shown?.stage === "waiting" && shown.hashes[0] === id) this.set(place, { ...shown, raise });
+        const shown = this.slots.get(slot);
+        if (shown?.stage === "waiting" && shown.hashes[0] === id) this.set(slot, { ...shown, raise });
       },
     };
   }
 
   private async resume(pending: Stored): Promise<void> {
     const { place, sender, until, tx } = pending;
-    this.signed.set(place, tx);
-    this.set(place, waiting(pending));
+    const slot = slotOf(sender, place);
+    this.signed.set(slot, tx);
+    this.set(slot, waiting(pending));
     const library = await loadSendingCode();
     if (library === undefined)
-      return this.set(place, { ...waiting(pending), unclear: true, needsReload: true });
+      return this.set(slot, { ...waiting(pending), unclear: true, needsReload: true });
     const outcome = library.followBidding(
       { network: this.network, rpc: this.live.rpc },
       pending,
       () => this.link.signer(sender),
       {
         signal: AbortSignal.timeout(Math.max(0, until - Date.now())),
-        ...this.bidding(place, idOf(pending)),
+        ...this.bidding(slot, idOf(pending)),
       },
     );
-    await this.settle(library, place, outcome);
+    await this.settle(library, slot, outcome);
   }
 
   /** Shows an outcome. While it is unknown, the search goes on, and other places get their turn. */
   private async settle(
     library: Library,
-    place: string,
+    slot: string,
     outcome: Promise<Included>,
     calls: Calls = [],
   ): Promise<void> {
     const { rpc } = this.live;
     let next: Progress;
     try {
-      next = { stage: "done", ...(await outcome), tx: this.signed.get(place) };
+      next = { stage: "done", ...(await outcome), tx: this.signed.get(slot) };
     } catch (error) {
       if (error instanceof library.OutcomeUnknown) {
         const { pending, lookalike } = error;
         // A lookalike has done the same in its place, as when another tab has raised the fee.
         const versions = { ...pending, replaces: (pending.replaces ?? []).concat(lookalike ?? []) };
-        const resend = () => rpc.call("broadcast_tx_sync", { tx: pending.tx });
-        this.set(place, { ...waiting(pending), unclear: true, late: true, resend });
-        return void this.settle(library, place, library.follow(rpc, versions), calls);
+        const resend = async () => {
+          const { code, log } = await rpc.call<{ code: number; log: string }>("broadcast_tx_sync", {
+            tx: pending.tx,
+          });
+          if (code) throw new Error(log);
+        };
+        this.set(slot, { ...waiting(pending), unclear: true, late: true, resend });
+        return void this.settle(library, slot, library.follow(rpc, versions), calls);
       }
       const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
       const why = library.failure(library.withWayOut(error), library.calledContract(this.network, calls));
       next = { stage: "failed", why, ...inBlock };
     }
-    const shown = this.progress(place);
-    this.set(place, next);
+    const shown = this.slots.get(slot);
+    this.set(slot, next);
     if (shown?.stage === "waiting") this.store((all) => all.filter((each) => idOf(each) !== shown.hashes[0]));
     this.live.refresh();
   }
@@ -224,11 +267,11 @@ export class Transactions {
     }
   }
 
-  private set(place: string, progress: Progress | undefined): void {
-    const places = new Map(this.places);
-    if (progress === undefined) places.delete(place);
-    else places.set(place, progress);
-    this.places = places;
+  private set(slot: string, progress: Progress | undefined): void {
+    const slots = new Map(this.slots);
+    if (progress === undefined) slots.delete(slot);
+    else slots.set(slot, progress);
+    this.slots = slots;
     for (const changed of this.watchers) changed();
   }
 }

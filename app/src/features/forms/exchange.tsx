@@ -1,6 +1,14 @@
-import type { Calls, GasPrice, Way } from "mars-sdk";
+import type { Way } from "mars-sdk";
 import { balance } from "mars-sdk";
-import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "preact/compat";
+import {
+  type ComponentProps,
+  type FormEvent,
+  type ReactNode,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "preact/compat";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
 import { amountOf, buttonLabel, formatAmount, usedOfLimits } from "../../actions/preview";
@@ -93,6 +101,12 @@ export function ExchangeForm({
     },
     [secondary, step, transactions, place],
   );
+  // However late a success comes, and from whichever tab, the form must not offer the amount again.
+  const wasBusy = useRef(false);
+  useLayoutEffect(() => {
+    if (wasBusy.current && step?.stage === "done") it.type("pay", "");
+    wasBusy.current = busy(step);
+  });
   const type = (side: "pay" | "get") => (text: string) => {
     it.type(side, text);
     agree(false);
@@ -118,10 +132,6 @@ export function ExchangeForm({
   const review = (event: FormEvent) => {
     event.preventDefault();
     if (!closed) setReviewer(account?.address);
-  };
-  const send = async (sender: string, calls: Calls, prices?: GasPrice[], memo?: string) => {
-    await transactions.send(place, sender, calls, prices, memo);
-    if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
   const paid = amountOf(outcome?.pays, pay);
   const fits = stale || busy(step) ? undefined : (it.ways.find((each) => each.fits)?.fits ?? it.maximum);
@@ -297,7 +307,7 @@ export function ExchangeForm({
             }
           }
           consented={agreed}
-          confirm={(...signed) => void send(account.address, ...signed)}
+          confirm={(...signed) => void transactions.send(place, account.address, ...signed)}
           close={() => setReviewer(undefined)}
         />
       )}

@@ -90,10 +90,14 @@ export function Failed({ why, hash, tried = false, pays }: FailedProps) {
 }
 
 function Resend({ resend }: { resend: () => Promise<unknown> }) {
-  const { busy, run } = useTask(resend);
+  const { busy, error, run } = useTask(resend);
+  const failure = { problem: t("Resending failed."), advice: t("The app keeps looking for it.") };
   return (
-    <button type="button" className="button quiet" disabled={busy} onClick={run}>
-      {t("Resend it")}
-    </button>
+    <>
+      {error !== undefined && <Problem of={{ ...failure, details: String(error) }} />}
+      <button type="button" className="button quiet" disabled={busy} onClick={run}>
+        {t("Resend it")}
+      </button>
+    </>
   );
 }

@@ -8,7 +8,7 @@ import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { formatCountdown, formatTime } from "../../money/time";
-import { useAccount, useAnswer, useApp, useLoad, useNextTime, useNow } from "../../state/hooks";
+import { useAccount, useAnswer, useApp, useLoad, useNextTime, useNow, useProgress } from "../../state/hooks";
 import { useForeignAssets } from "../../state/use-reach";
 import { OnChain } from "../account/other-chains";
 import { Answer, together } from "../figures/answer";
@@ -22,7 +22,6 @@ import { payInUsdm } from "./local-payment";
 import { PriceTag } from "./price-tag";
 import { useStorePurchase } from "./purchases";
 import { ShopName, ShopWarnings } from "./shop";
-import { usePaymentProgress } from "./use-payment";
 import { useSettlement } from "./use-settlement";
 
 /** An invoice as its buyer sees it, from the price to the receipt. */
@@ -41,7 +40,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const isLoading = terms.value === undefined && terms.error === undefined;
   // The fee takes the most round trips, so its simulation starts before the form that shows it.
   useRehearsal(isLoading ? payInUsdm(network, signed) : undefined);
-  const step = usePaymentProgress(signed.invoice);
+  const step = useProgress(invoicePlace(signed.invoice));
   const [transfers, setTransfers] = useState(0);
   const countTransfer = useCallback(() => {
     setTransfers((count) => count + 1);

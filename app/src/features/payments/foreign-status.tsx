@@ -3,18 +3,18 @@ import { turned } from "../../actions/channels";
 import { invoicePlace } from "../../actions/pay-invoice";
 import { packetsIn } from "../../chain/packets";
 import { t } from "../../i18n";
+import { useProgress } from "../../state/hooks";
 import { busy } from "../../wallet/transactions";
 import { ActionStatus } from "../forms/action-button";
 import { Journey, useFate } from "../forms/journey";
 import { useSent } from "../transfers/transfers";
 import type { Attempt } from "./foreign-payment";
-import { usePaymentProgress } from "./use-payment";
 
 type Props = Attempt & { paid: boolean; whileInFlight: EffectCallback };
 
 /** What became of the last attempt to pay from the asset's chain, also in an earlier visit. Runs on that chain. */
 export function ForeignStatus({ signed, asset, paid, whileInFlight }: Props) {
-  const step = usePaymentProgress(signed.invoice);
+  const step = useProgress(invoicePlace(signed.invoice));
   const { value: earlier = [], error } = useSent([turned(asset.channel)]);
   const fresh = step?.stage === "done" ? packetsIn(step.events) : [];
   const [attempt] = [...fresh, ...earlier]
