@@ -249,7 +249,7 @@ impl<'a> Columns<'a> {
     }
 
     fn doubtful(&self, column: &Column) -> Problem {
-        self.problem(format!("{column} may not be the amount column; if it is, confirm with --amount-column"))
+        self.problem(format!("{column} may not be the amount column; if it is, and in no other currency, confirm with --amount-column"))
     }
 
     fn problem(&self, text: String) -> Problem {

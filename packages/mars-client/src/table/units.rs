@@ -14,13 +14,14 @@ use crate::io::text::quoted;
 const ASSETS: &str =
     "xms mars usdm usdc usdt busd dai usd eur gbp chf btc eth bnb atom osmo juno luna tia inj";
 const MEASURES: &str = "% percent percentage pct bps dollars cents sats wei gwei micro microxms milli base raw atomic units k m 000 000s 1e6 e6 thousand thousands million millions";
-/// The codes of ISO 4217 that are no English word or name, and the common names of currencies.
+/// The codes of ISO 4217 that are no English word or name, and the common names and abbreviations of currencies.
 const CURRENCIES: &str = "aed afn amd ang aoa ars aud awg azn bbd bdt bgn bhd bif bmd bnd brl bsd btn bwp byn bzd cad cdf \
     clp cny cop crc cve czk djf dkk dop dzd egp ern etb fjd fkp ghs gip gmd gnf gtq gyd hkd hnl htg huf idr ils inr iqd irr isk \
     jmd jod jpy kes kgs khr kmf kpw krw kwd kyd kzt lak lbp lkr lrd lsl lyd mdl mga mkd mmk mnt mru mur mvr mwk mxn myr mzn nad \
     ngn nio nok npr nzd omr pab pgk php pkr pln pyg qar rmb rsd rub rwf sar sbd scr sdg sek sgd shp sle srd ssp stn syp szl thb \
     tjs tmt tnd ttd twd tzs uah ugx uyu uzs ves vnd vuv wst xaf xcd xof xpf yer zar zmw zwg baht dinars dirhams euro euros \
-    francs kroner kronor lira naira peso pesos pounds reais rubles rupees rupiah shillings yen yuan zloty";
+    francs kroner kronor lira naira peso pesos pounds reais rubles rupees rupiah shillings yen yuan zloty \
+    canadian australian singapore fcfa cfa kč kr ksh lei rm rp rs tl zł грн руб 元 円 원";
 /// Its other codes. They count in capitals, or where a unit is announced.
 const WORDLIKE_CURRENCIES: &str = "all bam bob cup gel mad mop pen ron sos top try";
 /// Words that announce a unit.
@@ -83,8 +84,8 @@ pub fn is_unit(word: &str) -> bool {
 }
 
 pub fn is_currency(word: &str) -> bool {
-    word.parse().is_ok_and(is_currency_sign)
-        || is_in(word, CURRENCIES)
+    (word.contains(is_currency_sign) && word.chars().count() <= 4 && !word.contains(char::is_numeric))
+        || is_in(word.trim_end_matches('.'), CURRENCIES)
         || (is_in(word, WORDLIKE_CURRENCIES) && !word.contains(char::is_lowercase))
 }
 

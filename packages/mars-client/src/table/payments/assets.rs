@@ -15,16 +15,19 @@ use crate::table::problems::Problem;
 use crate::table::{Column, units};
 
 /// These fit whole units of an asset with USD in its symbol.
-const DOLLARS: &str = "$ us$ usd dollar dollars";
+const DOLLARS: &str = "$ us$ $us u$s usd dollar dollars";
 /// Words that scale an amount.
 const SCALES: &str = "000s thousands millions cents";
 /// Units that are also ordinary words, as in "Mars DAO" and "base pay".
 const AMBIGUOUS: &str = "mars base";
-/// Columns that describe a payee, who may be called Dai or Yuan, or work in PHP.
-const PAYEE_WORDS: &str =
-    "name surname first last employee contributor payee member role title job team department business";
+/// The words of headers that describe a payee, who may be called Dai or Yuan, or work in PHP.
+const PAYEE_WORDS: &str = "name surname first last full employee contributor payee recipient member role title job team \
+                           department nombre nom vorname nachname";
 /// Followed by "in", these announce a unit, whether we know it or not.
-const ANNOUNCERS: &str = "amount amounts figures values salaries wages";
+const ANNOUNCERS: &str = "amount amounts figures values salary salaries wages";
+/// What else may follow that, or stand in a header's brackets. `u` begins "U.S. dollars".
+const NO_UNITS: &str = "us u net due january february march april may june july august september october november \
+                        december jan feb mar apr jun jul aug sep oct nov dec";
 
 /// An asset, counted in units of 10^`exponent` base units.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -81,8 +84,9 @@ impl<'a> Assets<'a> {
 
         let others = (0..grid.width()).filter(|index| *index != amounts.index);
         let is_of_payee = |name: &str| {
-            mentions(name, PAYEE_WORDS)
-                && words(name).iter().all(|word| word == "unit" || !is_in(word, units::LABELS))
+            let words = words(name);
+            words == ["business", "unit"]
+                || (!words.is_empty() && words.iter().all(|word| is_in(word, PAYEE_WORDS)))
         };
         let columns = others.filter(|index| !is_of_payee(grid.name(*index))).map(|index| {
             let name = grid.name(index);
@@ -125,6 +129,17 @@ impl<'a> Assets<'a> {
         unit.ok_or_else(|| {
             "the asset is not named; add a column of assets, or an option like --asset USDM".into()
         })
+    }
+
+    /// Checks that the units in the label of a total are those of its amount.
+    pub fn check_label(&self, named: &[String], unit: Denomination<'a>) -> Result<(), String> {
+        let name =
+            unit.asset.units().find(|(_, exponent)| *exponent == unit.exponent).map_or("", |(name, _)| name);
+        let mention =
+            |text: &str, place: &str| Mention { text: text.into(), place: place.into(), decides: false };
+        let mut all = vec![mention(name, "the list")];
+        all.extend(named.iter().map(|word| mention(word, "the total's label")));
+        self.agree(&all).map(drop)
     }
 
     /// The unit that these name, if none of them contradicts it.
@@ -176,13 +191,13 @@ impl<'a> Assets<'a> {
 fn suspects(text: &str) -> impl Iterator<Item = String> + use<> {
     let tokens: Vec<&str> = text
         .split(|c: char| !c.is_alphabetic() && !is_currency_sign(c))
+        // As in `$USDM`.
+        .map(|it| it.strip_prefix('$').filter(|ticker| ticker.len() > 2).unwrap_or(it))
         .filter(|it| !it.is_empty())
         .collect();
-    let is_foreign = |token: &&&str| {
-        token.contains(is_currency_sign) || (units::is_currency(token) && !is_in(token, "all top"))
-    };
+    let is_foreign = |token: &&&str| units::is_currency(token) && !is_in(token, "all top");
     let announced = tokens.windows(3).filter_map(|three| match three {
-        [noun, word, unit] if is_in(noun, ANNOUNCERS) && is_in(word, "in") && !is_in(unit, "us") => {
+        [noun, word, unit] if is_in(noun, ANNOUNCERS) && is_in(word, "in") && !is_in(unit, NO_UNITS) => {
             Some(unit)
         }
         _ => None,
@@ -194,8 +209,10 @@ fn suspects(text: &str) -> impl Iterator<Item = String> + use<> {
 
 /// Like `rs` in `Amount (Rs.)`.
 fn abbreviation_in_brackets(header: &str) -> Option<String> {
-    let inside = header.split(['(', '[']).nth(1)?.split([')', ']']).next()?;
+    let inside = header.split(['(', '[', '（']).nth(1)?.split([')', ']', '）']).next()?;
     let word = inside.trim().trim_end_matches('.').to_lowercase();
-    let is_short = (1..=3).contains(&word.chars().count()) && word.chars().all(char::is_alphabetic);
-    (is_short && !is_in(&word, "net due")).then_some(word)
+    let is_short = (1..=3).contains(&word.chars().count())
+        && word.starts_with(char::is_alphabetic)
+        && !word.contains(char::is_numeric);
+    (is_short && !is_in(&word, NO_UNITS)).then_some(word)
 }

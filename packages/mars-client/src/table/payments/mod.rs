@@ -83,9 +83,7 @@ impl Payments {
             let payment = columns.check_fit(row).and_then(|()| {
                 let account = cells::address(row.cell(address_column.index), prefix)?;
                 let amount = reader.amount(row, None)?;
-                let is_sum =
-                    row.cells.iter().any(|cell| cells::mentions(cell, TOTAL_WORDS)) && amount.value == sum;
-                if is_sum || row.cells.iter().any(|cell| is_in(cell, "total")) {
+                if row.cells.iter().any(|cell| marks_a_total(cell, amount.value == sum)) {
                     return Err(
                         "the row is labeled as a total, but has an address; remove one of them".into()
                     );
@@ -107,8 +105,14 @@ impl Payments {
             // A total often lacks the unit that each row has.
             let unit =
                 body.first().filter(|_| totals.len() == 1).and_then(|first| reader.unit(first, None).ok());
-            let checked =
-                columns.check_fit(row).and_then(|()| check_total(&reader.amount(row, unit)?, &totals));
+            // As in "Total (EUR)".
+            let labels = row.cells.iter().filter(|cell| is_total_label(cell)).flat_map(|cell| words(cell));
+            let named: Vec<String> = labels.filter(|word| units::is_unit(word)).collect();
+            let checked = columns.check_fit(row).and_then(|()| {
+                let stated = reader.amount(row, unit)?;
+                reader.assets.check_label(&named, reader.unit(row, unit)?)?;
+                check_total(&stated, &totals)
+            });
             checked.map_err(|problem| (row.line, problem))?;
         }
         Ok(Self { rows, totals, address_column, amount_column })
@@ -156,6 +160,12 @@ fn is_total_label(cell: &str) -> bool {
     let words = words(cell);
     let fits = |word: &String| is_in(word, TOTAL_WORDS) || word == "grand" || units::is_unit(word);
     words.iter().any(|word| is_in(word, TOTAL_WORDS)) && words.iter().all(fits)
+}
+
+/// The same for a cell of a payee's row, where "Sum" may be a name, and "Total Security" a firm.
+fn marks_a_total(cell: &str, equals_the_rows_above: bool) -> bool {
+    let is_plain = words(cell).iter().any(|word| word != "sum" && is_in(word, TOTAL_WORDS));
+    if equals_the_rows_above { is_plain || is_total_label(cell) } else { is_plain && is_total_label(cell) }
 }
 
 /// Whether a row has such a label, and no sign of a payee.

@@ -55,6 +55,14 @@ fn every_usual_form_gives_the_same_payroll() {
             "asset=USDM",
         ),
         ("Amounts in US dollars\naddress,Pay (net)\n@1,1234.5\n@2,7", "asset=USDM"),
+        (
+            "Salaries in June\nRecipient,address,Amount ($USDM),note\nTia,@1,1234.5,\nYuan,@2,7,\nTotal (USDM),,1241.5,",
+            "",
+        ),
+        (
+            "Amounts in U.S. dollars\naddress;Salary (May)\n@1;1234,50 $US\n@2;7 $US\nTotal $;1241,50",
+            "asset=USDM amount=2",
+        ),
         ("address,gross,net\n@1,2000,1234.5\n@2,9,7", "asset=USDM amount=net"),
         ("address,base pay\n@1,1234.5\n@2,7", "asset=USDM amount=2"),
         ("address,amount,denom\n@1,1234500000,uusdm\n@2,7000000,uusdm\ntotal,1241500000,", ""),
@@ -67,6 +75,11 @@ fn every_usual_form_gives_the_same_payroll() {
     ] {
         assert_eq!(read(text, options), paid(&["@1 1234.5 USDM", "@2 7 USDM"]), "{text}");
     }
+}
+
+#[test]
+fn a_note_is_no_total() {
+    assert_eq!(read("@1,5,\n@2,5,lump sum", "asset=USDM"), paid(&["@1 5 USDM", "@2 5 USDM"]));
 }
 
 #[test]
@@ -119,6 +132,13 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
         ("address,amount,Paid in\n@1,5,SOL", USDM, "\"SOL\", which is not an asset"),
         ("address,amount,Ccy\n@1,5,zł", USDM, "\"zł\", which is not an asset"),
         ("address,amount,token name\n@1,5,EUR", USDM, "remove it only if it is not their unit"),
+        ("address,amount,Employee paid in\n@1,5,USDM\n@2,5,EUR", USDM, "\"EUR\", which is not an asset"),
+        ("address,amount,Crypto name\n@1,5,USDC\n@2,5,XMS", USDM, "says \"USDC\", but --asset"),
+        ("address,amount,Para Birimi\n@1,5,TL", USDM, "\"TL\", which is not an asset"),
+        ("@1,5,R$", USDM, "\"R$\", which is not an asset"),
+        ("address;Сумма, руб.\n@1;5", "asset=USDM amount=2", "\"руб\", which is not an asset"),
+        ("address,amount\n@1,5\nTotal (EUR),5", USDM, "the total's label says \"eur\""),
+        ("address,amount\n@1,5\nTotal XMS,5", USDM, "the total's label says \"xms\""),
         ("In thousands\naddress,amount\n@1,5", USDM, "line 1 says \"thousands\""),
         ("address,amount (k)\n@1,5", USDM, "\"k\", which is not an asset"),
         ("@1,5k", USDM, "\"k\", which is not an asset"),
@@ -162,6 +182,7 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
         ("@1,5\n@2,6\nTotal,12", USDM, "line 3: the total is 12 USDM, but the rows add up to 11 USDM"),
         ("Ada,@1,5\nTotal,@2,5", USDM, "line 2: the row is labeled as a total"),
         ("Ada,@1,5\nSub-total June,@2,5", USDM, "line 2: the row is labeled as a total"),
+        ("Ada,@1,5\nGrand Total:,@2,5.01", USDM, "line 2: the row is labeled as a total"),
         ("@1,5\nTotal,5\n@2,6", USDM, "line 2: \"Total\" is not an address"),
         ("@1,5 XMS\n@2,6 USDM\nTotal,11", "", "line 3: the asset is not named"),
     ];
