@@ -1,18 +1,22 @@
 // The messages of lenders and borrowers, given what the contract answers to its simulation.
 
-import { type Call, USDM_PRICE } from "mars-sdk";
+import { type Call, type Querier, type Query, USDM_PRICE } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
+import { min } from "../money/amount";
 import { answered, network } from "../test/network";
 import { connectToContracts } from "../test/node";
 import type { Exchange, Input, Preview } from "./exchange";
 import { addCollateral, borrow, extend, repay, rollWarning, takeCollateral } from "./loan";
 import { type Collateral, priceAlert, priceFact } from "./loan-health";
+import { maximumOf } from "./maximum";
 import { lend, provideTerm } from "./notes";
+import { choosePreview } from "./preview";
 
 const ONE = 1_000_000n;
+const AMPLE = 1_000_000n * ONE;
 const DATE = 1_800_000_000;
 const [usdm, btc] = [network.asset("USDM"), network.asset("BTC")];
 const NOW = DATE - 90 * 86_400;
@@ -114,7 +118,7 @@ test("extending shows the whole loan at the new maturity, and signs for the part
 test("whoever repays everything risks a hundredth of the saved interest, and gets the collateral back", () => {
   const loan = owing("1200000000");
   const all = { notes: "1200000000", cost: "1178000000", loan: { collateral: "5", debt: "0" } };
-  const whole = outcome(repay(network, gold, loan, market, NOW + 0.1), { amount: 2_000n * ONE }, all);
+  const whole = outcome(repay(network, gold, loan, market, NOW + 0.1, AMPLE), { amount: 2_000n * ONE }, all);
   expect(whole.label).toBe("Repay all for 1,178.00 USDM");
   expect(hookOf(whole.calls(5)[0])).toMatchObject({
     amount: "1178220000",
@@ -122,7 +126,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
   });
   expect(whole.calls(5)[1]?.msg).toEqual({ take: { date: DATE, asset: btc.id, amount: "5" } });
   const some = { notes: "102000000", cost: "100000000", loan: { collateral: "5", debt: "1098000000" } };
-  const part = outcome(repay(network, gold, loan, market, NOW), { amount: 100n * ONE }, some);
+  const part = outcome(repay(network, gold, loan, market, NOW, AMPLE), { amount: 100n * ONE }, some);
   expect(hookOf(part.calls(5)[0])).toMatchObject({
     amount: "100000000",
     msg: { repay: { notes: "101980000" } },
@@ -131,7 +135,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
 
 test("early repayment only warns of its price impact, and sends only an hour's interest more than it costs", () => {
   const loan = owing("1100000000");
-  const exchange = repay(network, gold, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400);
+  const exchange = repay(network, gold, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400, AMPLE);
   const at = (cost: bigint) =>
     outcome(
       exchange,
@@ -143,7 +147,7 @@ test("early repayment only warns of its price impact, and sends only an hour's i
 });
 
 test("a late repayment shows the late fee on what it retires and on what is left", () => {
-  const exchange = repay(network, gold, owing("3000000000", "3030000001"), market, DATE + 11 * 86_400);
+  const exchange = repay(network, gold, owing("3000000000", "3030000001"), market, DATE + 11 * 86_400, AMPLE);
   const receipt = { notes: "990099009", cost: "1000000000", loan: { collateral: "5", debt: "2009900991" } };
   const { facts, pays } = outcome(exchange, { amount: 1_000n * ONE }, receipt);
   expect(facts.slice(0, 3).map(({ value }) => value)).toEqual([
@@ -153,6 +157,64 @@ test("a late repayment shows the late fee on what it retires and on what is left
   ]);
   expect(pays[0]?.amount).toBe(999_958_332n);
   expect(exchange.most).toBe(3_030_010_000n);
+});
+
+/** A loan of 30,000 USDM that is late by `days`, whose fees grow by 1.25 USDM an hour. */
+function lateLoan(held: bigint, days = 3) {
+  const [debt, due] = [30_000n * ONE, 30_000n * ONE + BigInt(Math.round(Math.max(days, 0) * 30_000_000))];
+  const exchange = repay(network, gold, owing(`${debt}`, `${due}`), market, DATE + (1 + days) * 86_400, held);
+  const simulate = (size: { usdm?: string }) => {
+    const cost = min(BigInt(size.usdm ?? due), due);
+    const notes = (cost * debt) / due;
+    if (notes < debt && debt - notes < 100n * ONE) return { refusal: { code: "too_small" } };
+    return {
+      receipt: { notes: `${notes}`, cost: `${cost}`, loan: { collateral: "0", debt: `${debt - notes}` } },
+    };
+  };
+  const answer = <T>(query: Query<T>): T => {
+    const { simulate_repay } = query.shownAs.message as { simulate_repay?: { size: object } };
+    if (simulate_repay) return answered(query, simulate(simulate_repay.size));
+    return (query.key.startsWith("coins ") ? new Map() : query.key.startsWith("/") ? 0n : held) as T;
+  };
+  return { exchange, answer, ...answer(exchange.payoff) };
+}
+
+test.each([
+  [40_000_000_000n, "Repay all for 30,090.00 USDM", "30091250001"],
+  [30_090_440_000n, "Repay all for 30,090.00 USDM", "30090440000"],
+  [30_089_440_000n, "Repay 29,980.00 USDM", "29980000000"],
+])("with %i uusdm, Max of a late loan is: %s", async (held, label, sent) => {
+  const { exchange, answer } = lateLoan(held);
+  const chain = { query: async (query) => answer(query) } as Querier;
+  const input: Input = { side: "pay", amount: 0n, pay: usdm, get: usdm, tolerance: 0n };
+  const { amount } = await maximumOf(
+    { chain, network, address: "mars1me", affords: async () => true },
+    exchange,
+    input,
+  );
+  const { outcome } = choosePreview(exchange.previews({ ...input, amount }).map(answer));
+  expect([outcome?.label, hookOf(outcome?.calls(5)[0] as Call).amount]).toEqual([label, sent]);
+});
+
+test("what a late borrower lacks is still enough an hour later", () => {
+  const held = 29_000n * ONE;
+  const { lacks = 0n } = lateLoan(held);
+  expect(lacks).toBe(1_092_500_002n);
+  expect(lateLoan(held + lacks, 3 + 1 / 24).start).toBe(30_091_250_000n);
+  // In the last hour of the grace period, the debt itself is enough.
+  expect(lateLoan(30_000n * ONE, -0.01).lacks).toBeUndefined();
+});
+
+test("before maturity, the opening amount and the shortfall follow the cost, not the face value", () => {
+  const payoff = (spendable: bigint) =>
+    answered(repay(network, gold, owing("20400000000"), market, NOW, spendable).payoff, {
+      receipt: { cost: "20040000000" },
+    });
+  expect([20_100n, 20_041n, 20_000n].map((each) => payoff(each * ONE))).toEqual([
+    { start: 20_043_600_000n },
+    { start: 20_041_000_000n },
+    { lacks: 47_200_000n },
+  ]);
 });
 
 test("a lender is warned when the amount lowers the rate", () => {
@@ -222,7 +284,7 @@ test("health and liquidation price are shown before and after", () => {
 
 test("repaying early in a closed market warns of the lost interest, and needs no confirmation", () => {
   const closed = { ...market, closed: { code: "no_price" } } as DateResponse;
-  const exchange = repay(network, gold, owing("1080000000"), closed, DATE - 365 * 86_400);
+  const exchange = repay(network, gold, owing("1080000000"), closed, DATE - 365 * 86_400, AMPLE);
   const receipt = { notes: "1080000000", cost: "1080000000", loan: { collateral: "0", debt: "0" } };
   expect(outcome(exchange, { amount: 1_080n * ONE }, receipt).warning).toEqual({
     text: expect.stringContaining("51.30 USDM"),

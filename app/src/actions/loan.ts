@@ -24,6 +24,8 @@ import { share } from "./raise";
 const BPS = 10_000n;
 /** A repayment allows for the interest and late fees of this many seconds. */
 const SIGNING_TIME = 3_600;
+/** More than repaying a loan and withdrawing its collateral needs. */
+export const REPAY_GAS = 1_500_000;
 
 type Terms = {
   date: number;
@@ -134,19 +136,13 @@ function lostInterest(notes: bigint, market: DateResponse, now: number): Outcome
   };
 }
 
-/** How much the late fee on `notes` of a loan can grow before a transaction reaches its block. */
-const lateFeeAhead = ({ late_after }: LoanResponse, { terms }: DateResponse, notes: bigint, now: number) =>
-  late_after == null || now + SIGNING_TIME < late_after
-    ? 0n
-    : (notes * BigInt(terms.late) * BigInt(SIGNING_TIME)) / (BPS * 86_400n) + 1n;
-
-/** The USDM with which repaying the whole loan cannot fail. */
-export const payoff = (owed: LoanResponse, market: DateResponse, now: number): bigint =>
-  BigInt(owed.due) + lateFeeAhead(owed, market, BigInt(owed.loan.debt), now);
+/** The amount to enter for the whole loan, or else the USDM that the borrower `lacks` for it. */
+type Payoff = { start?: bigint; lacks?: bigint };
 
 /**
  * Repays a part of a loan, or all of it and then withdraws the collateral. No loss limit applies. The contract retires
- * exactly the notes that are signed for, and returns the USDM that they do not cost.
+ * exactly the notes that are signed for, and returns the USDM that they do not cost. `spendable` is the borrower's
+ * USDM after the network fee.
  */
 export function repay(
   network: Network,
@@ -154,27 +150,35 @@ export function repay(
   owed: LoanResponse,
   market: DateResponse,
   now: number,
-): Exchange {
-  const { asset, borrower } = owed;
+  spendable: bigint,
+): Exchange & { payoff: Query<Payoff> } {
+  const { asset, borrower, late_after } = owed;
   const { date, closed, lend_rate } = market;
   // Early repayment buys notes from the pool.
   const trades = now < date && !closed;
   const get = network.asset("USDM");
   const simulate = (size: Size) =>
     network.query("fixed-income", { simulate_repay: { date, asset, borrower, size } });
-  /** What the cost grows by with time alone. */
+  /** What the cost grows by with time alone: less interest is saved, or late fees accrue. */
   const accrual = (notes: bigint, cost: bigint) =>
     cost < notes
       ? share(notes - cost, BigInt(SIGNING_TIME), BigInt(Math.max(SIGNING_TIME, Math.floor(date - now)))) + 1n
-      : lateFeeAhead(owed, market, notes, now);
+      : late_after == null || now + SIGNING_TIME < late_after
+        ? 0n
+        : (notes * BigInt(market.terms.late) * BigInt(SIGNING_TIME)) / (BPS * 86_400n) + 1n;
+  const marginOf = (notes: bigint, cost: bigint) => max(accrual(notes, cost), tolerated(notes - cost));
+  const debt = BigInt(owed.loan.debt);
+  const most = roundUp(BigInt(owed.due), CENT);
+  const all = simulate({ notes: owed.loan.debt });
 
   const outcome = (amount: bigint, receipt: RepayReceipt): Outcome => {
     const [notes, cost] = [BigInt(receipt.notes), BigInt(receipt.cost)];
     const whole = receipt.loan.debt === "0";
-    const margin = max(accrual(notes, cost), tolerated(notes - cost));
+    const margin = marginOf(notes, cost);
     const repaid = whole ? notes : notes - margin;
     const expected = share(cost, repaid, notes);
-    const sent = whole ? min(cost + margin, max(amount, cost + accrual(notes, cost))) : amount;
+    const offer = whole ? min(cost + margin, max(amount, cost + accrual(notes, cost))) : amount;
+    const sent = whole && cost <= spendable ? min(offer, spendable) : offer;
     const collateral = { asset: network.assetOf(asset), amount: BigInt(receipt.loan.collateral) };
     const left = { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) };
     const take = { date, asset, amount: receipt.loan.collateral };
@@ -213,7 +217,16 @@ export function repay(
     verb: t("Repay"),
     payLabel: t("You repay with"),
     fixedTolerance: true,
-    most: roundUp(BigInt(owed.due), CENT),
+    most,
+    gas: REPAY_GAS,
+    payoff: mapQuery(all, ({ receipt }): Payoff => {
+      const cost = BigInt(receipt?.cost ?? owed.due);
+      const margin = marginOf(debt, cost);
+      // One margin is for the time that it takes to get the USDM.
+      return cost <= spendable
+        ? { start: min(roundUp(cost + margin, CENT), most, spendable) }
+        : { lacks: cost + 2n * margin - spendable };
+    }),
     pays: [get],
     gets: [],
     previews: ({ amount }) => [
@@ -225,11 +238,11 @@ export function repay(
         }),
       ),
       // The cost may have grown since it was shown. Whoever entered it still means the whole loan.
-      mapQuery(simulate({ notes: owed.loan.debt }), ({ receipt }): Preview => {
+      mapQuery(all, ({ receipt }): Preview => {
         if (!receipt) return {};
         const cost = BigInt(receipt.cost);
-        const isNear = cost - amount <= accrual(BigInt(receipt.notes), cost) + CENT;
-        return isNear ? { outcome: outcome(amount, receipt) } : {};
+        const isNear = cost - amount <= accrual(debt, cost) + CENT;
+        return isNear && cost <= spendable ? { outcome: outcome(amount, receipt) } : {};
       }),
     ],
   };

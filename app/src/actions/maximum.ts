@@ -36,7 +36,12 @@ export type Maximum = AssetAmount & {
 };
 
 /** What must stay of a fee coin: enough for `gas`, or by default for several transactions. */
-function reserveOf(prices: GasPrice[], coins: Map<string, bigint>, denom?: string, gas?: number): bigint {
+export function reserveOf(
+  prices: GasPrice[],
+  coins: Map<string, bigint>,
+  denom?: string,
+  gas?: number,
+): bigint {
   const price = prices.find((each) => each.denom === denom);
   const reserve = price ? feeReserve(prices, coins, price.denom) : 0n;
   return price && reserve && gas ? feeFor(gas, price) : reserve;
@@ -62,7 +67,7 @@ export async function maximumOf(
   const rest = new Map([...coins].filter(([each]) => reserve > 0n || each !== denom));
   const spendable = new Map<string, Promise<bigint>>();
   const covers = async (asset: Asset, amount: bigint) => {
-    if (asset.key === pay.key) return true;
+    if (asset.key === pay.key) return amount <= held;
     const keeps = reserveOf(prices, rest, feeDenom(network, asset));
     if (!spendable.has(asset.key)) spendable.set(asset.key, chain.query(balance(address, asset)));
     return amount + keeps <= ((await spendable.get(asset.key)) ?? 0n);

@@ -14,10 +14,18 @@ const isBacked = (asset: Asset): asset is Backed => "backing" in asset;
 export const unwrapped = (amounts: AssetAmount[]): AssetAmount[] =>
   amounts.flatMap((each) => (isBacked(each.asset) ? each.asset.backing(each.amount) : each));
 
+/** The value of the amounts that have a price. A debt in USDM counts in full, whatever backs USDM. */
+export function netValue(amounts: AssetAmount[], prices: Prices): ReturnType<typeof totalValue> {
+  const debts = amounts.filter(({ asset, amount }) => amount < 0n && asset.symbol === "USDM");
+  const rest = amounts.filter((each) => !debts.includes(each));
+  const { value, unpriced } = totalValue(prices, rest);
+  return { value: debts.reduce((sum, { amount }) => (sum ?? 0n) + amount, value), unpriced };
+}
+
 /** The value of amounts, unless one of them has no price. */
 export function dollarValue(amounts: AssetAmount[], prices: Prices): bigint | undefined {
   const held = amounts.filter(({ amount }) => amount !== 0n);
-  const { value = 0n, unpriced } = totalValue(prices, held);
+  const { value = 0n, unpriced } = netValue(held, prices);
   return unpriced.length === 0 ? value : undefined;
 }
 

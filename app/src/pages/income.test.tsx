@@ -93,6 +93,17 @@ test("after the maturity, a lender sees what was collected, what can be, and wha
   expect(shown(400, 0, 200)).toContain("No USDM is left to collect.");
 });
 
+test("a lender is not promised what the collateral no longer covers", () => {
+  const loans = [{ asset: sats, loan: { collateral: "1025000", debt: "1200000000" } }];
+  const shown = (days: number) => {
+    const dates = { dates: [date(days, 580)], can_open: [] };
+    const changed = { ...income, dates, loans: { loans }, reserve: { reserve: "0", lost: "0" } };
+    return textOf(<Notes />, { answers: { "fixed-income": changed, oracle }, now: NOW, address: YOU });
+  };
+  expect(shown(30)).toMatch(/You get 507\.50 USDM[^$]*Insolvent loans of this maturity owe 600\.00 USDM/);
+  expect(shown(-2)).toContain("507.50 USDM will follow");
+});
+
 test("a new wallet warns of the loans that stayed in the old one", () => {
   const shown = (loan: object) => {
     const answers = { "fixed-income": { ...income, loan }, oracle: oracleOf({ BTC: inspection("31000") }) };

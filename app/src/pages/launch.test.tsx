@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { network } from "../test/network";
 import { inspection } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
+import { ampleTreasury } from "../test/treasury";
 import Airdrops from "./airdrops";
 import Launch from "./launch";
 import Pools from "./pools";
@@ -206,6 +207,7 @@ test("pools show their size and the yield of their rewards, and no volume that t
         swap: { pools: { pools: [{ ...filled, ...changed.pool }] } },
         incentives: { pools: { pools: [{ ...farm, ...changed.farm }] } },
         oracle: { inspect: inspection("0.5") },
+        treasury: ampleTreasury,
       },
     });
   // $144 a day for the staked half of the pool and a new $1,000.

@@ -3,6 +3,7 @@ import { LeftBehind } from "../features/move/left-behind";
 import { network } from "../test/network";
 import { inspection, oracleOf } from "../test/oracle";
 import { type Answers, textOf } from "../test/render";
+import { ampleTreasury, treasury } from "../test/treasury";
 import Portfolio from "./portfolio";
 
 const NOW = 1_800_000_000;
@@ -35,6 +36,7 @@ const income = {
   },
   collateral: { collateral: [{ asset: btc, level: "gold", open: true }] },
   account: { notes: "50000000", units: "0", received: "0" },
+  foreclosed: { foreclosed: [] },
   loan: {
     asset: btc,
     due: "450000000",
@@ -53,7 +55,7 @@ const answers: Answers = {
   incentives: { staker: { stakes: [{ pool: 2, lp: "9", owed: "4000000" }] } },
   staking: { staker: { stake: "40000000", owed: "0", unbonding: [{ amount: "8000000", release: NOW }] } },
   vesting: { account: { claimable: "0", locked: "12000000" } },
-  treasury: { claims: { claims: [{ id: 1, usdm: "20000000" }] } },
+  treasury: { ...ampleTreasury, claims: { claims: [{ id: 1, usdm: "20000000" }] } },
   genesis: { account: { amount: "0" } },
   sale: { account: { amount: "0" } },
   "fixed-income": income,
@@ -66,6 +68,33 @@ test("the total counts every position at its price in dollars, less debts", () =
   expect(shown({ bank: { uusdc: 10_000_000n } })).toContain("Your portfolio is worth $524.00");
   expect(shown()).toContain("-450 USDM -$450.00");
   expect(shown()).toMatch(/is worth at least \$524\.00.*unknown: MARS\./);
+});
+
+test("a debt does not shrink with the backing of USDM", () => {
+  expect(shown({ treasury: { ...answers.treasury, ...treasury } })).toMatch(
+    /Lending and loans \$190\.00.*50 USDM \$40\.00.*-450 USDM -\$450\.00/,
+  );
+});
+
+test("foreclosed collateral counts until it is collected", () => {
+  const foreclosed = { foreclosed: [{ asset: btc, claimable: "2000000" }] };
+  expect(shown({ "fixed-income": { ...income, foreclosed } }, NOW + 40 * 86_400)).toMatch(
+    /worth at least \$1,724\.00.*ready to collect.*Foreclosed collateral 0\.02 BTC \$1,200\.00/,
+  );
+});
+
+test.each([
+  ["0", "30 USDM"],
+  ["150000000", "37.5 USDM"],
+  ["400000000", "50 USDM"],
+])("with a loss reserve of %s, notes count for %s after bad debt", (reserve, left) => {
+  const debt = "1000000000";
+  const dates = [{ ...income.dates.dates[0], issued: debt, debt, terms: { levels, least: 0 } }];
+  const loans = [{ asset: btc, loan: { collateral: "1000000", debt } }];
+  const changed = { ...income, dates: { dates }, loans: { loans }, reserve: { reserve, lost: "0" } };
+  expect(shown({ "fixed-income": changed })).toMatch(
+    new RegExp(`Insolvent loans of this maturity owe 400.00 USDM.*Lent until [^$]* ${left}`),
+  );
 });
 
 test("it says so if there are pools that it does not check", () => {

@@ -1,4 +1,4 @@
-import { knownPools, type Prices, totalValue } from "mars-sdk";
+import { knownPools, type Prices } from "mars-sdk";
 import { Suspense } from "preact/compat";
 import { Link } from "wouter-preact";
 import { accountSearches } from "../chain/history";
@@ -15,7 +15,7 @@ import { HoldingList } from "../features/wallet/holding-list";
 import { Uncounted, useHasUnlisted } from "../features/wallet/uncounted";
 import { t } from "../i18n";
 import { formatDollars, UNKNOWN } from "../money/amount";
-import { dollarValue } from "../money/dollars";
+import { dollarValue, netValue } from "../money/dollars";
 import { sellLink, tradesRemotely } from "../money/located";
 import type { Holding } from "../portfolio/holdings";
 import { useRemoteBalances } from "../portfolio/use-balances";
@@ -110,7 +110,7 @@ function Yours({ address }: { address: string }) {
           <UncheckedPools />
           <p className="dim small">
             {t(
-              "Values use the last reported prices. USDM counts as $1, or as its backing if that is worth less. Notes and debts count at face value. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on chains that are not listed here are not included.",
+              "Values use the last reported prices. USDM counts as $1, or as its backing if that is worth less. Debts count at $1 per USDM, and notes at face value less bad debt. Membership tokens, unclaimed airdrops, rewards for trades or from validators, and funds on chains that are not listed here are not included.",
             )}
           </p>
           <section className="slip">
@@ -146,7 +146,7 @@ function worth(sections: Section[], prices: Prices, isAll = true): string | unde
   const lopsided = parts.some(
     (part) => part.some(({ amount }) => amount < 0n) && dollarValue(part, prices) === undefined,
   );
-  const { value, unpriced } = totalValue(prices, parts.flat());
+  const { value, unpriced } = netValue(parts.flat(), prices);
   if (value === undefined || lopsided) return undefined;
   const amount = formatDollars(value);
   return unpriced.length > 0 || !isAll ? t("at least {amount}", { amount }) : amount;

@@ -1,6 +1,6 @@
 // What an account has in each contract, and what needs its attention.
 
-import type { Asset, AssetAmount, Network } from "mars-sdk";
+import { type Asset, type AssetAmount, mapQuery, type Network } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import type { StakerResponse } from "mars-sdk/schema/staking";
 import type { AccountResponse as Vesting } from "mars-sdk/schema/vesting";
@@ -54,11 +54,20 @@ export const vesting = (xms: Asset, { claimable, locked }: Vesting): Holding[] =
   { name: t("Not released yet"), href: "/vesting", amounts: some(xms, locked) },
 ];
 
-export type Lent = { date: DateResponse; notes: bigint; units: bigint; received: bigint };
+export type Lent = {
+  date: DateResponse;
+  notes: bigint;
+  units: bigint;
+  received: bigint;
+  /** Of insolvent loans. */
+  warning?: string | undefined;
+  /** The debt of this maturity that neither collateral nor the loss reserve would pay. */
+  uncovered?: bigint | undefined;
+};
 
-/** What is left of an account's lending in one maturity, in uusdm, after the losses and foreclosures so far. */
-export function lendingOf({ date: market, notes, units, received }: Lent, now: number) {
-  const [issued, paid, debt] = [BigInt(market.issued), BigInt(market.paid), BigInt(market.debt)];
+/** What is left of an account's lending in one maturity, in uusdm, after foreclosures and bad debt. */
+export function lendingOf({ date: market, notes, units, received, uncovered = 0n }: Lent, now: number) {
+  const [issued, paid, debt] = [BigInt(market.issued), BigInt(market.paid), BigInt(market.debt) - uncovered];
   const ofPool = (amount: string) => share(BigInt(amount), units, BigInt(market.units));
   /** What the account would get if borrowers had paid `total`. */
   const after = (total: bigint) =>
@@ -74,13 +83,28 @@ export function lent(usdm: Asset, position: Lent, now: number): Holding[] {
   const date = formatDate(position.date.date, now);
   const common = {
     href: "/notes",
-    attention: collectable > 0n && t("Your notes due {date} have matured.", { date }),
+    attention: position.warning
+      ? `${date}: ${position.warning}`
+      : collectable > 0n && t("Your notes due {date} have matured.", { date }),
   };
   return [
     { ...common, name: t("Lent until {date}", { date }), amounts: some(usdm, lent) },
     { ...common, name: t("Provided for loans until {date}", { date }), amounts: some(usdm, provided) },
   ];
 }
+
+/** The collateral that an account can claim for its notes. */
+export const foreclosedFor = (network: Network, date: number, address: string) =>
+  mapQuery(network.query("fixed-income", { foreclosed: { date, address } }), ({ foreclosed }) =>
+    foreclosed.flatMap(({ asset, claimable }) => some(network.assetOf(asset), claimable)),
+  );
+
+export const foreclosed = (share: AssetAmount): Holding => ({
+  name: t("Foreclosed collateral"),
+  href: "/notes",
+  amounts: [share],
+  attention: t("Foreclosed collateral is ready to collect."),
+});
 
 export function borrowed(
   network: Network,

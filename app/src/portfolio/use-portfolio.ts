@@ -6,7 +6,17 @@ import { useLiquidity } from "../features/pools/use-liquidity";
 import { t } from "../i18n";
 import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../state/hooks";
 import { useOwnIds } from "../state/use-own-ids";
-import { borrowed, type Holding, lent, some, spendable, staked, vesting } from "./holdings";
+import {
+  borrowed,
+  foreclosed,
+  foreclosedFor,
+  type Holding,
+  lent,
+  some,
+  spendable,
+  staked,
+  vesting,
+} from "./holdings";
 import { useBalances } from "./use-balances";
 import { useDelegated } from "./use-delegated";
 
@@ -92,8 +102,12 @@ function usePools(address: string): Answered<Holding[]> {
 function useLending(address: string): Answered<Holding[]> {
   const { network } = useApp();
   const now = useNow();
-  return mapAnswer(together(useNotes(address), useLoans(address)), ([notes, loans]) => [
+  const positions = useNotes(address);
+  const matured = positions.value?.filter(({ date }) => date.date <= now) ?? [];
+  const shares = useAnswers(matured.map(({ date }) => foreclosedFor(network, date.date, address)));
+  return mapAnswer(together(positions, together(...shares), useLoans(address)), ([notes, taken, loans]) => [
     ...notes.flatMap((each) => lent(network.asset("USDM"), each, now)),
+    ...taken.flat().map(foreclosed),
     ...loans.flatMap(({ market, owed }) => borrowed(network, market.date, owed, now)),
   ]);
 }

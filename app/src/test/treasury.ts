@@ -10,6 +10,9 @@ export const treasury = {
   simulate_claim_basket: { receipt: { usdm: "1000000000", paid: [{ asset, amount: "999500000" }] } },
 };
 
+/** The same, with so much USDC that USDM stays backed while its price falls. */
+export const ampleTreasury = { ...treasury, solvency: { ...treasury.solvency, usdm_supply: "1000000" } };
+
 export const reserve_limits = {
   limits: { per_day: { capacity: "100000000000", level: "40000000000" }, per_usdm: "0.6" },
 };

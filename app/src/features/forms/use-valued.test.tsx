@@ -5,6 +5,7 @@ import type { Terms } from "../../actions/exchange";
 import { network } from "../../test/network";
 import { fixedPrice, oracleOf, inspection as priced } from "../../test/oracle";
 import { textOf } from "../../test/render";
+import { ampleTreasury, treasury } from "../../test/treasury";
 import { useValued } from "./use-valued";
 
 function Exit() {
@@ -68,5 +69,18 @@ test.each([
   ["1000USDC", "0.8", "stable", "consent"],
 ] as const)("a deposit of 1,000 USDM and %s at $%s", (other, price, curve, expected) => {
   const oracle = oracleOf({ XMS: priced(price), USDC: priced(price) });
-  expect(textOf(<Deposit other={other} curve={curve} />, { answers: { oracle }, now: 0 })).toBe(expected);
+  expect(
+    textOf(<Deposit other={other} curve={curve} />, { answers: { oracle, treasury: ampleTreasury }, now: 0 }),
+  ).toBe(expected);
+});
+
+function OneSided() {
+  const gets = [network.amount("40USDM"), network.amount("40USDC")];
+  return useValued<Terms>({ pays: [network.amount("100USDM")], gets, facts: [], curve: "stable" })?.warning
+    ?.text;
+}
+
+test("the warning for a deposit values USDM as its amounts are shown", () => {
+  const answers = { oracle: oracleOf({ USDC: priced("0.9") }), treasury };
+  expect(textOf(<OneSided />, { answers, now: 0 })).toContain("you pay $90.00 for $72.00");
 });

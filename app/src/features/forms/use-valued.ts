@@ -3,6 +3,7 @@ import type { Outcome, Terms } from "../../actions/exchange";
 import { joinWarnings, quoteWarning, valueWarning } from "../../actions/price-limits";
 import { dollarValue, unwrapped } from "../../money/dollars";
 import { usePrices } from "../../state/use-prices";
+import { useValues } from "../treasury/use-values";
 
 /**
  * Adds the warning of a loss to a contract's own simulation, which has no dollar values. Undefined until the oracle
@@ -11,7 +12,10 @@ import { usePrices } from "../../state/use-prices";
 export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefined): T | undefined {
   const pays = unwrapped(terms?.pays ?? []);
   const gets = terms?.deal?.gets ?? unwrapped(terms?.gets ?? []).filter(({ amount }) => amount > 0n);
-  const prices = usePrices([...pays, ...gets].map(({ asset }) => asset)).value;
+  const assets = [...pays, ...gets].map(({ asset }) => asset);
+  // The package appraises USDM at $1. Anything else is valued as its amounts are shown.
+  const [reported, values] = [usePrices(assets), useValues(assets)];
+  const prices = (terms?.deal ? reported : values).value;
   if (terms === undefined || terms.valued) return terms;
   if (prices === undefined) return undefined;
   const warned = (warning: Terms["warning"]): T => ({

@@ -8,6 +8,7 @@ import { claimTerms } from "../../actions/claim";
 import { explain } from "../../actions/explain";
 import { formatAmount, usdm } from "../../actions/preview";
 import { t } from "../../i18n";
+import { foreclosedFor } from "../../portfolio/holdings";
 import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
 import { useForeclosesPausedCollateral } from "../../state/use-older";
 import { ActionButton } from "../forms/action-button";
@@ -111,21 +112,16 @@ export function Foreclosable({
 /** The collateral that the account's notes get instead of USDM. */
 export function Foreclosed({ date, address }: { date: number; address: string }) {
   const { network } = useApp();
-  const shares = useAnswer(network.query("fixed-income", { foreclosed: { date, address } })).value
-    ?.foreclosed;
-  return shares
-    ?.filter(({ claimable }) => claimable !== "0")
-    .map(({ asset, claimable }) => ({ asset: network.assetOf(asset), amount: BigInt(claimable) }))
-    .map((share) => (
-      <ActionButton
-        key={share.asset.key}
-        place="notes"
-        statusElsewhere
-        quiet
-        review={claimTerms([share])}
-        calls={[network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
-      >
-        {t("Collect {amount}", { amount: formatAmount(share) })}
-      </ActionButton>
-    ));
+  return useAnswer(foreclosedFor(network, date, address)).value?.map((share) => (
+    <ActionButton
+      key={share.asset.key}
+      place="notes"
+      statusElsewhere
+      quiet
+      review={claimTerms([share])}
+      calls={[network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
+    >
+      {t("Collect {amount}", { amount: formatAmount(share) })}
+    </ActionButton>
+  ));
 }

@@ -1,10 +1,12 @@
-import { balance } from "mars-sdk";
-import { addCollateral, payoff, repay, takeCollateral } from "../../actions/loan";
+import { balance, bankBalances, gasPrices } from "mars-sdk";
+import { addCollateral, REPAY_GAS, repay, takeCollateral } from "../../actions/loan";
+import { reserveOf } from "../../actions/maximum";
 import { usdm } from "../../actions/preview";
 import { t } from "../../i18n";
-import { useAnswer, useApp, useNow } from "../../state/hooks";
+import { feeDenom } from "../../money/located";
+import { useAnswer, useApp, useLoad, useNow, useSteadyAnswers } from "../../state/hooks";
 import { GetAsset } from "../account/get-asset";
-import { Answer } from "../figures/answer";
+import { Answer, together } from "../figures/answer";
 import { ExchangeForm } from "../forms/exchange";
 import { Extend } from "./extend";
 import type { Action, Position } from "./loan-card";
@@ -25,25 +27,29 @@ export default function LoanForm({ of, action, place }: { of: Position; action: 
   }
 }
 
-/** Opens with the whole debt, or else with what the borrower lacks and where to get it. */
+/** Opens with the cost of the whole loan, or else with what the borrower lacks and where to get it. */
 function Repay({ of: { market, owed, collateral }, place }: { of: Position; place: string }) {
-  const { network } = useApp();
-  const now = useNow();
+  const { network, live } = useApp();
   const asset = network.asset("USDM");
-  const exchange = repay(network, collateral, owed, market, now);
+  const funds = together(
+    useAnswer(balance(owed.borrower, asset)),
+    useAnswer(bankBalances(owed.borrower, network)),
+    useLoad(["gas prices"], () => gasPrices(live, network)),
+  );
+  const [had = 0n, coins = new Map(), prices = []] = funds.value ?? [];
+  const fee = reserveOf(prices, coins, feeDenom(network, asset), REPAY_GAS);
+  const exchange = repay(network, collateral, owed, market, useNow(), had - fee);
+  const [payoff] = useSteadyAnswers([exchange.payoff]);
+  const { start, lacks } = payoff?.value ?? {};
+  const shortfall = lacks !== undefined && (
+    <div className="note">
+      {t("You need up to {amount} more to repay in full.", { amount: usdm.debt(lacks) })}
+      <GetAsset asset={asset} />
+    </div>
+  );
   return (
-    <Answer of={useAnswer(balance(owed.borrower, asset))}>
-      {(had) => {
-        const lacks = payoff(owed, market, now) - had;
-        const shortfall = lacks > 0n && (
-          <div className="note">
-            {t("You need up to {amount} more to repay in full.", { amount: usdm.debt(lacks) })}
-            <GetAsset asset={asset} />
-          </div>
-        );
-        const start = shortfall ? undefined : exchange.most;
-        return <ExchangeForm exchange={{ ...exchange, start }} place={place} secondary above={shortfall} />;
-      }}
+    <Answer of={payoff ? funds : {}}>
+      {() => <ExchangeForm exchange={{ ...exchange, start }} place={place} secondary above={shortfall} />}
     </Answer>
   );
 }

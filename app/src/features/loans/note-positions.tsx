@@ -68,6 +68,7 @@ function Lending({ of, address }: { of: Lent; address: string }) {
   return (
     <div className="claim stack">
       <p>{sentences.flatMap((each) => (each ? [each, " "] : []))}</p>
+      {of.warning && <p className="note warn">{of.warning}</p>}
       <div className="row">
         {!due && notes > 0n && (
           <SheetButton name={t("Sell")} title={t("Sell before maturity")}>

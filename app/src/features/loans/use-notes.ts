@@ -1,8 +1,10 @@
 // An account's positions in the fixed-income contract, if the network has one.
 
 import { allDates, mapQuery } from "mars-sdk";
-import { useAnswers, useApp } from "../../state/hooks";
+import type { Lent } from "../../portfolio/holdings";
+import { type Answered, useAnswers, useApp } from "../../state/hooks";
 import { mapAnswer, together } from "../figures/answer";
+import { useBadDebts } from "./use-bad-debt";
 
 function useMarkets() {
   const { network } = useApp();
@@ -11,7 +13,7 @@ function useMarkets() {
 }
 
 /** What the account lent and provided. */
-export function useNotes(address: string) {
+export function useNotes(address: string): Answered<Lent[]> {
   const { network } = useApp();
   const markets = useMarkets();
   const used = (markets.value ?? []).filter((each) => each.units !== "0" || each.issued !== "0");
@@ -26,7 +28,15 @@ export function useNotes(address: string) {
       ),
     ),
   );
-  return mapAnswer(together(together(...lent), markets), ([all]) => all.flat());
+  const positions = lent.flatMap(({ value }) => value ?? []);
+  const owing = positions.map(({ date }) => date).filter(({ debt }) => debt !== "0");
+  const bad = useBadDebts(owing);
+  return mapAnswer(together(markets, ...lent), () =>
+    positions.map((each) => {
+      const { warning, uncovered } = bad[owing.indexOf(each.date)] ?? {};
+      return { ...each, warning: warning?.text, uncovered };
+    }),
+  );
 }
 
 /** What the account owes and has locked. */

@@ -30,6 +30,22 @@ test("USDM is worth no more than its backing has fallen to", () => {
   expect(["1.01", "0.995", "0.9"].map(worth)).toEqual(["$100.00", "$100.00", "$90.00"]);
 });
 
+test("USDM is not taken for a dollar while a part of its backing is unknown", () => {
+  const btc = { asset: network.asset("BTC").id, held: "10000", decimals: 8, level: "gold" };
+  const worth = (USDC: object, assets: object | undefined) =>
+    textOf(<Worth of={[network.amount("100USDM")]} />, {
+      answers: { treasury: { ...treasury, assets }, oracle: oracleOf({ USDC, BTC: {} }) },
+      now: 0,
+    }).trim();
+  const both = { assets: [...treasury.assets.assets, btc] };
+  expect([inspection("1"), inspection("0.9"), {}].map((usdc) => worth(usdc, both))).toEqual([
+    "$100.00",
+    "$90.00",
+    "",
+  ]);
+  expect([undefined, new Error("down")].map((assets) => worth(inspection("1"), assets))).toEqual(["", ""]);
+});
+
 test.each(["paused", "no_price"] as const)("a price that is refused as %s counts, with its age", (code) => {
   const price = inspection("1", code, 125);
   expect(shown(price)).toMatch(
