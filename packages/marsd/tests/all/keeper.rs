@@ -160,6 +160,7 @@ fn dangers_to_the_protocol(home: &Home) -> String {
     let received = watcher.until("the last alert", || {
         fs::read_to_string(own.folder.path().join("alerts"))
             .ok()
+            .filter(|all| expected.iter().all(|kind| all.contains(&format!("\"{kind}\""))))
             .filter(|all| all.matches("Fine").count() == 2 && all.ends_with('\n'))
     });
     assert!(!received.contains("secret") && !crash.contains("Fine"));
