@@ -77,10 +77,18 @@ test("a debt does not shrink with the backing of USDM", () => {
 });
 
 test("foreclosed collateral counts until it is collected", () => {
-  const foreclosed = { foreclosed: [{ asset: btc, claimable: "2000000" }] };
+  const foreclosed = { foreclosed: [{ asset: btc, amount: "2000000", claimable: "2000000" }] };
   expect(shown({ "fixed-income": { ...income, foreclosed } }, NOW + 40 * 86_400)).toMatch(
     /worth at least \$1,724\.00.*ready to collect.*Foreclosed collateral 0\.02 BTC \$1,200\.00/,
   );
+});
+
+test("so does a provider's share of it, before the provider has any notes", () => {
+  const dates = [{ ...income.dates.dates[0], units: "4", issued: "300", notes: "200", debt: "0" }];
+  const foreclosed = { foreclosed: [{ asset: btc, amount: "12000000", claimable: "0" }] };
+  const account = { notes: "0", units: "1", received: "0" };
+  const changed = { ...income, dates: { dates }, account, foreclosed };
+  expect(shown({ "fixed-income": changed }, NOW + 40 * 86_400)).toContain("Foreclosed collateral 0.02 BTC");
 });
 
 test.each([

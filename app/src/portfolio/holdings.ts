@@ -93,10 +93,19 @@ export function lent(usdm: Asset, position: Lent, now: number): Holding[] {
   ];
 }
 
-/** The collateral that an account can claim for its notes. */
-export const foreclosedFor = (network: Network, date: number, address: string) =>
-  mapQuery(network.query("fixed-income", { foreclosed: { date, address } }), ({ foreclosed }) =>
-    foreclosed.flatMap(({ asset, claimable }) => some(network.assetOf(asset), claimable)),
+/** The collateral that an account can claim. The contract counts only its notes, and not those of its pool share. */
+export const foreclosedFor = (network: Network, { date: market, units }: Lent, address: string) =>
+  mapQuery(
+    network.query("fixed-income", { foreclosed: { date: market.date, address } }),
+    ({ foreclosed }) => {
+      const pooled = share(BigInt(market.notes), units, BigInt(market.units));
+      return foreclosed.flatMap(({ asset, amount, claimable }) =>
+        some(
+          network.assetOf(asset),
+          BigInt(claimable) + share(BigInt(amount), pooled, BigInt(market.issued)),
+        ),
+      );
+    },
   );
 
 export const foreclosed = (share: AssetAmount): Holding => ({

@@ -104,7 +104,7 @@ function useLending(address: string): Answered<Holding[]> {
   const now = useNow();
   const positions = useNotes(address);
   const matured = positions.value?.filter(({ date }) => date.date <= now) ?? [];
-  const shares = useAnswers(matured.map(({ date }) => foreclosedFor(network, date.date, address)));
+  const shares = useAnswers(matured.map((each) => foreclosedFor(network, each, address)));
   return mapAnswer(together(positions, together(...shares), useLoans(address)), ([notes, taken, loans]) => [
     ...notes.flatMap((each) => lent(network.asset("USDM"), each, now)),
     ...taken.flat().map(foreclosed),

@@ -8,7 +8,7 @@ import { claimTerms } from "../../actions/claim";
 import { explain } from "../../actions/explain";
 import { formatAmount, usdm } from "../../actions/preview";
 import { t } from "../../i18n";
-import { foreclosedFor } from "../../portfolio/holdings";
+import { foreclosedFor, type Lent, lendingOf } from "../../portfolio/holdings";
 import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
 import { useForeclosesPausedCollateral } from "../../state/use-older";
 import { ActionButton } from "../forms/action-button";
@@ -109,17 +109,23 @@ export function Foreclosable({
   );
 }
 
-/** The collateral that the account's notes get instead of USDM. */
-export function Foreclosed({ date, address }: { date: number; address: string }) {
+/** The collateral that the account gets instead of USDM. */
+export function Foreclosed({ of, address }: { of: Lent; address: string }) {
   const { network } = useApp();
-  return useAnswer(foreclosedFor(network, date, address)).value?.map((share) => (
+  const { date } = of.date;
+  const { collectable } = lendingOf(of, useNow());
+  // Only notes can claim it. A provider gets those by claiming, which also pays its USDM.
+  const first = of.units > 0n ? [network.call("fixed-income", { claim: { date } })] : [];
+  const cash =
+    of.units > 0n && collectable > 0n ? [{ asset: network.asset("USDM"), amount: collectable }] : [];
+  return useAnswer(foreclosedFor(network, of, address)).value?.map((share) => (
     <ActionButton
       key={share.asset.key}
       place="notes"
       statusElsewhere
       quiet
-      review={claimTerms([share])}
-      calls={[network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
+      review={claimTerms([share, ...cash])}
+      calls={[...first, network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
     >
       {t("Collect {amount}", { amount: formatAmount(share) })}
     </ActionButton>

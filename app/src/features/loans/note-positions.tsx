@@ -91,7 +91,7 @@ function Lending({ of, address }: { of: Lent; address: string }) {
             {t("Collect {amount}", { amount: usdm.payment(collectable) })}
           </ActionButton>
         )}
-        {due && <Foreclosed date={date} address={address} />}
+        {due && <Foreclosed of={of} address={address} />}
         {due && market.debt !== "0" && <Foreclosable date={date} />}
       </div>
     </div>
