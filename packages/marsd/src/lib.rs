@@ -15,11 +15,11 @@ mod receipt;
 
 mod submit;
 
-mod account;
 mod cosmos;
 
 mod contracts;
 
+mod account;
 mod operate;
 
 mod local;
