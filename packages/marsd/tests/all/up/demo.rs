@@ -135,7 +135,9 @@ fn a_small_loan_costs_the_listed_rate(mars: &Protocol) {
     let date = last.split(' ').nth(1).unwrap();
     let loan =
         mars.text(&format!("tx notes borrow {date} 100USDM --collateral 0.01BTC --from minter --dry-run"));
-    assert!((rate(last)..rate(last) + Decimal::percent(4)).contains(&rate(&loan)), "{list}{loan}");
+    // Without the providers' yield, which follows the borrow rate.
+    let listed = rate(last.rsplit_once(" % a year").unwrap().0);
+    assert!((listed..listed + Decimal::percent(4)).contains(&rate(&loan)), "{list}{loan}");
 }
 
 fn a_market_that_is_nearly_lent_out_takes_deposits(mars: &Protocol) {
