@@ -47,10 +47,11 @@ export function partiesOf(network: Network, events: Event[]): Parties {
   const moves = events.flatMap((event) => movesOf(network, event)).filter(({ from, to }) => from !== to);
   const local = [...new Set([...payouts, ...(remote.length > 0 ? [] : others)])].map((address) => ({
     address,
+    // An allowance can take back what was sent. What the sender itself spends does not reduce a payout to it.
     got: netOf(
-      moves.filter(({ to }) => to === address),
+      moves.filter(({ from, to }) => to === address || (from === address && from !== sender)),
       address,
-    ),
+    ).filter(({ amount }) => amount > 0n),
   }));
   return {
     sender,

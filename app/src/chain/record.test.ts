@@ -197,6 +197,17 @@ test("a payment shows its payout, and a transfer beside it shows its own amount"
   ]);
 });
 
+test("what an allowance takes back was not received", () => {
+  const move = (action: string, from: string, to: string, amount: string) =>
+    event("wasm", { _contract_address: "mars1usdm", action, from, to, amount, msg_index: "0" });
+  const gotAfter = (taken: string) =>
+    recordOf("mars1thief", [
+      move("transfer", "mars1thief", "mars1victim", "500000000"),
+      move("transfer_from", "mars1victim", "mars1thief", taken),
+    ]).recipients.map(({ got }) => got?.map(formatAmount));
+  expect(["499000000", "500000000", "600000000"].map(gotAfter)).toEqual([[["1 USDM"]], [[]], [[]]]);
+});
+
 test("a transfer to another chain hides none on this one", () => {
   const coins = (recipient: string, amount: string, msg_index: string) =>
     event("transfer", { sender: ME, recipient, amount, msg_index });
