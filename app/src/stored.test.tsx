@@ -123,6 +123,7 @@ describe("0.16.0", () => {
   });
 
   test("the transactions that were on their way", async () => {
+    for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
     vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
     const live = connectTo({ tx: () => ({ height: "11", tx_result: { code: 0, events: [] } }) });
     const transactions = new Transactions(network, live, { wallet: { state: "idle" } } as WalletLink);
@@ -172,7 +173,7 @@ describe("0.18.0", () => {
     const transactions = new Transactions(network, live, { wallet: { state: "idle" } } as WalletLink);
     const [cheap, raised] = [/^B92424BF/, /^8A08EB43/].map((hash) => expect.stringMatching(hash));
     expect([...transactions.all()]).toEqual([
-      [expect.stringMatching(/ar94c send$/), { stage: "waiting", hashes: [cheap, raised] }],
+      [expect.stringMatching(/ar94c send$/), { stage: "waiting", hashes: [cheap, raised], resumed: true }],
     ]);
     await new Promise<void>((resolve) => transactions.watch(resolve));
     expect(transactions.progress("send")).toMatchObject({ stage: "done", hash: raised, height: 11 });

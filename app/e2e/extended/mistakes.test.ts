@@ -8,6 +8,7 @@ import { staged } from "../stage";
 
 const stage = staged();
 const marsd = (line: string) => stage().chain.marsd(...line.split(" "));
+const EARLIER = "This is an earlier transaction";
 const TO = /^To an address on/;
 
 test("while an outcome is unknown, the form signs nothing new, and resends the same bytes", async () => {
@@ -40,7 +41,8 @@ test("while an outcome is unknown, the form signs nothing new, and resends the s
   await sees(page, /^MemoRent$/);
   await sees(page, /^Balance change−5\.847954 USDC$/);
   expect(sent.size).toBe(1);
-  expect(await page.getByLabel("You send", { exact: true }).inputValue()).toBe("");
+  await sees(page, EARLIER);
+  expect(await page.getByLabel("You send", { exact: true }).inputValue()).toBe("1");
 });
 
 test("an unknown outcome locks the form in a tab that was already open, but not for another account", async () => {
@@ -78,6 +80,47 @@ test("an unknown outcome locks the form in a tab that was already open, but not 
   expect(await second.getByLabel("You send", { exact: true }).inputValue()).toBe("");
   expect(await trader.locator("main .note.good").count()).toBe(0);
   expect(await trader.getByLabel("You send", { exact: true }).inputValue()).toBe("5");
+});
+
+test("another tab's payment closes a review, is labeled, and empties only a form with the same payment", async () => {
+  const { chain } = stage();
+  const [paid, other] = [await chain.addressOf("guardian"), await chain.addressOf("voter")];
+  const first = await stage().open(`/send?pay=7USDC&to=${paid}`);
+  const [context, url] = [first.context(), first.url()];
+  await first.getByRole("button", { name: "Send 7 USDC" }).click({ trial: true });
+  await context.addInitScript(
+    `localStorage["mars.wallet"] = "Test account"; localStorage["mars.test-account"] = "minter";`,
+  );
+  const [second, third] = [await context.newPage(), await context.newPage()];
+  await second.goto(url.replace(paid, other));
+  await press(second, "Send 7 USDC");
+  await context.route(`${chain.rpc}/`, (route) =>
+    route.request().postDataJSON().method === "broadcast_tx_sync"
+      ? route.fulfill({ body: "", headers: { "access-control-allow-origin": "*" } })
+      : route.continue(),
+  );
+  await press(first, "Send 7 USDC");
+  await press(first, "Confirm");
+  await sees(first, "Looking for it.");
+  await first.close();
+  await sees(second, EARLIER);
+  await expect.poll(() => second.getByRole("button", { name: "Confirm", exact: true }).count()).toBe(0);
+
+  // This tab learns of the success before it has a form.
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await third.route(/assets\/send-[^/]*\.js/, (route) => released.then(() => route.continue()));
+  await third.goto(url, { waitUntil: "commit" });
+  await third.waitForRequest((request) => request.postData()?.includes('"method":"tx"') ?? false);
+  const found = third.waitForResponse(async (response) => (await response.text()).includes('"tx_result"'));
+  await context.unrouteAll();
+  await found;
+  release();
+  await sees(third, "You sent 7 USDC");
+  await expect.poll(() => third.getByLabel("You send", { exact: true }).inputValue()).toBe("");
+  await sees(second, "You sent 7 USDC");
+  await sees(second, EARLIER);
+  expect(await second.getByLabel("You send", { exact: true }).inputValue()).toBe("7");
 });
 
 test("the address field says what is wrong, and takes an address in upper case", async () => {

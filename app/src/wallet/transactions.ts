@@ -3,13 +3,18 @@ import type { BiddingOptions, Included, Pending, Raise, Sender } from "mars-sdk/
 
 import type { Live } from "../chain/live";
 import type { Store } from "../state/storage";
-import { deviceStore, tabStore } from "../state/storage";
+import { deviceStore, tabStore, watchStorage } from "../state/storage";
 import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
 import { type Library, loadSendingCode } from "./sending-code";
 
+/** `input`: identifies what its form held. `resumed`: it was signed before a reload, or in another tab. */
+type Origin = { input?: string | undefined; resumed?: boolean };
+
 /** The progress of a transaction. */
-export type Progress =
+export type Progress = Stage & Origin;
+
+type Stage =
   | { stage: "queued" | "checking" }
   | { stage: "signing"; fee: AssetAmount }
   /**
@@ -33,7 +38,10 @@ export type Progress =
 export const busy = (progress: Progress | undefined) =>
   progress !== undefined && progress.stage !== "done" && progress.stage !== "failed";
 
-type Stored = Pending & { place: string };
+type Stored = Pending & { place: string; input?: string | undefined };
+
+/** Another tab's transaction. It is open while it is in the shared list, and `closed` aborts when it leaves. */
+type Adopted = { isOpen: () => boolean; closed: AbortSignal };
 
 /** Each account has its own progress at a place. */
 const slotOf = (sender: string, place: string) => `${sender} ${place}`;
@@ -46,6 +54,8 @@ const waiting = (pending: Pending) => ({ stage: "waiting" as const, hashes: hash
 
 /** How long after its deadline a new visit still looks for a transaction, in milliseconds. */
 const REMEMBERED = 86_400_000;
+/** How long a tab still looks for a transaction that another has closed, in milliseconds. Its node may lag. */
+const LAST_LOOK = 1_500;
 
 /**
  * The shared list outlives a closed tab. A tab also keeps its own, because another tab may see the outcome and clear
@@ -63,6 +73,7 @@ export class Transactions {
   private readonly senders = new Map<string, Sender>();
   /** The bytes that each slot has signed last, for its receipt. */
   private readonly signed = new Map<string, string>();
+  private readonly origins = new Map<string, Origin>();
   private readonly turns = new Map<string, Promise<unknown>>();
   private slots: ReadonlyMap<string, Progress> = new Map();
   private watchers = new Set<() => void>();
@@ -75,7 +86,9 @@ export class Transactions {
     const stored = storages().flatMap((storage) => this.stored(storage));
     stored.sort((a, b) => hashesOf(a).length - hashesOf(b).length);
     const latest = new Map(stored.map((pending) => [idOf(pending), pending]));
-    for (const pending of latest.values()) this.queue(pending.sender, this.resume(pending));
+    const own = this.stored(tabStore).map(idOf);
+    for (const [id, pending] of latest)
+      this.queue(pending.sender, own.includes(id) ? this.resume(pending) : this.accompany(pending));
   }
 
   watch = (changed: () => void) => {
@@ -102,19 +115,8 @@ export class Transactions {
   /** Follows what other tabs have sent from this place since this one was opened. */
   adopt(place: string): void {
     for (const pending of this.stored(deviceStore).reverse()) {
-      const { sender, until } = pending;
-      if (pending.place !== place || busy(this.slots.get(slotOf(sender, place)))) continue;
-      const isOpen = () => this.stored(deviceStore).some((each) => idOf(each) === idOf(pending));
-      // Once its own tab has reported it as not sent, this one must not broadcast it.
-      this.queue(
-        sender,
-        this.resume({
-          ...pending,
-          get until() {
-            return isOpen() ? until : 0;
-          },
-        }),
-      );
+      if (pending.place === place && !busy(this.slots.get(slotOf(pending.sender, place))))
+        this.queue(pending.sender, this.accompany(pending));
     }
   }
 
@@ -127,12 +129,20 @@ export class Transactions {
    * Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. It offers
    * no higher gas price than was `shown`, until the user raises the fee.
    */
-  async send(place: string, address: string, calls: Calls, shown?: GasPrice[], memo = ""): Promise<void> {
+  async send(
+    place: string,
+    address: string,
+    calls: Calls,
+    shown?: GasPrice[],
+    memo = "",
+    input?: string,
+  ): Promise<void> {
     const slot = slotOf(address, place);
     // A sleeping tab can miss the event of another.
     this.adopt(place);
     if (busy(this.slots.get(slot))) return;
     const isQueued = [...this.slots].some(([each, step]) => each.startsWith(address) && busy(step));
+    this.origins.set(slot, { input });
     this.set(slot, { stage: isQueued ? "queued" : "checking" });
     const sent = Promise.resolve(this.turns.get(address)).then(async () => {
       const library = await loadSendingCode();
@@ -188,7 +198,7 @@ export class Transactions {
         this.signed.set(slot, pending.tx);
         this.store((all) => [
           ...all.filter((each) => idOf(each) !== id),
-          { ...pending, place: placeOf(slot) },
+          { ...pending, place: placeOf(slot), input: this.origins.get(slot)?.input },
         ]);
         this.set(slot, waiting(pending));
       },
@@ -199,24 +209,43 @@ export class Transactions {
     };
   }
 
-  private async resume(pending: Stored): Promise<void> {
-    const { place, sender, until, tx } = pending;
+  /** Follows another tab's transaction. That tab may report it as not sent, and then nothing may broadcast it. */
+  private accompany(pending: Stored): Promise<void> {
+    const isOpen = () => this.stored(deviceStore).some((each) => idOf(each) === idOf(pending));
+    const closing = new AbortController();
+    const stop = watchStorage(() => isOpen() || closing.abort());
+    closing.signal.addEventListener("abort", stop);
+    const guarded = {
+      ...pending,
+      get until() {
+        return isOpen() ? pending.until : 0;
+      },
+    };
+    return this.resume(guarded, { isOpen, closed: closing.signal });
+  }
+
+  private async resume(pending: Stored, adopted?: Adopted): Promise<void> {
+    const { place, sender, until, tx, input } = pending;
     const slot = slotOf(sender, place);
+    this.origins.set(slot, { input, resumed: true });
     this.signed.set(slot, tx);
     this.set(slot, waiting(pending));
     const library = await loadSendingCode();
     if (library === undefined)
       return this.set(slot, { ...waiting(pending), unclear: true, needsReload: true });
+    const late = AbortSignal.timeout(Math.max(0, until - Date.now()));
+    const stopping = new AbortController();
+    for (const signal of [late, adopted?.closed]) signal?.addEventListener("abort", () => stopping.abort());
     const outcome = library.followBidding(
       { network: this.network, rpc: this.live.rpc },
       pending,
       () => this.link.signer(sender),
       {
-        signal: AbortSignal.timeout(Math.max(0, until - Date.now())),
+        signal: adopted?.closed.aborted ? adopted.closed : stopping.signal,
         ...this.bidding(slot, idOf(pending)),
       },
     );
-    await this.settle(library, slot, outcome);
+    await this.settle(library, slot, outcome, [], adopted);
   }
 
   /** Shows an outcome. While it is unknown, the search goes on, and other places get their turn. */
@@ -224,27 +253,34 @@ export class Transactions {
     library: Library,
     slot: string,
     outcome: Promise<Included>,
-    calls: Calls = [],
+    calls: Calls,
+    adopted?: Adopted,
   ): Promise<void> {
     const { rpc } = this.live;
-    let next: Progress;
+    let next: Stage;
     try {
       next = { stage: "done", ...(await outcome), tx: this.signed.get(slot) };
     } catch (error) {
+      const isClosed = adopted?.isOpen() === false;
       if (error instanceof library.OutcomeUnknown) {
         const { pending, lookalike } = error;
         // A lookalike has done the same in its place, as when another tab has raised the fee.
         const versions = { ...pending, replaces: (pending.replaces ?? []).concat(lookalike ?? []) };
+        if (isClosed) return this.lookLast(library, slot, versions);
         const resend = async () => {
+          if (adopted?.isOpen() === false) return;
           const { code, log } = await rpc.call<{ code: number; log: string }>("broadcast_tx_sync", {
             tx: pending.tx,
           });
           if (code) throw new Error(log);
         };
         this.set(slot, { ...waiting(pending), unclear: true, late: true, resend });
-        return void this.settle(library, slot, library.follow(rpc, versions), calls);
+        // Only `resend` broadcasts it from now on.
+        const search = library.follow(rpc, { ...versions, until: 0 }, adopted?.closed);
+        return void this.settle(library, slot, search, calls, adopted);
       }
       const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
+      if (isClosed && !inBlock) return this.drop(slot);
       const why = library.failure(library.withWayOut(error), library.calledContract(this.network, calls));
       next = { stage: "failed", why, ...inBlock };
     }
@@ -252,6 +288,24 @@ export class Transactions {
     this.set(slot, next);
     if (shown?.stage === "waiting") this.store((all) => all.filter((each) => idOf(each) !== shown.hashes[0]));
     this.live.refresh();
+  }
+
+  /** Another tab knows the outcome. Unless a block has the transaction, this one has nothing to report. */
+  private async lookLast(library: Library, slot: string, pending: Pending): Promise<void> {
+    this.set(slot, waiting(pending));
+    const outcome = library.follow(this.live.rpc, { ...pending, until: 0 }, AbortSignal.timeout(LAST_LOOK));
+    const isMissing = await outcome.then(
+      () => false,
+      (error) => error instanceof library.OutcomeUnknown && error.lookalike === undefined,
+    );
+    if (isMissing) this.drop(slot);
+    else await this.settle(library, slot, outcome, [], { isOpen: () => false, closed: AbortSignal.abort() });
+  }
+
+  /** Frees a slot, unless the other tab has tried again meanwhile. */
+  private drop(slot: string): void {
+    this.set(slot, undefined);
+    this.adopt(placeOf(slot));
   }
 
   private stored(storage: Store): Stored[] {
@@ -267,10 +321,10 @@ export class Transactions {
     }
   }
 
-  private set(slot: string, progress: Progress | undefined): void {
+  private set(slot: string, progress: Stage | undefined): void {
     const slots = new Map(this.slots);
     if (progress === undefined) slots.delete(slot);
-    else slots.set(slot, progress);
+    else slots.set(slot, { ...progress, ...this.origins.get(slot) });
     this.slots = slots;
     for (const changed of this.watchers) changed();
   }

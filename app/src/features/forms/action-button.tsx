@@ -1,14 +1,13 @@
 import type { Calls } from "mars-sdk";
 import { balance } from "mars-sdk";
 import type { ReactNode } from "preact/compat";
-import { useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { useAccount, useAnswers, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";
 import { AccountGate } from "../account/account-gate";
 import { GetAsset } from "../account/get-asset";
 import { NetworkFee, useRehearsal } from "./network-fee";
-import { Review } from "./review";
+import { Review, useReviewer } from "./review";
 import { busy, TransactionStatus } from "./transaction-status";
 
 type Props = {
@@ -41,7 +40,7 @@ export function ActionButton({
   const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
-  const [reviewer, setReviewer] = useState<string>();
+  const [reviewer, setReviewer] = useReviewer(step);
   // A passkey's prompt shows neither the action nor the fee, so the app must.
   const bare = account?.wallet === "Passkey" ? { pays: [], gets: [], facts: [] } : undefined;
   const terms = review === "none" ? bare : review;

@@ -7,7 +7,6 @@ import {
   useEffect,
   useLayoutEffect,
   useRef,
-  useState,
 } from "preact/compat";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
@@ -27,7 +26,7 @@ import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { OnItsChain } from "./on-its-chain";
-import { Review } from "./review";
+import { Review, useReviewer } from "./review";
 import { Sums } from "./sums";
 import { busy, Failed, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
@@ -84,7 +83,7 @@ export function ExchangeForm({
   const outcome =
     quote && !isWarned ? { ...quote, warning: joinWarnings(quote.warning, exchange.warning) } : quote;
   const [agreed, agree] = useConsent(outcome?.warning);
-  const [reviewer, setReviewer] = useState<string>();
+  const [reviewer, setReviewer] = useReviewer(step);
 
   const used = usedOfLimits(it, pay);
   const usedNow = Object.entries(used).join();
@@ -101,11 +100,15 @@ export function ExchangeForm({
     },
     [secondary, step, transactions, place],
   );
-  // However late a success comes, and from whichever tab, the form must not offer the amount again.
-  const wasBusy = useRef(false);
+  // Unlike the messages, this does not change with the quote, so it identifies the payment in any tab.
+  const recipient = new URLSearchParams(location.search).get("to")?.trim().toLowerCase();
+  const input = [it.side, it.amount, pay?.key, get?.key, recipient].join(" ");
+  // However late a success comes, and from whichever tab, the form must not offer the same payment again.
+  const hasStatus = useRef(!secondary);
   useLayoutEffect(() => {
-    if (wasBusy.current && step?.stage === "done") it.type("pay", "");
-    wasBusy.current = busy(step);
+    hasStatus.current ||= busy(step);
+    const latest = transactions.progress(place);
+    if (hasStatus.current && latest?.stage === "done" && latest.input === input) it.type("pay", "");
   });
   const type = (side: "pay" | "get") => (text: string) => {
     it.type(side, text);
@@ -285,7 +288,7 @@ export function ExchangeForm({
         )}
         {step !== undefined && (
           <InView on={step.stage}>
-            <TransactionStatus step={step} />
+            <TransactionStatus step={step} earlier={it.amount > 0n && step.input !== input} />
           </InView>
         )}
       </div>
@@ -307,7 +310,9 @@ export function ExchangeForm({
             }
           }
           consented={agreed}
-          confirm={(...signed) => void transactions.send(place, account.address, ...signed)}
+          confirm={(calls, prices, memo) =>
+            void transactions.send(place, account.address, calls, prices, memo, input)
+          }
           close={() => setReviewer(undefined)}
         />
       )}

@@ -7,6 +7,7 @@ import { listOf, t } from "../../i18n";
 import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
 import { loadSendingCode } from "../../wallet/sending-code";
+import { busy, type Progress } from "../../wallet/transactions";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Sums } from "./sums";
 import { useConsent, Warning } from "./warning";
@@ -26,6 +27,13 @@ type Props = {
   confirm: (calls: Calls, prices?: GasPrice[], memo?: string) => void;
   close: () => void;
 };
+
+/** The account whose review is open. It closes when another tab sends from the same place, as Confirm would do nothing. */
+export function useReviewer(step: Progress | undefined) {
+  const [reviewer, setReviewer] = useState<string>();
+  if (reviewer !== undefined && busy(step)) setReviewer(undefined);
+  return [reviewer, setReviewer] as const;
+}
 
 /** The last look before the wallet opens. Its figures stand still, and they are what gets signed. */
 export function Review({ action, current, consented, confirm, close }: Props) {

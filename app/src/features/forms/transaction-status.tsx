@@ -22,8 +22,19 @@ const RaiseFee = lazy(() => import("./raise-fee"));
 const NAMES = [t("Check"), t("Confirm in your wallet"), t("Wait for a block"), t("Done")];
 const PLACE = { queued: 0, checking: 0, signing: 1, waiting: 2 };
 
-/** Progress of a transaction, and then what it did or why it failed. */
-export function TransactionStatus({ step }: { step: Progress }) {
+/** Progress of a transaction, and then what it did or why it failed. `earlier`: its form now holds another one. */
+export function TransactionStatus({ step, earlier = false }: { step: Progress; earlier?: boolean }) {
+  return (
+    <>
+      {(earlier || step.resumed) && (
+        <p className="note warn">{t("This is an earlier transaction, or one from another tab:")}</p>
+      )}
+      <Stage step={step} />
+    </>
+  );
+}
+
+function Stage({ step }: { step: Progress }) {
   if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} tried />;
   if (step.stage === "done") {
     return (
