@@ -22,7 +22,7 @@ export function PoolFigures({ pool }: { pool: PoolResponse }) {
 export const PoolMethods = () => (
   <details className="methods">
     <summary>{t("How these figures are calculated")}</summary>
-    <p>{rich("<b>Size</b> is both reserves at the last reported prices. USDM counts as $1.")}</p>
+    <p>{rich("<b>Size</b> is both reserves at the last reported prices.")}</p>
     <p>
       {rich(
         "<b>Volume</b> is what traders paid in during the last day, at today's prices. It is unknown if the day had 100 trades or more, or the node lacks its history.",

@@ -150,8 +150,9 @@ fn a_market_that_is_nearly_lent_out_takes_deposits(mars: &Protocol) {
     mars.run(&format!("tx notes provide {date} 1000USDM --from keeper"));
 
     mars.run("tx notes pause borrow --from guardian");
+    // The lend rate and the providers' yield remain.
     assert!(
-        list().lines().filter(|line| line.contains("open")).all(|line| line.matches('%').count() == 1),
+        list().lines().filter(|line| line.contains("open")).all(|line| line.matches('%').count() == 2),
         "{}",
         list()
     );
