@@ -58,6 +58,9 @@ test.each(["sessionStorage", "localStorage"])("a transaction is followed without
   const page = await stage().open("/mint?pay=100USDC");
   await sign(page, "Mint 100 USDM");
   await atStep(page, "Wait for a block");
+  // Another tab sees an outcome only after the broadcast, and from then on no tab repeats that.
+  const waiting = async () => JSON.stringify(await chain.dev("mempool"));
+  if (storage === "localStorage") await expect.poll(waiting).toMatch(/[0-9A-F]{64}/i);
   await page.evaluate(`${storage}.removeItem("mars.pending.mars-local-1")`);
   await page.reload();
   await atStep(page, "Wait for a block");

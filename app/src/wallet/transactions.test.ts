@@ -21,7 +21,7 @@ beforeEach(() => {
   for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
 });
 afterEach(() => {
-  deviceStore.removeItem(KEY);
+  for (const key of [KEY, KEY.replace("pending", "included")]) deviceStore.removeItem(key);
   vi.unstubAllGlobals();
 });
 
@@ -42,6 +42,19 @@ test("a transaction that its own tab gave up is dropped, and never resent", asyn
   if (late?.stage === "waiting") await late.resend?.();
   await expect.poll(step).toBeUndefined();
   expect(node.broadcast_tx_sync).not.toHaveBeenCalled();
+});
+
+test("a transaction that another tab has seen in a block is never dropped, however long the node fails", async () => {
+  const timeout = vi.spyOn(AbortSignal, "timeout");
+  const { node, step } = openTab(signed("CC33", -1));
+  await expect.poll(step).toMatchObject({ late: true });
+  deviceStore.setItem(`mars.included.${network.file.chain_id}`, "CC33");
+  timeout.mockReturnValue(AbortSignal.abort());
+  share();
+  await expect.poll(step).toEqual({ stage: "waiting", hashes: ["CC33"], resumed: true });
+  node.tx.mockReturnValue({ height: "11", tx_result: { code: 0, events: [] } });
+  await expect.poll(step).toMatchObject({ stage: "done", hash: "CC33" });
+  timeout.mockRestore();
 });
 
 test("the retry of another tab takes the place of its rejected transaction, and its success shows", async () => {

@@ -56,6 +56,8 @@ const waiting = (pending: Pending) => ({ stage: "waiting" as const, hashes: hash
 const REMEMBERED = 86_400_000;
 /** How long a tab still looks for a transaction that another has closed, in milliseconds. Its node may lag. */
 const LAST_LOOK = 1_500;
+/** How many of the latest transactions that reached a block are noted for other tabs. */
+const NOTED = 20;
 
 /**
  * The shared list outlives a closed tab. A tab also keeps its own, because another tab may see the outcome and clear
@@ -70,6 +72,7 @@ export class Transactions {
   private readonly link: WalletLink;
   /** Where the browser keeps the transactions that are on their way. */
   private readonly key: string;
+  private readonly includedKey: string;
   private readonly senders = new Map<string, Sender>();
   /** The bytes that each slot has signed last, for its receipt. */
   private readonly signed = new Map<string, string>();
@@ -83,6 +86,7 @@ export class Transactions {
     this.live = live;
     this.link = link;
     this.key = `mars.pending.${network.file.chain_id}`;
+    this.includedKey = `mars.included.${network.file.chain_id}`;
     const stored = storages().flatMap((storage) => this.stored(storage));
     stored.sort((a, b) => hashesOf(a).length - hashesOf(b).length);
     const latest = new Map(stored.map((pending) => [idOf(pending), pending]));
@@ -209,19 +213,17 @@ export class Transactions {
     };
   }
 
-  /** Follows another tab's transaction. That tab may report it as not sent, and then nothing may broadcast it. */
+  private isOpen(pending: Pending): boolean {
+    return this.stored(deviceStore).some((each) => idOf(each) === idOf(pending));
+  }
+
+  /** Follows another tab's transaction, until that tab closes it. */
   private accompany(pending: Stored): Promise<void> {
-    const isOpen = () => this.stored(deviceStore).some((each) => idOf(each) === idOf(pending));
+    const isOpen = () => this.isOpen(pending);
     const closing = new AbortController();
     const stop = watchStorage(() => isOpen() || closing.abort());
     closing.signal.addEventListener("abort", stop);
-    const guarded = {
-      ...pending,
-      get until() {
-        return isOpen() ? pending.until : 0;
-      },
-    };
-    return this.resume(guarded, { isOpen, closed: closing.signal });
+    return this.resume(pending, { isOpen, closed: closing.signal });
   }
 
   private async resume(pending: Stored, adopted?: Adopted): Promise<void> {
@@ -236,9 +238,17 @@ export class Transactions {
     const late = AbortSignal.timeout(Math.max(0, until - Date.now()));
     const stopping = new AbortController();
     for (const signal of [late, adopted?.closed]) signal?.addEventListener("abort", () => stopping.abort());
+    // Once any tab has reported it as not sent, nothing may broadcast it. That includes a duplicate of its own tab.
+    const isOpen = () => this.isOpen(pending);
+    const guarded = {
+      ...pending,
+      get until() {
+        return isOpen() ? until : 0;
+      },
+    };
     const outcome = library.followBidding(
       { network: this.network, rpc: this.live.rpc },
-      pending,
+      guarded,
       () => this.link.signer(sender),
       {
         signal: adopted?.closed.aborted ? adopted.closed : stopping.signal,
@@ -286,14 +296,21 @@ export class Transactions {
     }
     const shown = this.slots.get(slot);
     this.set(slot, next);
-    if (shown?.stage === "waiting") this.store((all) => all.filter((each) => idOf(each) !== shown.hashes[0]));
+    if (shown?.stage === "waiting") {
+      const [id] = shown.hashes;
+      if ("hash" in next)
+        deviceStore.setItem(this.includedKey, [id, ...this.included()].slice(0, NOTED).join());
+      this.store((all) => all.filter((each) => idOf(each) !== id));
+    }
     this.live.refresh();
   }
 
   /** Another tab knows the outcome. Unless a block has the transaction, this one has nothing to report. */
   private async lookLast(library: Library, slot: string, pending: Pending): Promise<void> {
     this.set(slot, waiting(pending));
-    const outcome = library.follow(this.live.rpc, { ...pending, until: 0 }, AbortSignal.timeout(LAST_LOOK));
+    // This tab's node may be out of reach, so finding nothing does not outweigh what the other tab has seen.
+    const signal = this.included().includes(idOf(pending) ?? "") ? undefined : AbortSignal.timeout(LAST_LOOK);
+    const outcome = library.follow(this.live.rpc, { ...pending, until: 0 }, signal);
     const isMissing = await outcome.then(
       () => false,
       (error) => error instanceof library.OutcomeUnknown && error.lookalike === undefined,
@@ -306,6 +323,10 @@ export class Transactions {
   private drop(slot: string): void {
     this.set(slot, undefined);
     this.adopt(placeOf(slot));
+  }
+
+  private included(): string[] {
+    return deviceStore.getItem(this.includedKey)?.split(",") ?? [];
   }
 
   private stored(storage: Store): Stored[] {

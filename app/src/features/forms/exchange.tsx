@@ -38,6 +38,8 @@ type Props = {
   exchange: Exchange;
   /** Identifies the transaction, so that it is found again after a reload. */
   place: string;
+  /** What tells its payments from equal ones at the same place, such as the recipient or the loan. */
+  subject?: string;
   limits?: Limit[];
   /** Reports what counts towards the limits, and by which way. */
   using?: (used: Used, way?: Way) => void;
@@ -57,6 +59,7 @@ type Props = {
 export function ExchangeForm({
   exchange,
   place,
+  subject,
   limits = [],
   using,
   secondary = false,
@@ -101,8 +104,7 @@ export function ExchangeForm({
     [secondary, step, transactions, place],
   );
   // Unlike the messages, this does not change with the quote, so it identifies the payment in any tab.
-  const recipient = new URLSearchParams(location.search).get("to")?.trim().toLowerCase();
-  const input = [it.side, it.amount, pay?.key, get?.key, recipient].join(" ");
+  const input = [it.side, it.amount, pay?.key, get?.key, subject].join(" ");
   // However late a success comes, and from whichever tab, the form must not offer the same payment again.
   const hasStatus = useRef(!secondary);
   useLayoutEffect(() => {

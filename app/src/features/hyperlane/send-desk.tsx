@@ -58,6 +58,7 @@ export function SendDesk({ route, evm }: Props) {
       <ExchangeForm
         exchange={exchange}
         place="transfer"
+        subject={`${route.name} ${recipient}`}
         limits={limits}
         using={setUsed}
         secondary

@@ -1,4 +1,4 @@
-import { balance, bankBalances, gasPrices } from "mars-sdk";
+import { assetKey, balance, bankBalances, gasPrices } from "mars-sdk";
 import { addCollateral, REPAY_GAS, repay, takeCollateral } from "../../actions/loan";
 import { reserveOf } from "../../actions/maximum";
 import { usdm } from "../../actions/preview";
@@ -11,24 +11,27 @@ import { ExchangeForm } from "../forms/exchange";
 import { Extend } from "./extend";
 import type { Action, Position } from "./loan-card";
 
+type Form = { place: string; subject: string; secondary: boolean };
+
 export default function LoanForm({ of, action, place }: { of: Position; action: Action; place: string }) {
   const { network } = useApp();
   const { market, owed, collateral } = of;
   const key = { date: market.date, borrower: owed.borrower };
+  const form = { place, subject: `${action} ${market.date} ${assetKey(owed.asset)}`, secondary: true };
   switch (action) {
     case "repay":
-      return <Repay of={of} place={place} />;
+      return <Repay of={of} form={form} />;
     case "add":
-      return <ExchangeForm exchange={addCollateral(network, collateral, key)} place={place} secondary />;
+      return <ExchangeForm exchange={addCollateral(network, collateral, key)} {...form} />;
     case "withdraw":
-      return <ExchangeForm exchange={takeCollateral(network, collateral, key)} place={place} secondary />;
+      return <ExchangeForm exchange={takeCollateral(network, collateral, key)} {...form} />;
     case "extend":
       return <Extend of={of} place={place} />;
   }
 }
 
 /** Opens with the cost of the whole loan, or else with what the borrower lacks and where to get it. */
-function Repay({ of: { market, owed, collateral }, place }: { of: Position; place: string }) {
+function Repay({ of: { market, owed, collateral }, form }: { of: Position; form: Form }) {
   const { network, live } = useApp();
   const asset = network.asset("USDM");
   const funds = together(
@@ -49,7 +52,7 @@ function Repay({ of: { market, owed, collateral }, place }: { of: Position; plac
   );
   return (
     <Answer of={payoff ? funds : {}}>
-      {() => <ExchangeForm exchange={{ ...exchange, start }} place={place} secondary above={shortfall} />}
+      {() => <ExchangeForm exchange={{ ...exchange, start }} {...form} above={shortfall} />}
     </Answer>
   );
 }

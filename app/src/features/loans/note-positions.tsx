@@ -72,12 +72,22 @@ function Lending({ of, address }: { of: Lent; address: string }) {
       <div className="row">
         {!due && notes > 0n && (
           <SheetButton name={t("Sell")} title={t("Sell before maturity")}>
-            <ExchangeForm exchange={sellNotes(network, market, address, now)} place="notes" secondary />
+            <ExchangeForm
+              exchange={sellNotes(network, market, address, now)}
+              place="notes"
+              subject={`sell ${date}`}
+              secondary
+            />
           </SheetButton>
         )}
         {!due && units > 0n && (
           <SheetButton name={t("Withdraw")} title={t("Withdraw from the pool")}>
-            <ExchangeForm exchange={withdrawTerm(network, date, address)} place="notes" secondary />
+            <ExchangeForm
+              exchange={withdrawTerm(network, date, address)}
+              place="notes"
+              subject={`withdraw ${date}`}
+              secondary
+            />
           </SheetButton>
         )}
         {collectable > 0n && (

@@ -98,7 +98,13 @@ export function SendForm({ assets, scanner, gate }: Props) {
           ],
   };
   return (
-    <ExchangeForm exchange={exchange} place={PLACE} above={scanner} gate={gate}>
+    <ExchangeForm
+      exchange={exchange}
+      place={PLACE}
+      subject={`${cleanAddress(typed.to)} ${memo}`}
+      above={scanner}
+      gate={gate}
+    >
       <AddressField
         label={t("To an address on {to}", { to })}
         value={typed.to}

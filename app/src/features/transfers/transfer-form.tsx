@@ -49,7 +49,14 @@ export function TransferForm({ assets, to, there, prefix, own: named, limits, ch
   });
   return (
     <div className="desk">
-      <ExchangeForm exchange={exchange} place="transfer" limits={limits} using={setUsed} secondary>
+      <ExchangeForm
+        exchange={exchange}
+        place="transfer"
+        subject={receiver}
+        limits={limits}
+        using={setUsed}
+        secondary
+      >
         <ReceiverField
           to={to}
           value={receiver}
