@@ -42,7 +42,7 @@ with_go = $(with_lib) source engine/go.sh &&
 # With -count, Go does not reuse the result of an earlier run.
 go_test = $(with_go) LD_LIBRARY_PATH=$$LIBRARY_PATH go -C engine test -vet=off -count=1 -timeout=1h
 go_flags = "$${flags[@]}"
-go_simulator_flags = "$${flags[@]/netgo/netgo,simulator}"
+go_nightly_flags = "$${flags[@]/netgo/netgo,nightly}"
 # A Node.js that runs TypeScript.
 node = "$$(ci/bootstrap/tools node)/node"
 node_test = $(node) --test --test-reporter spec
@@ -112,7 +112,7 @@ test-go:: build-node ## The Go node: gofmt, go vet and its tests
 	unformatted=$$(gofmt -l engine) && [ -z "$$unformatted" ] || { echo "run gofmt -w $$unformatted" >&2; exit 1; }
 # Like the build, this trades memory for fewer garbage collections.
 test-go:: build-node
-	$(with_go) GOGC=400 go -C engine vet $(go_simulator_flags) ./...
+	$(with_go) GOGC=400 go -C engine vet $(go_nightly_flags) ./...
 test-go:: build-node
 	$(go_test) $(go_flags) ./...
 
@@ -239,10 +239,13 @@ test-sim:: require-tools
 # The genesis time would otherwise be the clock's, so a failure could not be repeated.
 # Some seeds soon leave every block empty, so look at opsCount in the output before you change this one.
 test-sim:: build-node
-	$(go_test) $(go_simulator_flags) -v -run TestTheSDKsSimulator ./node -GenesisTime 1800000000 \
+	$(go_test) $(go_nightly_flags) -v -run TestTheSDKsSimulator ./node -GenesisTime 1800000000 \
 	    -Seed $(or $(MARS_SIMULATION_SEED),3) -NumBlocks $(or $(MARS_SIMULATION_BLOCKS),40) -BlockSize 25
 test-sim:: build-node
-	tests=$$(sed -n 's/^func \(Test\w*\).*/\1/p' engine/node/{agreement,execution,readers}_test.go | paste -sd '|') && \
+	MARS_PREVIOUS_NODE=$$(engine/build-previous) && export MARS_PREVIOUS_NODE && $(go_test) $(go_nightly_flags) \
+	    -ldflags '-X github.com/CosmWasm/wasmd/app.Bech32Prefix=mars' -run TestThePreviousRelease ./node
+test-sim:: build-node
+	tests=$$(sed -n 's/^func \(Test\w*\).*/\1/p' engine/node/{agreement,crowd,execution,readers}_test.go | paste -sd '|') && \
 	    $(go_test) $(go_flags) -race -run "$$tests" ./node
 
 test-mutants: require-tools ## Mutation tests of the contracts

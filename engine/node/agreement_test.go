@@ -87,7 +87,7 @@ func (m *market) admitSome(random *rand.Rand, contract sdk.AccAddress) {
 			{from: relayer, expires: time.Unix(m.LastBlockHeight(), 1)},
 		}
 		o := offers[random.Intn(len(offers))]
-		o.sequence = must(m.AccountKeeper.GetSequence(m.GetContextForCheckTx(nil), o.from.address()))
+		o.sequence = m.nextSequence(o.from)
 		o.gas, o.times = 300_000, 1+random.Float64()
 		require.Regexp(m.t, "^$|the mempool is crowded", m.broadcast(m.signed(o)))
 	}

@@ -22,7 +22,13 @@ func (n *node) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (*
 	if isCrowded {
 		bids = bestFirst(bids)
 	}
-	err := n.tryBlock(request, ctx.VoteInfos(), func(trial sdk.Context) { proposal.Txs = n.queue.fill(trial, block, bids) })
+	err := n.tryBlock(request, ctx.VoteInfos(), func(trial sdk.Context) {
+		executed := len(bids)
+		if !isCrowded {
+			executed = n.queue.mustExecute(trial, bids)
+		}
+		proposal.Txs = n.queue.fill(trial, block, bids, executed)
+	})
 	if isCrowded {
 		ctx.Logger().Warn("auctioned a crowded block", "height", request.Height, "waiting", len(bids),
 			"included", len(proposal.Txs), "rehearsal_ms", time.Since(start).Milliseconds())
@@ -33,10 +39,16 @@ func (n *node) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (*
 // fill takes each bid that pays, and whose gas limit fits into what the earlier ones have left. The trial run has the
 // block's state, header and order, so every transaction will use exactly the same gas again. That is why a proposer that
 // runs out of time ends its block, instead of adding bids unseen.
-func (q *queue) fill(trial sdk.Context, left room, bids []*bid) (txs [][]byte) {
+//
+// The bids after the first `executed` are known to fit, and are only checked. See light_trial.go.
+func (q *queue) fill(trial sdk.Context, left room, bids []*bid, executed int) (txs [][]byte) {
 	deadline := time.Now().Add(q.timeLimit)
-	for _, b := range bids {
-		if left.fits(b) && q.isTurnOf(trial, b) && q.mayPay(trial, b) {
+	for i, b := range bids {
+		if i >= executed {
+			if q.charge(trial.WithIsSigverifyTx(true), b, spareGas) {
+				txs = append(txs, b.bytes)
+			}
+		} else if left.fits(b) && q.isTurnOf(trial, b) && q.mayPay(trial, b) {
 			if used, paid := q.try(trial, b); paid {
 				txs = append(txs, b.bytes)
 				left.take(b, max(used, b.weight))

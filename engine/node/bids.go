@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"math"
+	"math/big"
 	"slices"
 	"time"
 
@@ -31,6 +32,10 @@ type bid struct {
 	fee    sdk.Coins
 	weight uint64
 	places int // in the mempool
+
+	// See light_trial.go.
+	outlay         *big.Int
+	gasForMessages uint64 // what the checks left on admission
 
 	// Set by a ranking.
 	rank     float64

@@ -157,11 +157,14 @@ func (c *chain) payment(fee sdk.Coins) []byte {
 }
 
 func (c *chain) finalize(txs ...[]byte) (*abci.ResponseFinalizeBlock, error) {
-	height := c.LastBlockHeight() + 1
-	return c.abci.FinalizeBlock(&abci.RequestFinalizeBlock{
+	return c.abci.FinalizeBlock(blockOf(c.LastBlockHeight()+1, txs))
+}
+
+func blockOf(height int64, txs [][]byte) *abci.RequestFinalizeBlock {
+	return &abci.RequestFinalizeBlock{
 		Hash: cmttypes.ToTxs(txs).Hash(), Height: height, Time: time.Unix(height, 0), Txs: txs,
 		DecidedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
-	})
+	}
 }
 
 // block executes and commits a block.

@@ -6,7 +6,8 @@
 //
 //   - app.go: building the app, and the order of a transaction's checks, which is consensus
 //   - queue.go, bids.go, replacement.go, relayers.go: which transactions wait in the mempool, and in which order
-//   - auction.go, execution.go: filling a block in a trial run, and executing a proposal during the votes
+//   - auction.go, light_trial.go: filling a block in a trial run
+//   - execution.go: executing that trial run, and a proposal during the votes
 //   - price.go: the recommended gas price
 //   - estimate.go, simulate_gov.go: gas estimates, and simulating a proposal's messages
 //   - health_check.go, health_check_blocks.go, health_check_users.go: whether the chain could go on after those messages

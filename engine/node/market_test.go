@@ -92,6 +92,7 @@ type offer struct {
 	expires  time.Time
 	messages []sdk.Msg
 	mode     signing.SignMode
+	granter  sdk.AccAddress // of the fee
 }
 
 func (m *market) signed(o offer) []byte {
@@ -103,6 +104,7 @@ func (m *market) signed(o offer) []byte {
 	builder.SetGasLimit(gas)
 	builder.SetFeeAmount(coins(m.t, cmp.Or(o.fee, fmt.Sprintf("%.0fuxms", math.Round(float64(gas)*0.08*cmp.Or(o.times, 1))))))
 	builder.SetMemo(o.memo)
+	builder.SetFeeGranter(o.granter)
 	builder.SetTimeoutTimestamp(o.expires)
 
 	key, mode := o.from.key(), cmp.Or(o.mode, signing.SignMode_SIGN_MODE_DIRECT)
@@ -136,6 +138,11 @@ func (m *market) send(o offer) []byte {
 	return tx
 }
 
+// nextSequence counts the user's waiting transactions.
+func (m *market) nextSequence(u user) uint64 {
+	return must(m.AccountKeeper.GetSequence(m.GetContextForCheckTx(nil), u.address()))
+}
+
 // proposal returns the node's next block, and has the node vote for it.
 func (m *market) proposal() [][]byte {
 	txs := m.prepare()
@@ -144,13 +151,17 @@ func (m *market) proposal() [][]byte {
 }
 
 func (m *market) prepare() [][]byte {
-	height := m.LastBlockHeight() + 1
-	response, err := m.abci.PrepareProposal(&abci.RequestPrepareProposal{
-		Height: height, Time: time.Unix(height, 0), MaxTxBytes: 1 << 20,
-		LocalLastCommit: abci.ExtendedCommitInfo{Votes: []abci.ExtendedVoteInfo{{Validator: vote.Validator, BlockIdFlag: vote.BlockIdFlag}}},
-	})
+	response, err := m.abci.PrepareProposal(m.proposalRequest())
 	require.NoError(m.t, err)
 	return response.Txs
+}
+
+func (m *market) proposalRequest() *abci.RequestPrepareProposal {
+	height := m.LastBlockHeight() + 1
+	return &abci.RequestPrepareProposal{
+		Height: height, Time: time.Unix(height, 0), MaxTxBytes: 1 << 20,
+		LocalLastCommit: abci.ExtendedCommitInfo{Votes: []abci.ExtendedVoteInfo{{Validator: vote.Validator, BlockIdFlag: vote.BlockIdFlag}}},
+	}
 }
 
 func (m *market) votesFor(txs ...[]byte) bool {

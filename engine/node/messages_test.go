@@ -67,9 +67,8 @@ func manyCoins(count int) sdk.Coins {
 
 // multiSend pays 1uxms to each receiver.
 func multiSend(from sdk.AccAddress, receivers ...sdk.AccAddress) *banktypes.MsgMultiSend {
-	uxms := func(amount int) sdk.Coins { return sdk.Coins{sdk.NewInt64Coin("uxms", int64(amount))} }
 	outputs := several(len(receivers), func(i int) banktypes.Output { return banktypes.NewOutput(receivers[i], uxms(1)) })
-	return banktypes.NewMsgMultiSend(banktypes.NewInput(from, uxms(len(receivers))), outputs)
+	return banktypes.NewMsgMultiSend(banktypes.NewInput(from, uxms(int64(len(receivers)))), outputs)
 }
 
 func multiSendOf(from sdk.AccAddress, denoms, outputs int) sdk.Msg {

@@ -80,6 +80,7 @@ func (q *queue) check(ctx sdk.Context, b *bid, tx signing.Tx) (sdk.Context, erro
 	if b.source == nil {
 		b.source = tx.FeePayer()
 	}
+	b.outlay, b.gasForMessages = outlayOf(tx), ctx.GasMeter().GasRemaining()
 	b.places = 1 + max(len(b.bytes)/q.placeBytes, int(weight.Decoding()/placeWeight))
 	return ctx, nil
 }
@@ -132,7 +133,7 @@ func (q *queue) refresh(ctx sdk.Context) {
 		if b.age >= maxWait || !b.reserved && (b.places > places || time.Now().After(deadline)) {
 			continue
 		}
-		stays[b] = q.mayPay(ctx, b) && q.charge(ctx, b)
+		stays[b] = q.mayPay(ctx, b) && q.charge(ctx.WithIsReCheckTx(true), b, 0)
 		if stays[b] && !b.reserved {
 			places -= b.places
 		}
@@ -167,8 +168,8 @@ func (q *queue) mayPay(ctx sdk.Context, b *bid) bool {
 	return !hasExpired && !slices.ContainsFunc(b.fee, lacks)
 }
 
-// charge takes a bid's fee and sequences from the mempool's state, unless a check fails or panics.
-func (q *queue) charge(ctx sdk.Context, b *bid) (paid bool) {
+// charge takes a bid's fee and sequences from a state, unless a check fails or panics, or they leave less than minGas.
+func (q *queue) charge(ctx sdk.Context, b *bid, minGas uint64) (paid bool) {
 	defer func() {
 		if reason := recover(); reason != nil {
 			ctx.Logger().Error("dropped a waiting transaction because its check panicked", "hash", fmt.Sprintf("%X", b.key), "reason", reason)
@@ -178,8 +179,8 @@ func (q *queue) charge(ctx sdk.Context, b *bid) (paid bool) {
 	if err != nil {
 		return false
 	}
-	branch, write := ctx.WithIsReCheckTx(true).WithTxBytes(b.bytes).WithEventManager(sdk.NewEventManager()).CacheContext()
-	if _, err := q.ante(branch, tx, false); err != nil {
+	branch, write := ctx.WithTxBytes(b.bytes).WithEventManager(sdk.NewEventManager()).CacheContext()
+	if checked, err := q.ante(branch, tx, false); err != nil || checked.GasMeter().GasRemaining() < minGas {
 		return false
 	}
 	write()

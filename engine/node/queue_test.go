@@ -57,7 +57,7 @@ func TestACheckThatPanicsIsLoggedAndDoesNotCharge(t *testing.T) {
 	var logged strings.Builder
 	q := *m.node().queue
 	q.ante = func(sdk.Context, sdk.Tx, bool) (sdk.Context, error) { panic("a broken check") }
-	require.False(t, q.charge(m.state().WithLogger(log.NewLogger(&logged)), q.waiting[0]))
+	require.False(t, q.charge(m.state().WithLogger(log.NewLogger(&logged)), q.waiting[0], 0))
 	require.Contains(t, logged.String(), "a broken check")
 	require.Contains(t, logged.String(), fmt.Sprintf("%X", sha256.Sum256(tx)))
 }

@@ -1,4 +1,4 @@
-//go:build simulator
+//go:build nightly
 
 package main
 

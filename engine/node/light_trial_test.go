@@ -1,0 +1,183 @@
+package main
+
+import (
+	"fmt"
+	"math/big"
+	"testing"
+	"time"
+
+	"cosmossdk.io/math"
+	circuittypes "cosmossdk.io/x/circuit/types"
+	"cosmossdk.io/x/feegrant"
+	abci "github.com/cometbft/cometbft/abci/types"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
+	vestingtypes "github.com/cosmos/cosmos-sdk/x/auth/vesting/types"
+	"github.com/cosmos/cosmos-sdk/x/authz"
+	banktypes "github.com/cosmos/cosmos-sdk/x/bank/types"
+	"github.com/stretchr/testify/require"
+)
+
+// usualFee is that of an offer with the default gas and price, in uxms.
+const usualFee = 16_000
+
+func (m *market) mustExecute() int {
+	return m.node().queue.mustExecute(m.state(), m.node().queue.waiting)
+}
+
+// onBoth changes the state of the node and of its peer, and commits a block.
+func (m *market) onBoth(change func(*chain)) {
+	change(m.chain)
+	change(m.peer)
+	m.commit()
+}
+
+func uxms(amount int64) sdk.Coins { return sdk.NewCoins(sdk.NewInt64Coin("uxms", amount)) }
+
+// grantOfPayments lasts for three blocks.
+func (m *market) grantOfPayments(granter user, grantee sdk.AccAddress) sdk.Msg {
+	right, end := authz.NewGenericAuthorization(sdk.MsgTypeURL(granter.pays(1))), time.Unix(m.LastBlockHeight()+4, 0)
+	return must(authz.NewMsgGrant(granter.address(), grantee, right, &end))
+}
+
+func underGrant(grantee sdk.AccAddress, message sdk.Msg) sdk.Msg {
+	exec := authz.NewMsgExec(grantee, []sdk.Msg{message})
+	return &exec
+}
+
+func allowanceOf(granter, grantee user) sdk.Msg {
+	return must(feegrant.NewMsgGrantAllowance(&feegrant.BasicAllowance{}, granter.address(), grantee.address()))
+}
+
+// lock makes a user a vesting account, whose coins unlock evenly until a time.
+func (c *chain) lock(u user, coins sdk.Coins, end int64) {
+	base := c.AccountKeeper.GetAccount(c.state(), u.address()).(*authtypes.BaseAccount)
+	c.AccountKeeper.SetAccount(c.state(), must(vestingtypes.NewContinuousVestingAccount(base, coins, c.LastBlockHeight(), end)))
+}
+
+func TestAQuietTrialRunExecutesNoMessageThatCannotTakeAFee(t *testing.T) {
+	m := newMarket(t)
+	txs := [][]byte{m.send(offer{from: alice}), m.send(offer{from: alice, sequence: 1}), m.send(offer{from: bob})}
+	require.Zero(t, m.mustExecute())
+	m.proposes(txs...)
+}
+
+func TestATrialRunExecutesOnlyUpToTheLastBidInDoubt(t *testing.T) {
+	m := newMarket(t)
+	m.proposes(m.send(offer{from: alice, messages: []sdk.Msg{m.grantOfPayments(alice, bob.address())}}))
+	taking := m.send(offer{from: bob, messages: []sdk.Msg{underGrant(bob.address(), alice.pays(funds-usualFee))}})
+	m.send(offer{from: alice, sequence: 1})
+	last := m.send(offer{from: carol})
+	require.Equal(t, 2, m.mustExecute())
+	m.proposes(taking, last)
+}
+
+func TestABidIsLeftOutAfterAnyMessageThatTakesItsFee(t *testing.T) {
+	const rest = funds - usualFee
+	var contract sdk.AccAddress
+	for name, taking := range map[string]func() sdk.Msg{
+		"a payment":       func() sdk.Msg { return alice.pays(rest) },
+		"another message": func() sdk.Msg { return underGrant(alice.address(), alice.pays(rest)) },
+		"a contract call": func() sdk.Msg {
+			return execute(alice.address(), contract, fmt.Sprintf(`{"change_owner":{"owner":"%s"}}`, holder), uxms(rest)...)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := newMarket(t)
+			m.onBoth(func(c *chain) { contract = c.reflector(alice) })
+			first := m.send(offer{from: alice, messages: []sdk.Msg{taking()}})
+			m.send(offer{from: alice, sequence: 1})
+			m.proposes(first)
+		})
+	}
+}
+
+func TestAPaymentCanTakeTheCoinOfALaterFee(t *testing.T) {
+	m := newMarket(t)
+	first := m.send(offer{from: alice, fee: "4000uusdm", messages: []sdk.Msg{alice.pays(funds)}})
+	m.send(offer{from: alice, sequence: 1})
+	m.proposes(first)
+}
+
+func TestAGrantedFeeCountsAgainstItsGranter(t *testing.T) {
+	m := newMarket(t)
+	m.proposes(m.send(offer{from: alice, messages: []sdk.Msg{allowanceOf(alice, bob)}}))
+	own := m.send(offer{from: alice, sequence: 1, messages: []sdk.Msg{alice.pays(funds - 3*usualFee - 1)}})
+	granted := m.send(offer{from: bob, granter: alice.address()})
+	m.send(offer{from: alice, sequence: 2})
+	m.proposes(own, granted)
+}
+
+func TestLockedCoinsPayNoFee(t *testing.T) {
+	m := newMarket(t)
+	m.onBoth(func(c *chain) { c.lock(alice, uxms(funds/2), 1<<40) })
+	first := m.send(offer{from: alice, messages: []sdk.Msg{alice.pays(funds/2 - usualFee)}})
+	m.send(offer{from: alice, sequence: 1})
+	m.proposes(first)
+}
+
+func TestNoBidIsUnpaidAfterATransactionThatChangesTheChecks(t *testing.T) {
+	trip := func(authority sdk.AccAddress) sdk.Msg {
+		return &circuittypes.MsgTripCircuitBreaker{Authority: authority.String(), MsgTypeUrls: []string{sdk.MsgTypeURL(bob.pays(1))}}
+	}
+	t.Run("with a right to trip the circuit breaker", func(t *testing.T) {
+		m := newMarket(t)
+		m.onBoth(func(c *chain) {
+			rights := circuittypes.Permissions{Level: circuittypes.Permissions_LEVEL_ALL_MSGS}
+			require.NoError(t, c.CircuitKeeper.Permissions.Set(c.state(), alice.address(), rights))
+		})
+		tripping := m.send(offer{from: alice, messages: []sdk.Msg{trip(alice.address())}})
+		m.send(offer{from: bob})
+		m.proposes(tripping)
+	})
+	t.Run("with a grant from governance", func(t *testing.T) {
+		m := newMarket(t)
+		gov := sdk.AccAddress(m.CircuitKeeper.GetAuthority())
+		m.onBoth(func(c *chain) {
+			right := authz.NewGenericAuthorization(sdk.MsgTypeURL(trip(gov)))
+			require.NoError(t, c.AuthzKeeper.SaveGrant(c.state(), alice.address(), gov, right, nil))
+		})
+		tripping := m.send(offer{from: alice, messages: []sdk.Msg{underGrant(alice.address(), trip(gov))}})
+		m.send(offer{from: bob})
+		m.proposes(tripping)
+	})
+}
+
+// A stranger's payment makes the checks of Bob's bid dearer, so a gas limit that was enough on admission may not be.
+func TestNoGasLimitIsTooLowOnlyInTheBlock(t *testing.T) {
+	fortune := sdk.NewCoins(sdk.NewCoin("uxms", math.NewIntFromBigInt(new(big.Int).Lsh(big.NewInt(1), 255))))
+	m := newMarket(t)
+	var checks uint64
+	for spare := uint64(0); spare <= 2*spareGas+1_000; spare += 1_000 {
+		m.onBoth(func(c *chain) {
+			if c.BankKeeper.GetSupply(c.state(), "uxms").Amount.IsUint64() {
+				require.NoError(t, c.BankKeeper.MintCoins(c.state(), "mint", fortune))
+				require.NoError(t, c.BankKeeper.SendCoinsFromModuleToAccount(c.state(), "mint", alice.address(), fortune))
+			} else {
+				require.NoError(t, c.BankKeeper.SendCoins(c.state(), bob.address(), alice.address(), fortune))
+			}
+		})
+		giving := []sdk.Msg{banktypes.NewMsgSend(alice.address(), bob.address(), fortune)}
+		m.send(offer{from: alice, sequence: m.nextSequence(alice), messages: giving})
+		// The first round measures the checks.
+		tight := offer{from: bob, sequence: m.nextSequence(bob), fee: "16000uxms"}
+		if checks > 0 {
+			tight.gas = checks + spare
+		}
+		m.send(tight)
+		if checks == 0 {
+			checks = fullBlock/10 - m.node().queue.waiting[1].gasForMessages
+		}
+		requirePaid(t, m.commit(m.proposal()...))
+		for len(m.mempool) > 0 {
+			requirePaid(t, m.commit(m.proposal()...))
+		}
+	}
+}
+
+func requirePaid(t *testing.T, results []*abci.ExecTxResult) {
+	t.Helper()
+	for _, result := range results {
+		require.NotEmpty(t, result.Events, "unpaid: %s", result.Log)
+	}
+}
