@@ -53,6 +53,9 @@ export class Contender {
 
   /** Reports prices if they are due. A running keeper's watcher would take a tenth of the node's time. */
   async feed(): Promise<void> {
+    // A keeper takes a node with an old block for halted. A block has the time of the previous one's votes.
+    const suspendedAt = await this.height();
+    await poll(`a recent block of ${this.name}`, async () => (await this.height()) > suspendedAt + 1);
     const client = join(home, this.name, "client");
     const env = { MARSD_HOME: client, MARSD_NETWORK: join(client, "network.json") };
     const { status, stderr } = await marsd(["keeper", "once", "feed"], undefined, env);

@@ -18,8 +18,13 @@ export const kinds = setting("LOAD_KINDS")
   .map((kind) => ({ kind, action: actions[kind] ?? assert.fail(`unknown kind ${kind}`) }));
 /** Each has its own accounts, whose transactions must arrive in order. */
 const CONNECTIONS = 8;
-/** Enough for a mint that closes an epoch. */
-const GAS = 600_000;
+/** Gas limits with a client's margin, because wasmd fills a block by them. A mint may have to close an epoch. */
+const GAS = new Map<Action, number>([
+  [payment, 110_000],
+  [mint, 470_000],
+  [swap, 180_000],
+]);
+const limits = new Set(GAS.values());
 
 const pairs = draw(size);
 const senders = new Map<number, { sender: Sender; connection: number }>();
@@ -37,7 +42,8 @@ export async function sign(number: number, ...mix: Action[]): Promise<string[][]
     };
     senders.set(from, { sender, connection });
     const action = mix[index % mix.length] ?? assert.fail("no action");
-    lists[connection]?.push(await sender.sign([action(sender.address, account(to, size).address)], GAS));
+    const gas = GAS.get(action) ?? assert.fail("no gas limit");
+    lists[connection]?.push(await sender.sign([action(sender.address, account(to, size).address)], gas));
   }
   return lists.filter((txs) => txs.length > 0);
 }
@@ -45,7 +51,7 @@ export async function sign(number: number, ...mix: Action[]): Promise<string[][]
 /** Checks that every transaction has succeeded. Returns the gas of each, by block. */
 export async function verify(node: Contender, sent: number): Promise<number[][]> {
   const blocks = (await node.results())
-    .map(({ txs_results }) => (txs_results ?? []).filter(({ gas_wanted }) => Number(gas_wanted) === GAS))
+    .map(({ txs_results }) => (txs_results ?? []).filter(({ gas_wanted }) => limits.has(Number(gas_wanted))))
     .filter((txs) => txs.length > 0);
   for (const { code, log } of blocks.flat()) assert.equal(code, 0, `${node.name}: ${log}`);
   assert.equal(blocks.flat().length, sent, `${node.name} has lost transactions`);
