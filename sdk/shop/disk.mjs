@@ -8,6 +8,7 @@ import {
   openSync,
   readFileSync,
   renameSync,
+  rmSync,
   writeFileSync,
 } from "node:fs";
 import { dirname } from "node:path";
@@ -19,9 +20,15 @@ import { dirname } from "node:path";
  * @param {number} [mode]
  */
 export function replaceFile(file, text, mode) {
+  const draft = `${file}.new`;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(`${file}.new`, text, { mode, flush: true });
-  renameSync(`${file}.new`, file);
+  try {
+    writeFileSync(draft, text, { mode, flush: true });
+    renameSync(draft, file);
+  } catch (error) {
+    rmSync(draft, { force: true });
+    throw error;
+  }
   syncName(file);
 }
 

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
@@ -39,6 +39,14 @@ test("a full disk refuses orders, and only delays notifications", async () => {
   await shop.start();
   await shop.hears(paid.id, "order.paid");
   await shop.hears(unpaid.id, "order.expired");
+});
+
+test("a first start on a full disk leaves no part of a file", async () => {
+  const shop = await newShop();
+  rmSync(shop.folder, { recursive: true });
+  shop.fileLimit = "0";
+  await expect(shop.start()).rejects.toThrow("file too large");
+  expect(readdirSync(shop.folder)).toEqual([]);
 });
 
 test("a folder has one writer", async () => {
