@@ -2,7 +2,7 @@
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use mars_client::tx::Replacement;
 
@@ -19,16 +19,19 @@ fn path(context: &Context) -> PathBuf {
 /// hash would find nothing, and pay again.
 pub fn announce(context: &Context, replacement: &Replacement) -> bool {
     let path = path(context);
-    let line = format!("{} {}\n", replacement.replaces, replacement.txhash);
-    let append = || -> io::Result<()> {
-        File::options().create(true).append(true).open(&path)?.write_all(line.as_bytes())
-    };
-    append()
+    append(&path, &replacement.replaces, &replacement.txhash)
         .inspect(|()| report_replacement(context, replacement))
         .inspect_err(|error| {
             context.say(format!("warning: the fee is not raised: {}: {error}", path.display()))
         })
         .is_ok()
+}
+
+fn append(path: &Path, old: &str, new: &str) -> io::Result<()> {
+    let mut file = File::options().create(true).append(true).open(path)?;
+    // The first line feed ends whatever a failed write has left.
+    file.write_all(format!("\n{old} {new}\n").as_bytes())?;
+    file.sync_data()
 }
 
 /// The hashes of all versions of a transaction, oldest first.
@@ -43,7 +46,9 @@ pub fn versions(context: &Context, txhash: &str) -> Result<Vec<String>, Failure>
 }
 
 fn linked(record: &str, txhash: &str) -> Vec<String> {
-    let links = || record.lines().filter_map(|line| line.split_once(' '));
+    // A line that was cut short stands for a replacement that was never sent.
+    let is_whole = |(old, new): &(&str, &str)| old.len() == new.len();
+    let links = || record.lines().filter_map(|line| line.split_once(' ')).filter(is_whole);
     let first =
         links().rfold(txhash, |hash, (old, new)| if new.eq_ignore_ascii_case(hash) { old } else { hash });
     let mut versions = vec![first.to_string()];
@@ -66,5 +71,16 @@ mod tests {
             assert_eq!(linked(record, txhash), ["A1", "A2", "A3"]);
         }
         assert_eq!(linked(record, "C1"), ["C1"]);
+    }
+
+    #[test]
+    fn a_line_that_was_cut_short_affects_no_other() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        for cut in ["A", "A2", "A2 ", "A2 A"] {
+            fs::write(&file, format!("A1 A2\n{cut}")).unwrap();
+            append(file.path(), "B1", "B2").unwrap();
+            let record = fs::read_to_string(&file).unwrap();
+            assert_eq!([linked(&record, "A1"), linked(&record, "B1")], [["A1", "A2"], ["B1", "B2"]], "{cut}");
+        }
     }
 }
