@@ -142,7 +142,7 @@ impl Network {
     pub fn save(&self, path: &Path) -> Result<()> {
         let mut text = serde_json::to_string_pretty(self).map_err(|e| Error::Internal(e.to_string()))?;
         text.push('\n');
-        atomic_file::replace(path, text.as_bytes(), 0o644)
+        atomic_file::replace(path, text.as_bytes(), atomic_file::PUBLIC)
             .map_err(|e| Error::Config(format!("network file {} cannot be written: {e}", path.display())))
     }
 

@@ -20,7 +20,8 @@ impl ReadyFile {
 
     pub fn write(path: &Path, content: &Value) -> Result<Self, Error> {
         let text = format!("{content:#}\n");
-        atomic_file::replace(path, text.as_bytes(), 0o644).map_err(|error| file_error(path, &error))?;
+        atomic_file::replace(path, text.as_bytes(), atomic_file::PUBLIC)
+            .map_err(|error| file_error(path, &error))?;
         Ok(Self(path.to_owned()))
     }
 }

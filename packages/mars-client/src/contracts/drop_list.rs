@@ -8,8 +8,8 @@ use mars_merkle::list::{Entry as Leaf, ListTree};
 use mars_types::membership::MAX_LIMIT_PER_ACCOUNT;
 use serde::{Deserialize, Serialize};
 
-use crate::contracts::airdrop::write_json;
-use crate::io::{json, text};
+use crate::contracts::airdrop::compact;
+use crate::io::{atomic_file, json, text};
 use crate::table::{Entry, WHOLE};
 use crate::{Error, Result};
 
@@ -51,7 +51,7 @@ impl DropList {
     /// # Errors
     /// `Config`: the file cannot be written.
     pub fn write(&self, file: &Path) -> Result<()> {
-        write_json(file, self)
+        atomic_file::write(file, compact(self)?)
     }
 
     /// # Errors

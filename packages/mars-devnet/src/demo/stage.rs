@@ -1,10 +1,10 @@
 //! The steps that the demo's week is made of: transactions, rounds of the market, and proposals.
 
-use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
 use mars_client::Error;
+use mars_client::io::atomic_file;
 use mars_client::network::names::SWAP;
 use mars_inspect::governance::open::latest_of;
 use mars_node::Node;
@@ -119,7 +119,7 @@ impl<'a, C: Console> Stage<'a, C> {
     /// Writes a file to the home, and returns its path.
     pub fn write(&self, name: &str, text: &str) -> Result<String, Error> {
         let path = self.console.file(name);
-        fs::write(&path, text).map_err(|error| Error::config(format!("{}: {error}", path.display())))?;
+        atomic_file::write(&path, text)?;
         Ok(text_of(&path))
     }
 }

@@ -143,6 +143,26 @@ fn no_module_of_marsd_imports_a_higher_one() {
     }
 }
 
+/// A write in place destroys the old file if it fails, so everything else goes through `atomic_file`.
+#[test]
+fn marsd_overwrites_no_file_in_place() {
+    let exceptions = [
+        ("mars-client/src/deploy/shipped.rs", "only tests use it"),
+        ("mars-client/src/io/atomic_file.rs", "drafts and streams"),
+        ("mars-deploy/src/built_in.rs", "a new temporary folder"),
+        ("mars-exec/src/wasm/compiled.rs", "a cache that is checked before use"),
+        ("mars-keeper/src/spending.rs", "a record of fixed length, which must not need free space"),
+        ("marsd/src/local/up/mod.rs", "logs, which each start begins anew"),
+    ];
+    let writes = ["fs::write", "fs::copy", "File::create(", ".write(true)"];
+    let found: Vec<String> = sources("packages/marsd")
+        .into_iter()
+        .filter(|(path, code)| !path.ends_with("tests.rs") && writes.iter().any(|call| code.contains(call)))
+        .map(|(path, _)| path.strip_prefix(root().join("packages")).unwrap().display().to_string())
+        .collect();
+    assert_eq!(found, exceptions.map(|(path, _)| path), "use mars_client::io::atomic_file");
+}
+
 #[test]
 fn dependencies_match_the_architecture() {
     let drawn = drawn_dependencies();

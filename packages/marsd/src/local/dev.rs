@@ -6,7 +6,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
 use mars_client::io::moment::{BlockTime, duration, seconds};
-use mars_client::io::text;
+use mars_client::io::{atomic_file, text};
 use mars_client::{Error, Refused};
 use mars_devnet::controls::{DevClient, part, text_of};
 use mars_node::dev::{DebugLine, Trace, Waiting};
@@ -247,8 +247,7 @@ impl Dev {
             }
             Self::Dump { file } => {
                 let bytes = node.dump().await?;
-                fs::write(&file, &bytes)
-                    .map_err(|error| Failure::config(format!("{}: {error}", file.display())))?;
+                atomic_file::write(&file, &bytes)?;
                 let text = format!("{} bytes written to {}", bytes.len(), file.display());
                 Ok(Output::new(json!({ "bytes": bytes.len() }), text))
             }

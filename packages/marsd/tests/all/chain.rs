@@ -14,6 +14,7 @@ use mars_types::Contract;
 use serde_json::{Value, json};
 
 use crate::bench::{Home, MINTER, TRADER, text};
+use crate::files::{contents, fails_cleanly};
 
 const DEPLOYER: &str = "mars1q6e7c2lzc5fc6xp9fc98lws9gjaxrdkanftlfe";
 /// Written by `wasmd genesis gentx` for the chain file below. The trader signed as a Ledger does.
@@ -60,7 +61,11 @@ impl Launch {
 
     /// Runs `configure-node` with a node that prints each setting, and returns all output.
     fn configure_node(&self, flags: &[&str]) -> String {
-        fs::write(self.path("marschaind"), "#!/bin/sh\necho \"$4 = $5\"").unwrap();
+        self.configure_node_with("echo \"$4 = $5\"", flags)
+    }
+
+    fn configure_node_with(&self, node: &str, flags: &[&str]) -> String {
+        fs::write(self.path("marschaind"), format!("#!/bin/sh\n{node}")).unwrap();
         fs::set_permissions(self.path("marschaind"), fs::Permissions::from_mode(0o755)).unwrap();
         let path = format!("{}:{}", self.path(""), std::env::var("PATH").unwrap());
         let mut script = Command::new(self.path("configure-node"));
@@ -293,6 +298,39 @@ fn mistakes_in_the_chain_file_are_refused() {
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/mars-chain/chain.toml");
     let error = Home::empty().error(3, &["chain", "genesis", example, "--out", "unused"]);
     assert!(error["message"].as_str().unwrap().contains("genesis_time \"FILL IN"), "{error}");
+}
+
+#[test]
+fn a_full_disk_leaves_the_files_of_a_launch_as_they_were() {
+    let launch = Launch::with(json!({}));
+    launch.collect(&GENTXS, Home::result);
+    let folder = launch.0.folder.path();
+    launch.collect(&GENTXS, |home, arguments| {
+        fails_cleanly(home, folder, 1, arguments);
+        Value::Null
+    });
+    let registry = ["chain", "registry", "--out", &launch.path("registry")];
+    launch.0.result(&registry);
+    // The new chain.json fits, and the list of assets does not.
+    launch.0.edit_network(|network| {
+        network["pretty_name"] = json!("Another");
+        network["assets"] = json!([mars_client::network::Asset::cw20(MINTER, "USDM", 6)]);
+        network["assets"][0]["description"] = json!("long ".repeat(1_000));
+    });
+    fails_cleanly(&launch.0, folder, 8, &registry);
+
+    let config = folder.join("my node/config");
+    fs::create_dir_all(&config).unwrap();
+    for name in ["node_key.json", "genesis.json", "config.toml", "app.toml"] {
+        fs::write(config.join(name), "old").unwrap();
+    }
+    let before = contents(&config);
+    // Like the real node, this one writes in place.
+    let write = r#"echo "$4" >"$7/config/$3.toml""#;
+    let output = launch.configure_node_with(&format!("{write}; [ $3 != app ] || ! echo full"), &[]);
+    assert_eq!((output.as_str(), contents(&config)), ("full\n", before));
+    launch.configure_node_with(write, &[]);
+    assert_eq!(fs::read_to_string(config.join("app.toml")).unwrap(), "min-retain-blocks\n");
 }
 
 #[test]

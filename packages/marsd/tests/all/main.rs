@@ -13,6 +13,7 @@ mod dev;
 mod doctor;
 mod failures;
 mod fees;
+mod files;
 mod gov;
 mod help;
 mod holdings;

@@ -4,7 +4,7 @@ mod published;
 
 pub use published::{Claim, PART, Published, Summary};
 
-pub(crate) use published::write as write_json;
+pub(crate) use published::compact;
 
 pub use crate::table::Entry;
 

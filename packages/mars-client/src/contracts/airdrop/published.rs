@@ -1,6 +1,5 @@
 //! A published list: a summary, and parts of 1,024 accounts. Each part is enough to prove its own claims.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use mars_merkle::{EMPTY, Hash, Leaf, Tree};
@@ -8,6 +7,7 @@ use mars_types::airdrop::MAX_LEAVES;
 use serde::{Deserialize, Serialize};
 
 use crate::contracts::airdrop::Entry;
+use crate::io::atomic_file::{Batch, PUBLIC};
 use crate::io::json;
 use crate::io::text::{quoted, shortened};
 use crate::{Error, Result};
@@ -73,27 +73,38 @@ pub struct Published {
 impl Published {
     /// Whether the folder holds a list, even a damaged one.
     pub fn exists(folder: &Path) -> bool {
-        folder.join("summary.json").exists() || folder.join("parts").exists()
+        folder.join("summary.json").exists() || folder.join(part_name(0)).exists()
     }
 
-    /// Writes a list that is sorted by address. It replaces any list in the folder.
+    /// Adds a list that is sorted by address to `files`. Their commit replaces any list in the folder.
     ///
     /// # Errors
     /// `Config`: the folder cannot be written. `Usage`: the list is empty or too long.
-    pub fn write(folder: &Path, contract: &str, label: &str, entries: &[Entry]) -> Result<Self> {
+    pub fn draft(
+        files: &mut Batch,
+        folder: &Path,
+        contract: &str,
+        label: &str,
+        entries: &[Entry],
+    ) -> Result<Self> {
         let (summary, tree) = build(contract, label, entries)?;
-        let failed = |error: std::io::Error| Error::Config(format!("{}: {error}", folder.display()));
-        fs::create_dir_all(folder.join("parts")).map_err(failed)?;
         for (number, part) in entries.chunks(PART).enumerate() {
             let beside = beside(&tree, number, entries.len());
             let entries =
                 part.iter().map(|entry| (entry.account.clone(), entry.amount.to_string())).collect();
-            write(&folder.join(part_name(number)), &Part { entries, beside })?;
+            files.add(&folder.join(part_name(number)), compact(&Part { entries, beside })?, PUBLIC)?;
         }
         let stale = (summary.first.len()..usize::MAX).map(|number| folder.join(part_name(number)));
-        stale.take_while(|path| path.exists()).try_for_each(fs::remove_file).map_err(failed)?;
-        write(&folder.join("summary.json"), &summary)?;
+        stale.take_while(|path| path.exists()).for_each(|path| files.remove(path));
+        files.add(&folder.join("summary.json"), compact(&summary)?, PUBLIC)?;
         Ok(Self { folder: folder.into(), summary })
+    }
+
+    #[cfg(test)]
+    pub(super) fn write(folder: &Path, contract: &str, label: &str, entries: &[Entry]) -> Result<Self> {
+        let mut files = Batch::default();
+        let list = Self::draft(&mut files, folder, contract, label, entries)?;
+        files.commit().map(|()| list)
     }
 
     /// # Errors
@@ -262,13 +273,14 @@ fn part_name(number: usize) -> String {
     format!("parts/{number:04}.json")
 }
 
-pub(crate) fn write(path: &Path, value: &impl Serialize) -> Result<()> {
-    let text = serde_json::to_vec(value).map_err(|error| Error::Internal(error.to_string()))?;
-    fs::write(path, text).map_err(|error| Error::Config(format!("{}: {error}", path.display())))
+pub(crate) fn compact(value: &impl Serialize) -> Result<Vec<u8>> {
+    serde_json::to_vec(value).map_err(|error| Error::Internal(error.to_string()))
 }
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use mars_merkle::root_of;
 
     use super::*;
@@ -330,7 +342,7 @@ mod tests {
             let mut parts = published.parts().unwrap();
             damage(&mut published.summary, &mut parts);
             for (number, part) in parts.iter().enumerate() {
-                write(&folder.path().join(part_name(number)), part).unwrap();
+                fs::write(folder.path().join(part_name(number)), compact(part).unwrap()).unwrap();
             }
             assert_eq!(published.recount().unwrap().0, published.summary.root);
             published.verify().unwrap_err().to_string()

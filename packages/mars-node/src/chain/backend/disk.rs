@@ -125,7 +125,7 @@ fn create(path: &Path) -> Result<(), redb::Error> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     fs::create_dir_all(folder)?;
     let aside = path.with_added_extension(std::process::id().to_string());
-    drop(Database::create(&aside)?);
+    drop(Database::create(&aside).inspect_err(|_| drop(fs::remove_file(&aside)))?);
     // Unlike a rename, a hard link never replaces a store that another process has created in the meantime.
     let named = fs::hard_link(&aside, path);
     fs::remove_file(&aside)?;

@@ -6,6 +6,7 @@ use clap::Args;
 use mars_client::Error;
 use mars_client::checkout::Details;
 use mars_client::checkout::invoice::SignedInvoice;
+use mars_client::io::atomic_file;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::PAYMENTS;
 use mars_inspect::view::token;
@@ -98,8 +99,7 @@ impl Invoice {
             code.map_err(|error| Error::Usage(format!("{link} does not fit into a QR code: {error}")))?;
         if let Some(file) = &self.qr {
             let picture = code.render::<svg::Color>().min_dimensions(480, 480).build();
-            let written = std::fs::write(file, picture);
-            written.map_err(|error| Failure::config(format!("{}: {error}", file.display())))?;
+            atomic_file::write(file, picture)?;
         }
         // Terminals mostly show light text on a dark background.
         let shown = code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();

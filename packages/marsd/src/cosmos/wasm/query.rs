@@ -4,6 +4,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use clap::{Args, Subcommand};
 use mars_client::chain::Chain;
+use mars_client::io::atomic_file;
 use mars_client::tx::wasm;
 use mars_client::{AccountId, Error};
 use serde_json::{Value, json};
@@ -90,8 +91,7 @@ impl Wasm {
         match self {
             Self::Code { code_id, file } => {
                 let (info, code) = chain.code(code_id).await?;
-                std::fs::write(&file, &code)
-                    .map_err(|e| Failure::config(format!("{}: {e}", file.display())))?;
+                atomic_file::write(&file, &code)?;
                 let text = format!("{} bytes written to {}", code.len(), file.display());
                 Ok(Output::new(code_json(&info), text))
             }

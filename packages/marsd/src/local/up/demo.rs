@@ -6,6 +6,7 @@ use std::net::Ipv4Addr;
 use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use mars_client::io::atomic_file;
 use mars_client::network::Network;
 use mars_devnet::demo::{self, Console, Prices};
 
@@ -26,7 +27,7 @@ impl<C: Console> Setup<'_, C> {
         let prices = Prices::read(&self.prices)?;
         // The file is a temporary copy of the built-in one.
         let local = fs::read_to_string(&self.deployment).map_err(file_error(&self.deployment))?;
-        fs::write(&self.deployment, prices.deployment(&local)?).map_err(file_error(&self.deployment))?;
+        atomic_file::write(&self.deployment, prices.deployment(&local)?)?;
         let draft = self.home.join(UNFINISHED);
         // A killed process leaves the folder behind. A running one has its chain locked.
         delete_chain(&draft.join(CHAIN_FOLDER))?;
@@ -71,8 +72,9 @@ impl<C: Console> Setup<'_, C> {
         prices: Prices,
     ) -> Result<(), Failure> {
         // It may have settings to keep, or belong to another chain.
-        if self.home.join(NETWORK).exists() {
-            fs::copy(self.home.join(NETWORK), draft.join(NETWORK)).map_err(file_error(draft))?;
+        let network = self.home.join(NETWORK);
+        if network.exists() {
+            atomic_file::write(&draft.join(NETWORK), fs::read(&network).map_err(file_error(&network))?)?;
         }
         self.connect(draft, chain, true)?;
         let node =

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use mars_client::deploy::{Deployment, Event};
+use mars_client::io::atomic_file;
 use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
@@ -162,7 +163,7 @@ impl<'a, C: Console> Setup<'a, C> {
         Deployment::load(&deployment)?;
         let prices = up.prices.clone().unwrap_or_else(|| home.join("prices"));
         if up.prices.is_none() && !prices.exists() {
-            fs::write(&prices, built_in::PRICES).map_err(file_error(&prices))?;
+            atomic_file::write(&prices, built_in::PRICES)?;
         }
         let feeder = feeder_config(&prices)?;
         let setup = Self { up, home, globals, user, deployment, feeder, prices, started, console };
@@ -183,8 +184,7 @@ impl<'a, C: Console> Setup<'a, C> {
     }
 
     fn mark_deployment(&self) -> Result<(), Failure> {
-        let marker = self.deployment_marker();
-        fs::write(&marker, self.deployment_name() + "\n").map_err(file_error(&marker))
+        Ok(atomic_file::write(&self.deployment_marker(), self.deployment_name() + "\n")?)
     }
 
     fn has_chain(&self) -> bool {

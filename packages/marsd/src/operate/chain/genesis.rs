@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use mars_client::io::atomic_file::{Batch, PUBLIC};
 use mars_client::network::Network;
 use mars_client::tx::wasm::checksum;
 use mars_deploy::mars_chain::file::ChainFile;
@@ -11,7 +12,7 @@ use mars_deploy::mars_chain::{XMS, genesis, network, settings};
 use mars_deploy::test_accounts::require_unpublished;
 use serde_json::{Value, json};
 
-use super::{pretty, write};
+use super::pretty;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::{fields, list};
@@ -32,7 +33,9 @@ fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
 pub fn draft(file: &Path, out: &Path) -> Outcome {
     let (file, _) = load(file)?;
     let path = out.join("draft-genesis.json");
-    write(&path, pretty(&genesis::build(&file, &[])?)?)?;
+    let mut batch = Batch::default();
+    batch.add(&path, pretty(&genesis::build(&file, &[])?)?, PUBLIC)?;
+    batch.commit()?;
     let (path, stake) = (path.display().to_string(), format!("{}{}", file.stake, XMS.denom));
     let text = format!(
         "Wrote {path}. Each operator copies it to HOME/config/genesis.json and runs:\n  \
@@ -60,14 +63,19 @@ pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
     let services = Vec::from_iter(
         settings::service_files(&file).into_iter().map(|(name, text)| (folder.join(name), text)),
     );
+    let all = || files.iter().chain(&keepers).chain(&services);
     // They may belong to a running chain.
-    for (path, text) in files.iter().chain(&keepers).chain(&services) {
+    for (path, text) in all() {
         if path.exists() && !fs::read(path).is_ok_and(|old| old == text.as_bytes()) {
             let path = path.display();
             return Err(Failure::config(format!("{path} exists with other content; choose another --out")));
         }
     }
-    files.iter().chain(&keepers).chain(&services).try_for_each(|(path, text)| write(path, text))?;
+    let mut batch = Batch::default();
+    for (path, text) in all() {
+        batch.add(path, text, if text.starts_with("#!") { 0o755 } else { PUBLIC })?;
+    }
+    batch.commit()?;
 
     let [genesis, network, script] = files.map(|(path, _)| path.display().to_string());
     let keepers = keepers.map(|(path, _)| path.display().to_string());

@@ -5,12 +5,10 @@ mod genesis;
 pub mod origin;
 pub mod registry;
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use cosmwasm_std::Decimal;
-use mars_client::io::atomic_file;
 use serde::Serialize;
 
 use crate::context::{Context, Globals};
@@ -89,13 +87,4 @@ impl Chain {
 
 fn pretty(json: &impl Serialize) -> Result<String, Failure> {
     Ok(serde_json::to_string_pretty(json).map_err(Failure::internal)? + "\n")
-}
-
-fn write(path: &Path, content: impl AsRef<[u8]>) -> Result<(), Failure> {
-    let content = content.as_ref();
-    let mode = if content.starts_with(b"#!") { 0o755 } else { 0o644 };
-    path.parent()
-        .map_or(Ok(()), fs::create_dir_all)
-        .and_then(|()| atomic_file::replace(path, content, mode))
-        .map_err(|error| Failure::config(format!("{} cannot be written: {error}", path.display())))
 }

@@ -7,12 +7,13 @@ mod logos;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use mars_client::io::atomic_file::{Batch, PUBLIC};
 use mars_client::io::json::json_of;
 use mars_client::network::{Asset, Network};
 use mars_deploy::mars_chain::{USDM, XMS};
 use serde_json::{Map, Value, json};
 
-use super::{pretty, write};
+use super::pretty;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -46,22 +47,6 @@ pub async fn run(context: &Context, out: &Path) -> Outcome {
         }
     }
 
-    let save_bytes = |file: &str, content: &[u8]| {
-        let path = out.join(file);
-        write(&path, content).map(|()| path.display().to_string())
-    };
-    let save = |file: &str, content: &Value| save_bytes(file, pretty(content)?.as_bytes());
-    let chain = save("chain.json", &chain.into())?;
-    let list = save("assetlist.json", &json!({"$schema": schema, "chain_name": name, "assets": assets}))?;
-    let identifier = keplr::identifier(&network.chain_id);
-    let keplr = save(&format!("keplr/{identifier}.json"), &keplr::entry(network, &assets))?;
-    let save_logo =
-        |folder: &str, logo: logos::Logo| save_bytes(&format!("{folder}/{}", logo.file), logo.bytes);
-    let images = used
-        .into_iter()
-        .map(|logo| save_logo("images", logo))
-        .chain(logos::all().map(|logo| save_logo(&format!("keplr/images/{identifier}"), logo)))
-        .collect::<Result<Vec<_>, _>>()?;
     // Only these files need a node.
     let ibc = channels::files(context, name, root).await.unwrap_or_else(|failure| {
         context.say_before_asking(format!(
@@ -70,7 +55,27 @@ pub async fn run(context: &Context, out: &Path) -> Outcome {
         ));
         BTreeMap::new()
     });
-    let ibc = ibc.iter().map(|(file, content)| save(file, content)).collect::<Result<Vec<_>, _>>()?;
+
+    let mut batch = Batch::default();
+    let mut save = |file: &str, content: &[u8]| -> Result<String, Failure> {
+        let path = out.join(file);
+        batch.add(&path, content, PUBLIC)?;
+        Ok(path.display().to_string())
+    };
+    let identifier = keplr::identifier(&network.chain_id);
+    let images = used
+        .into_iter()
+        .map(|logo| ("images".to_owned(), logo))
+        .chain(logos::all().map(|logo| (format!("keplr/images/{identifier}"), logo)))
+        .map(|(folder, logo)| save(&format!("{folder}/{}", logo.file), logo.bytes))
+        .collect::<Result<Vec<_>, _>>()?;
+    let mut save_json = |file: &str, content: &Value| save(file, pretty(content)?.as_bytes());
+    let chain = save_json("chain.json", &chain.into())?;
+    let list =
+        save_json("assetlist.json", &json!({"$schema": schema, "chain_name": name, "assets": assets}))?;
+    let keplr = save_json(&format!("keplr/{identifier}.json"), &keplr::entry(network, &assets))?;
+    let ibc = ibc.iter().map(|(file, content)| save_json(file, content)).collect::<Result<Vec<_>, _>>()?;
+    batch.commit()?;
 
     let rows = [("chain", &chain), ("assets", &list), ("Keplr", &keplr)];
     let rows = rows.into_iter().chain(ibc.iter().map(|file| ("channel", file)));

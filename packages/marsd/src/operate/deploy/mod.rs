@@ -252,7 +252,7 @@ impl Deploy {
         };
         let default = || context.network_path().with_file_name(PROPOSAL);
         let path = self.proposal.clone().unwrap_or_else(default);
-        atomic_file::replace(&path, proposal.to_toml()?.as_bytes(), 0o644)
+        atomic_file::replace(&path, proposal.to_toml()?.as_bytes(), atomic_file::PUBLIC)
             .map_err(|error| Failure::config(format!("proposal {}: {error}", path.display())))?;
         Ok(Some(path))
     }

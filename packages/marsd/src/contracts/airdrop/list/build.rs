@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use mars_client::contracts::airdrop::{Published, Summary};
-use mars_client::io::atomic_file;
+use mars_client::io::atomic_file::{Batch, PUBLIC};
 use mars_client::io::text::quoted;
 use mars_client::network::amount::decimal_text;
 use mars_client::network::names::AIRDROP;
@@ -48,12 +48,13 @@ impl Build {
                 )));
             }
         }
-        let list = Published::write(&folder, contract, &label, &table.entries)?.summary;
+        let mut files = Batch::default();
+        let list = Published::draft(&mut files, &folder, contract, &label, &table.entries)?.summary;
         // Building the same list again keeps what the proposer has added.
         if replace || !file.exists() {
-            atomic_file::replace(&file, proposal(&list)?.to_toml()?.as_bytes(), 0o644)
-                .map_err(|error| Failure::config(format!("{}: {error}", file.display())))?;
+            files.add(&file, proposal(&list)?.to_toml()?, PUBLIC)?;
         }
+        files.commit()?;
         let file = file.display().to_string();
         let json = [("columns", columns::json(&table)), ("proposal_file", json!(file))];
         summary(&list, columns::rows(&table, xms).into_iter().chain([("proposal", file)]), json)
