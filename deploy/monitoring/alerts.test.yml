@@ -22,6 +22,7 @@ tests:
       - { series: 'mars_keeper_alert{kind="redemptions"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="vote"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="escrow"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="escrow_frozen"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="escrow_unchecked"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="route_deficit"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="route_unchecked"}', values: 1+0x15 }
@@ -64,6 +65,7 @@ tests:
           - { labels: '{alertname="MarsHeavyRedemptions",kind="redemptions"}', value: 1 }
           - { labels: '{alertname="MarsVoteMissing",kind="vote"}', value: 1 }
           - { labels: '{alertname="MarsEscrowShort",kind="escrow"}', value: 1 }
+          - { labels: '{alertname="MarsEscrowFrozen",kind="escrow_frozen"}', value: 1 }
           - { labels: '{alertname="MarsEscrowUnchecked",kind="escrow_unchecked"}', value: 1 }
           - { labels: '{alertname="MarsRouteDeficit",kind="route_deficit"}', value: 1 }
           - { labels: '{alertname="MarsRouteUnchecked",kind="route_unchecked"}', value: 1 }

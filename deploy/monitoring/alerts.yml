@@ -154,6 +154,13 @@ groups:
         annotations:
           summary: "Not all {{ $labels.about }} could return to its chain. Confirm it with a second node."
 
+      - alert: MarsEscrowFrozen
+        expr: mars_keeper_alert{kind="escrow_frozen"} == 1
+        keep_firing_for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The issuer has frozen {{ $labels.about }} or its escrow. Confirm it with a second node."
+
       - alert: MarsEscrowUnchecked
         expr: mars_keeper_alert{kind="escrow_unchecked"} == 1
         keep_firing_for: 10m
@@ -222,7 +229,7 @@ groups:
       - alert: MarsKeeperNeedsAttention
         expr: >-
           mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role|congestion|spike|redemptions",
-          kind!~"backing|liquidation|escrow|escrow_unchecked|route_(deficit|unchecked|unwatched|burns|surplus)",
+          kind!~"backing|liquidation|escrow|escrow_(frozen|unchecked)|route_(deficit|unchecked|unwatched|burns|surplus)",
           kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
         keep_firing_for: 10m

@@ -16,9 +16,10 @@ const MAX_TEXT_BYTES: usize = 1_000;
 const ELLIPSIS: &str = "...";
 
 /// The kinds for which somebody should be woken.
-const CRITICAL: [&str; 23] = [
+const CRITICAL: [&str; 24] = [
     "backing",
     "escrow",
+    "escrow_frozen",
     "grant",
     "guard",
     "invariant",

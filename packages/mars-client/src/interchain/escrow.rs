@@ -4,23 +4,28 @@
 //! counter. Transfers under way only add to the margin, because coins are locked before vouchers are minted, and
 //! vouchers are burned before coins are released. So both chains are read as of the same moment. The light client's
 //! height and time play no part, since a forged header would set them. `tests/vectors/escrows.json` has the cases.
+//!
+//! Frozen coins keep their figures, so [`probe`] looks for a freeze. Neither check needs a verdict of the other.
 
 mod figures;
+mod freeze;
+mod issuer;
 mod moment;
 mod source;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use cosmwasm_std::Uint256;
-use futures_util::future::join_all;
 use mars_types::{Asset, fixed_income, treasury};
 
 pub use self::figures::Figures;
+pub use self::freeze::{Freeze, probe};
+use self::issuer::{Answers, Issuer};
 pub use self::moment::MAX_LAG;
 use self::source::Source;
 use crate::chain::Chain;
-use crate::io::{http, text};
+use crate::io::text;
 use crate::network::{self, Network};
 use crate::{Error, Result};
 
@@ -47,19 +52,25 @@ pub enum Unchecked {
     Here(Error),
     #[error("{}", cause(.0))]
     There(Error),
+    /// The chain executed the probe's transfer, which failed, but not because the issuer refused it.
+    #[error("the simulated transfer failed: {}", line(.0))]
+    Transfer(String),
     /// The reason of each listed node.
     #[error("{}", .0.iter().map(|(node, why)| format!("{node}: {why}")).collect::<Vec<_>>().join("; "))]
     Nodes(Vec<(String, Unchecked)>),
 }
 
-/// An error on one short line, because a stranger's node may have worded it.
 fn cause(error: &Error) -> String {
-    let cause = match error {
+    line(&match error {
         Error::Unreachable { reason, .. } => format!("no response: {reason}"),
         Error::Protocol { reason, .. } => format!("unexpected response: {reason}"),
         other => other.to_string(),
-    };
-    text::shortened(&cause).replace(char::is_control, " ")
+    })
+}
+
+/// One short line, because a stranger's node may have worded the text.
+fn line(text: &str) -> String {
+    text::shortened(text).replace(char::is_control, " ")
 }
 
 /// What the listed nodes say about a voucher.
@@ -147,43 +158,19 @@ pub async fn vouchers(chain: &Chain, network: &Network) -> Result<Vec<network::A
 
 /// Compares a voucher's supply with what each listed node of its source chain reports.
 pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Verdict, Unchecked> {
-    let source = Source::of(chain, voucher).await.map_err(Unchecked::Here)?.ok_or(Unchecked::Unsupported)?;
-    let listed = network.mars.chains.iter().find(|other| other.chain_id == source.chain_id);
-    let Some(issuer) = listed.filter(|issuer| issuer.rpc().is_some()) else {
-        return Err(Unchecked::Unlisted(source.chain_id));
-    };
-    let account = source.escrow_account(&issuer.bech32_prefix).map_err(Unchecked::There)?.to_string();
-    let (mut nodes, mut seen) = (issuer.rpcs(), BTreeSet::new());
-    // A node that is listed twice is no second opinion.
-    nodes.retain(|node| seen.insert(node.trim_end_matches('/')));
-    let comparisons = nodes
-        .iter()
-        .map(|node| tokio::time::timeout(PATIENCE, compare(chain, voucher, &source, node, &account)));
-    let (mut found, mut failures, mut shortfalls) = (vec![], vec![], BTreeMap::new());
-    for (place, (node, result)) in nodes.iter().zip(join_all(comparisons).await).enumerate() {
-        match result.unwrap_or(Err(Unchecked::Slow)) {
-            Ok(figures) => {
-                shortfalls.insert(place, figures.shortfall());
-                found.push((http::redact(node), figures));
-            }
-            Err(why) => failures.push((http::redact(node), why)),
-        }
-    }
-    let satisfied_nodes = found.iter().filter(|(_, figures)| figures.shortfall().is_zero()).count();
+    let issuer = Issuer::of(chain, network, voucher).await?;
+    let Answers { found, failures } = issuer.ask(|there| compare(chain, there, voucher, &issuer)).await;
+    let shortfalls = BTreeMap::from_iter(found.iter().map(|it| (it.place, it.value.shortfall())));
+    let satisfied_nodes = shortfalls.values().filter(|shortfall| shortfall.is_zero()).count();
     let failed_nodes = failures.len();
-    let worst = found.into_iter().rev().max_by_key(|(_, figures)| figures.shortfall());
-    let (node, figures) = worst.ok_or(Unchecked::Nodes(failures))?;
+    let worst = found.into_iter().rev().max_by_key(|it| it.value.shortfall());
+    let worst = worst.ok_or(Unchecked::Nodes(failures))?;
+    let (figures, node, Issuer { source, account, .. }) = (worst.value, worst.node, issuer);
     Ok(Verdict { figures, node, satisfied_nodes, failed_nodes, shortfalls, source, account })
 }
 
-async fn compare(
-    here: &Chain,
-    voucher: &str,
-    source: &Source,
-    node: &str,
-    account: &str,
-) -> Result<Figures, Unchecked> {
-    let there = connect(node.into()).await.map_err(Unchecked::There)?;
+async fn compare(here: &Chain, there: Chain, voucher: &str, issuer: &Issuer) -> Result<Figures, Unchecked> {
+    let Issuer { source, account, .. } = issuer;
     let (here, there) = moment::align(here, &there, &source.chain_id).await?;
     let (supply, escrow, counter) = tokio::join!(
         figures::supply(&here, voucher),
@@ -195,13 +182,4 @@ async fn compare(
     let counter =
         if escrow < supply { counter.unwrap_or(None) } else { counter.map_err(Unchecked::There)? };
     Ok(Figures { supply, escrow, counter })
-}
-
-/// On another thread, because loading the system's certificates would hold up the caller's other work.
-async fn connect(node: String) -> Result<Chain> {
-    let client = tokio::task::spawn_blocking(move || Chain::new(&node)).await;
-    // The client's error would quote the address with its key.
-    client
-        .map_err(|error| Error::Internal(error.to_string()))?
-        .map_err(|_| Error::Config("expected an address like https://rpc.example.org".into()))
 }

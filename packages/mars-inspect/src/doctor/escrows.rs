@@ -1,4 +1,4 @@
-//! Checks that other chains still hold the coins behind the protocol's vouchers.
+//! Checks that other chains still hold the coins behind the protocol's vouchers, and would release them.
 
 use mars_client::chain::Chain;
 use mars_client::interchain::escrow;
@@ -7,15 +7,25 @@ use mars_client::network::Network;
 use super::{Checkup, NOT_CHECKED};
 
 impl Checkup {
-    /// Only a shortfall is a problem: somebody else's node must not fail the checkup by being down.
+    /// Only a shortfall or a freeze is a problem: somebody else's node must not fail the checkup by being down.
     pub(super) async fn escrows(&mut self, chain: &Chain, network: &Network) {
         // Other checks report a contract that does not answer.
         for voucher in escrow::vouchers(chain, network).await.unwrap_or_default() {
-            let found = match escrow::check(chain, network, &voucher.base).await {
-                Ok(verdict) if verdict.figures.shortfall().is_zero() => Ok(verdict.describe(&voucher)),
-                Ok(verdict) => Err(verdict.describe(&voucher)),
-                Err(why) => Ok(format!("{NOT_CHECKED}: {why}")),
+            let (verdict, freeze) = tokio::join!(
+                escrow::check(chain, network, &voucher.base),
+                escrow::probe(chain, network, &voucher.base)
+            );
+            let is_short = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.shortfall().is_zero());
+            let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());
+            let figures = verdict
+                .map_or_else(|why| format!("{NOT_CHECKED}: {why}"), |verdict| verdict.describe(&voucher));
+            let text = match &freeze {
+                Ok(Some(freeze)) => format!("{freeze}. Its figures: {figures}"),
+                Ok(None) => format!("{figures}; not frozen"),
+                Err(why) if holds_coins => format!("{figures}; freeze {NOT_CHECKED}: {why}"),
+                Err(_) => figures,
             };
+            let found = if is_short || matches!(freeze, Ok(Some(_))) { Err(text) } else { Ok(text) };
             self.record(format!("escrow of {}", voucher.symbol), found);
         }
     }

@@ -1,5 +1,5 @@
-//! Vouchers whose coins are missing on the chain that they came from. The guard does not act on this, because one
-//! lying node must not close minting.
+//! Vouchers whose coins are missing or frozen on the chain that they came from. The guard does not act on this, because
+//! one lying node must not close minting.
 
 #[cfg(test)]
 mod mock;
@@ -8,9 +8,9 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-use futures_util::future::join_all;
+use futures_util::future::{join, join_all};
 use mars_client::Result;
-use mars_client::interchain::escrow::{self, Unchecked};
+use mars_client::interchain::escrow::{self, Freeze, Unchecked};
 
 use crate::alerts::Alert;
 use crate::gauges;
@@ -22,13 +22,23 @@ const MAX_UNCHECKED: u64 = 1_800;
 
 /// By denom.
 #[derive(Debug, Default)]
-pub struct Escrows(BTreeMap<String, Standing>);
+pub struct Escrows {
+    figures: BTreeMap<String, Standing>,
+    probes: BTreeMap<String, Probes>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Standing {
-    Covered,
-    Short,
+    Sound,
+    Unsound,
     Unchecked { since: u64 },
+}
+
+impl Standing {
+    /// Since when there has been no verdict, if there is none now.
+    fn unchecked_since(before: Option<Self>, now: u64) -> u64 {
+        if let Some(Self::Unchecked { since }) = before { since } else { now }
+    }
 }
 
 impl Escrows {
@@ -41,11 +51,14 @@ impl Escrows {
     ) -> Result<Vec<Alert>> {
         let View { chain, network, now, .. } = view;
         let vouchers = escrow::vouchers(chain, network).await?;
-        let verdicts = join_all(vouchers.iter().map(|it| escrow::check(chain, network, &it.base))).await;
+        let verdicts = vouchers
+            .iter()
+            .map(|it| join(escrow::check(chain, network, &it.base), escrow::probe(chain, network, &it.base)));
+        let verdicts = join_all(verdicts).await;
         // Any chain counts, because a forged upgrade of the client could rename the issuer's.
         let lists_nodes = network.mars.chains.iter().any(|other| other.rpc().is_some());
-        let (earlier, mut alerts, mut shortfalls) = (std::mem::take(&mut self.0), vec![], vec![]);
-        for (voucher, verdict) in vouchers.iter().zip(verdicts) {
+        let (earlier, mut alerts, mut shortfalls) = (std::mem::take(&mut self.figures), vec![], vec![]);
+        for (voucher, (verdict, freeze)) in vouchers.iter().zip(verdicts) {
             let (symbol, before) = (voucher.symbol.as_str(), earlier.get(&voucher.base).copied());
             // No alert ends without a verdict.
             let alert =
@@ -54,14 +67,15 @@ impl Escrows {
                 metrics.set(gauges::ESCROW_VERDICT_TIME, &[symbol], now);
                 shortfalls.push((symbol, verdict.figures.shortfall()));
             }
+            let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());
             let (standing, text) = match verdict {
-                Ok(verdict) if verdict.figures.shortfall().is_zero() => (Standing::Covered, "covered".into()),
+                Ok(verdict) if verdict.figures.shortfall().is_zero() => (Standing::Sound, "covered".into()),
                 Ok(verdict) => {
                     alerts.push(alert("escrow", verdict.describe(voucher)).sized(verdict.shortfalls));
-                    (Standing::Short, "short".into())
+                    (Standing::Unsound, "short".into())
                 }
                 Err(why) => {
-                    let since = if let Some(Standing::Unchecked { since }) = before { since } else { now };
+                    let since = Standing::unchecked_since(before, now);
                     let is_due = lists_nodes
                         && now.saturating_sub(since) >= MAX_UNCHECKED
                         && !matches!(why, Unchecked::Unsupported);
@@ -74,9 +88,63 @@ impl Escrows {
             if before != Some(standing) {
                 log(&format!("escrow of {symbol}: {text}"));
             }
-            self.0.insert(voucher.base.clone(), standing);
+            self.figures.insert(voucher.base.clone(), standing);
+            let probes = self.probes.entry(voucher.base.clone()).or_default();
+            alerts.extend(probes.alert(symbol, freeze, holds_coins, now, log));
         }
+        self.probes.retain(|denom, _| self.figures.contains_key(denom));
         metrics.replace(gauges::ESCROW_SHORTFALL, shortfalls);
         Ok(alerts)
     }
+}
+
+/// What the probes for a freeze of one voucher have found so far.
+#[derive(Debug, Default)]
+struct Probes {
+    standing: Option<Standing>,
+    have_worked: bool,
+}
+
+impl Probes {
+    /// Some chains and nodes never simulate the probe, and an empty escrow has nothing to send. So the lack of a verdict
+    /// is worth a warning only if the escrow `holds_coins`, and the probe has worked before or its transfer now fails.
+    fn alert(
+        &mut self,
+        symbol: &str,
+        found: Result<Option<Freeze>, Unchecked>,
+        holds_coins: bool,
+        now: u64,
+        log: &dyn Fn(&str),
+    ) -> Option<Alert> {
+        self.have_worked |= found.is_ok();
+        let (standing, text, alert) = match found {
+            Ok(None) => (Standing::Sound, "not frozen".into(), None),
+            Ok(Some(freeze)) => {
+                let alert = Alert::new("escrow_frozen", symbol, freeze.to_string());
+                // It does not end without a verdict.
+                (
+                    Standing::Unsound,
+                    "frozen".into(),
+                    Some(alert.hidden_by(format!("freeze_unchecked/{symbol}"))),
+                )
+            }
+            Err(why) => {
+                let since = Standing::unchecked_since(self.standing, now);
+                let is_due = holds_coins
+                    && now.saturating_sub(since) >= MAX_UNCHECKED
+                    && (self.have_worked || is_of_the_transfer(&why));
+                let text = format!("not checked: {why}");
+                let warning = Alert::new("freeze_unchecked", symbol, text.clone());
+                (Standing::Unchecked { since }, text, Some(if is_due { warning } else { warning.silent() }))
+            }
+        };
+        if self.standing.replace(standing) != Some(standing) {
+            log(&format!("freeze of {symbol}: {text}"));
+        }
+        alert
+    }
+}
+
+fn is_of_the_transfer(why: &Unchecked) -> bool {
+    matches!(why, Unchecked::Nodes(all) if all.iter().any(|(_, why)| matches!(why, Unchecked::Transfer(_))))
 }

@@ -24,7 +24,7 @@ fn problems(home: &Home) -> BTreeMap<String, String> {
 }
 
 #[test]
-fn a_short_escrow_is_a_problem_and_an_unchecked_one_is_not() {
+fn a_short_or_frozen_escrow_is_a_problem_and_an_unchecked_one_is_not() {
     let (home, runtime) = (Home::with_network(), Runtime::new().unwrap());
     let problem = |issuer: Value| {
         let mut network = runtime.block_on(escrow_nodes::network(&json!({"there": [issuer]})));
@@ -41,7 +41,9 @@ fn a_short_escrow_is_a_problem_and_an_unchecked_one_is_not() {
     };
     let short = problem(json!({"escrow": [[0, "99"]]})).unwrap();
     assert!(short.starts_with("short by 0.000001 USDC"), "{short}");
-    assert_eq!([json!({}), json!({"chain_id": "other-1"})].map(problem), [None, None]);
+    let frozen = problem(json!({"refusal": "blacklisted"})).unwrap();
+    assert!(frozen.starts_with("frozen according to ") && frozen.contains("0.0001 USDC here"), "{frozen}");
+    assert_eq!([json!({"refusal": "out_of_gas"}), json!({"chain_id": "other-1"})].map(problem), [None, None]);
 
     let row = |issuer: Value| {
         problem(issuer);

@@ -98,6 +98,7 @@ fn every_danger_raises_an_alert_with_the_metrics_that_the_rules_use() {
         "redemptions",
         "vote",
         "escrow",
+        "escrow_frozen",
         "escrow_unchecked",
         "backing",
         "liquidation",

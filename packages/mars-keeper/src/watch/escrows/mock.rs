@@ -65,6 +65,7 @@ fn respond(node: &Value, request: &Value) -> Value {
             let meta = |height: u64| json!({"header": {"height": height.to_string(), "time": time(height)}});
             json!({"block_metas": (1..=height("maxHeight")).rev().take(20).map(meta).collect::<Vec<_>>()})
         }
+        _ if param("path").ends_with("/Simulate") => json!({"response": simulate(node, param("data"))}),
         _ => {
             let (height, data) = (height("height"), HexBinary::from_hex(param("data")).unwrap());
             let name = param("path").rsplit('/').next().unwrap();
@@ -74,6 +75,22 @@ fn respond(node: &Value, request: &Value) -> Value {
             };
             json!({"response": response})
         }
+    }
+}
+
+/// Accepts only the transaction that `injectived` 1.20.1 was seen to simulate without a key.
+fn simulate(node: &Value, request: &str) -> Value {
+    let text = |name: &str| node[name].as_str().unwrap();
+    let unit = [field(1, text("denom")), field(2, "1")].concat();
+    let send = [field(1, text("account")), field(2, text("account")), field(3, unit)].concat();
+    let body = field(1, [field(1, "/cosmos.bank.v1beta1.MsgSend"), field(2, send)].concat());
+    let direct_without_a_fee = [field(1, field(2, field(1, [8, 1]))), field(2, "")].concat();
+    let tx = [field(1, body), field(2, direct_without_a_fee), field(3, "")].concat();
+    assert_eq!(HexBinary::from_hex(request).unwrap().to_vec(), field(2, tx));
+    match node["refusal"].as_str() {
+        Some(name) => json!({"code": 6, "codespace": "sdk", "log": vectors()["refusals"][name]}),
+        // It has used 100 gas.
+        None => json!({"value": Binary::new(field(1, [16, 100]))}),
     }
 }
 

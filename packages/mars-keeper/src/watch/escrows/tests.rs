@@ -28,6 +28,17 @@ async fn verdicts_match_the_vectors() {
     }
 }
 
+#[tokio::test]
+async fn probes_match_the_vectors() {
+    for case in mock::vectors()["probes"].as_array().unwrap() {
+        let network = mock::network(case).await;
+        let found = escrow::probe(&Chain::new(network.rpc().unwrap()).unwrap(), &network, "ibc/AB").await;
+        let verdict =
+            found.as_ref().map_or("unchecked", |freeze| freeze.as_ref().map_or("none", |_| "frozen"));
+        assert_eq!(case["freeze"], verdict, "{case}: {found:?}");
+    }
+}
+
 fn reason(why: &Unchecked) -> &'static str {
     match why {
         Unchecked::Nodes(all) => reason(&all[0].1),
@@ -107,6 +118,66 @@ async fn only_a_verdict_resolves_an_alert_even_after_a_restart() {
     assert!(rounds.after(60, sound()).await.is_empty());
     let ends = rounds.after(600, sound()).await;
     assert!(ends.len() == 2 && ends.iter().all(|end| end.starts_with("resolved: ")), "{ends:?}");
+}
+
+fn refusing(refusal: &str) -> Value {
+    json!({"there": [{"refusal": refusal}]})
+}
+
+#[tokio::test]
+async fn a_freeze_alerts_at_once_even_during_a_shortfall() {
+    for refusal in ["paused", "blacklisted"] {
+        let (mut rounds, escrow) = (Rounds::new(), json!([[0, "99"]]));
+        assert_eq!(rounds.after(0, json!({"there": [{"escrow": escrow}]})).await.len(), 1);
+        let nodes = json!([{"escrow": escrow, "refusal": refusal}, {}, {"refusal": "no_simulation"}]);
+        let [notice] = &rounds.after(60, json!({"there": nodes})).await[..] else { panic!("{refusal}") };
+        assert!(notice.starts_with("alert: escrow_frozen USDC: frozen according to http://"), "{notice}");
+        let end = "; 1 of 3 nodes agree; not frozen according to 1 of them; no verdict from 1 of them";
+        assert!(notice.ends_with(end), "{notice}");
+        assert_eq!(rounds.incidents.active(), [["escrow", "USDC"], ["escrow_frozen", "USDC"]]);
+    }
+}
+
+#[tokio::test]
+async fn only_a_successful_transfer_ends_a_freeze_even_after_a_restart() {
+    let (mut rounds, file) = (Rounds::new(), tempfile::NamedTempFile::new().unwrap());
+    assert_eq!(rounds.after(0, refusing("paused")).await.len(), 1);
+    rounds.incidents.save(file.path()).unwrap();
+
+    let mut rounds = Rounds::new();
+    rounds.incidents.restore(file.path()).unwrap();
+    for case in [refusing("out_of_gas"), refusing("no_simulation"), json!({"there": [{"fault": "garbage"}]})]
+    {
+        assert!(rounds.after(700, case).await.is_empty());
+        assert_eq!(rounds.incidents.active(), [["escrow_frozen", "USDC"]]);
+    }
+    assert!(rounds.after(60, json!({"there": [{}]})).await.is_empty());
+    assert_eq!(rounds.after(600, json!({"there": [{}]})).await, ["resolved: escrow_frozen USDC"]);
+}
+
+#[tokio::test]
+async fn a_probe_without_a_verdict_is_worth_a_warning_only_where_it_should_work() {
+    let sound = json!({"there": [{}]});
+    let empty =
+        json!({"here": {"supply": [[0, "0"]]}, "there": [{"escrow": [[0, "0"]], "refusal": "empty"}]});
+    for (first, then, warning) in [
+        (refusing("no_simulation"), refusing("no_simulation"), None),
+        (sound.clone(), empty, None),
+        (sound, refusing("no_simulation"), Some("this node cannot simulate")),
+        (refusing("out_of_gas"), refusing("out_of_gas"), Some("ErrorOutOfGas")),
+    ] {
+        let mut rounds = Rounds::new();
+        assert!(rounds.after(0, first).await.is_empty());
+        assert!(rounds.after(60, then.clone()).await.is_empty());
+        match (&rounds.after(MAX_UNCHECKED, then).await[..], warning) {
+            ([], None) => {}
+            ([notice], Some(cause)) => assert!(
+                notice.starts_with("alert: freeze_unchecked USDC: not checked: ") && notice.contains(cause),
+                "{notice}"
+            ),
+            other => panic!("{other:?}"),
+        }
+    }
 }
 
 #[tokio::test]
