@@ -25,6 +25,12 @@ pub fn voucher(path: &str) -> String {
     format!("ibc/{}", hex::encode_upper(Sha256::digest(path)))
 }
 
+/// Whether a receiver is meant as an EVM address, however well it is typed.
+pub fn is_hex_receiver(receiver: &str) -> bool {
+    let text = receiver.trim().to_ascii_lowercase();
+    text.starts_with("0x") || (text.len() == 40 && text.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
 /// Sends a coin to another chain.
 #[derive(Clone, PartialEq, Message)]
 pub struct MsgTransfer {

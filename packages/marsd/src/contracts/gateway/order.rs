@@ -17,7 +17,7 @@ use mars_types::gateway::{Forward, Order};
 use super::quote::{QuoteArgs, Quoted};
 use super::show::terms;
 use crate::context::Context;
-use crate::cosmos::ibc::receiver::{check_chain, check_owner};
+use crate::cosmos::ibc::receiver::{check_any_chain, check_chain, check_owner};
 use crate::failure::Failure;
 use crate::output::Output;
 use crate::submit::terms::Gift;
@@ -100,7 +100,9 @@ impl OrderArgs {
         let inbound = way_home(chain, &quoted.pays.asset).await;
         if let Some(channel) = self.channel.as_ref().or(inbound.as_ref()) {
             let client = chain.ibc_client(TRANSFER_PORT, channel).await?;
-            check_chain(context.network()?, &client.chain_id, receiver)?;
+            check_chain(Some(context.network()?), &client.chain_id, receiver)?;
+        } else {
+            check_any_chain(receiver)?;
         }
         if let Some(home) = way_home(chain, &quoted.gets.asset).await
             && let Some(warning) = detour(&quoted.gets.asset.symbol, &home, self.channel.as_deref())

@@ -1,19 +1,27 @@
 //! Checks an address on another chain against that chain's entry in the network file.
 
 use mars_client::AccountId;
+use mars_client::interchain::hyperlane::address::{self, EVM_BYTES};
+use mars_client::interchain::ibc::is_hex_receiver;
 use mars_client::network::Network;
 use serde_json::Value;
 
 use crate::failure::Failure;
 
 const ETHEREUM_COIN_TYPE: u64 = 60;
+const INJECTIVE_PREFIX: &str = "inj";
 
 /// Rejects an address of another chain than `chain_id`. Text that is no address passes, because memos that forward a
 /// transfer use placeholders such as `pfm`.
-pub fn check_chain(network: &Network, chain_id: &str, receiver: &str) -> Result<(), Failure> {
-    let Some(other) = network.mars.chains.iter().find(|other| other.chain_id == chain_id) else {
-        return Ok(());
-    };
+pub fn check_chain(network: Option<&Network>, chain_id: &str, receiver: &str) -> Result<(), Failure> {
+    let listed =
+        network.and_then(|network| network.mars.chains.iter().find(|other| other.chain_id == chain_id));
+    if chain_id.starts_with("injective-")
+        || listed.is_some_and(|other| other.bech32_prefix == INJECTIVE_PREFIX)
+    {
+        check_injective(receiver, &format!("{chain_id} rejects"))?;
+    }
+    let Some(other) = listed else { return Ok(()) };
     let is_foreign = match bech32(receiver) {
         Some(address) => address.prefix() != other.bech32_prefix,
         None if receiver.starts_with(&format!("{}1", other.bech32_prefix)) => {
@@ -28,6 +36,27 @@ pub fn check_chain(network: &Network, chain_id: &str, receiver: &str) -> Result<
         )));
     }
     Ok(())
+}
+
+/// For an order that returns over whichever channel it arrives on.
+pub fn check_any_chain(receiver: &str) -> Result<(), Failure> {
+    check_injective(receiver, "without --channel, the order may go to Injective, which rejects")
+}
+
+/// Names the account's other form, but leaves the choice to the user: a `0x…` address may be one of another chain, such as an
+/// exchange's deposit address on Ethereum, that nobody watches on Injective.
+fn check_injective(receiver: &str, who_rejects: &str) -> Result<(), Failure> {
+    if !is_hex_receiver(receiver) {
+        return Ok(());
+    }
+    let advice = match address::parse(receiver, EVM_BYTES) {
+        Ok(_) => {
+            let account = AccountId::new(INJECTIVE_PREFIX, &ethereum(receiver).unwrap_or_default());
+            format!("on Injective, that account is {}", account.map_err(Failure::internal)?)
+        }
+        Err(error) => error.to_string(),
+    };
+    Err(Failure::usage(format!("{who_rejects} IBC transfers to a 0x… address; {advice}")))
 }
 
 /// Rejects an `owner` that is an Ethereum-style `receiver` with another prefix. The two kinds of chain hash keys
@@ -96,13 +125,31 @@ mod tests {
     #[test]
     fn an_address_of_another_chain_is_refused() {
         for receiver in [address("osmo", 1), address("mars", 1).to_uppercase(), address("0x", 1)] {
-            let error = check_chain(&network(), "noble-1", &receiver).unwrap_err();
+            let error = check_chain(Some(&network()), "noble-1", &receiver).unwrap_err();
             assert!(error.message().ends_with("start with noble1"), "{receiver}");
-            check_chain(&network(), "unlisted-1", &receiver).unwrap();
+            check_chain(Some(&network()), "unlisted-1", &receiver).unwrap();
         }
         for receiver in [address("noble", 1), "pfm".into()] {
-            check_chain(&network(), "noble-1", &receiver).unwrap();
+            check_chain(Some(&network()), "noble-1", &receiver).unwrap();
         }
+    }
+
+    #[test]
+    fn injective_takes_no_hexadecimal_receiver_even_if_it_is_not_listed() {
+        let (hex, bech32) =
+            ("0xf62bc854a816dfd957f0ff20e9d20b2926ac4dc8", "inj17c4us49gzm0aj4lsluswn5st9yn2cnwgu4c3s3");
+        let network = network();
+        for (network, chain_id) in [(Some(&network), "injective-1"), (None, "injective-888")] {
+            let error = |receiver: &str| check_chain(network, chain_id, receiver).unwrap_err().message();
+            assert!(error(hex).ends_with(bech32) && error(&format!(" {hex}\n")).ends_with(bech32));
+            assert!(error(&hex.replace("f62", "F62").replace("dfd", "DfD")).contains("wrong checksum"));
+            for malformed in [hex.to_uppercase(), hex.replace("0x", ""), hex.replace("dc8", "dc")] {
+                assert!(error(&malformed).ends_with("0x and 40 hexadecimal digits"), "{malformed}");
+            }
+            check_chain(network, chain_id, bech32).unwrap();
+        }
+        assert!(check_any_chain(hex).unwrap_err().message().ends_with(bech32));
+        check_chain(Some(&network), "evm-1", hex).unwrap();
     }
 
     #[test]

@@ -97,7 +97,7 @@ impl Transfer {
         let receipt = simulated.result().map_err(Failure::would_refuse)?;
         let PortResponse { port_id } = ask(context, &chain, BRIDGE, &QueryMsg::Port {}).await?;
         let client = chain.ibc_client(&port_id, &msg.channel).await?;
-        check_chain(context.network()?, &client.chain_id, &self.to)?;
+        check_chain(Some(context.network()?), &client.chain_id, &self.to)?;
         let expected = Output::new(json_of(&receipt)?, transfer(context, token, &client, &receipt));
         let bridge = &context.network()?.contract(BRIDGE)?.address;
         let messages = vec![send_token(context, &self.tx, token, bridge, amount, &msg)?];
@@ -108,9 +108,7 @@ impl Transfer {
     async fn coin(&self, context: &Context, coin: Coin) -> Result<Draft, Failure> {
         let chain = context.chain()?;
         let client = chain.ibc_client(TRANSFER_PORT, &self.channel).await?;
-        if let Ok(network) = context.network() {
-            check_chain(network, &client.chain_id, &self.to)?;
-        }
+        check_chain(context.network().ok(), &client.chain_id, &self.to)?;
         let timeout = context.now().await?.saturating_add(self.expires.as_secs());
         let expected = Output::new(
             json!({"chain_id": client.chain_id, "timeout": timeout}),
