@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 
 use super::file::Deployment;
 use super::{bond, params, placeholder, substitute, substitute_all};
+use crate::interchain::erc20;
 use crate::io::{document, text};
 use crate::{Error, Result};
 
@@ -25,7 +26,9 @@ impl Deployment {
         let own: Fields = document::parse(WHAT, path, &text)?;
         let (mut fields, folder) = inherit(path, own.clone(), 0)?;
         let wrong = |error: Error| text::file_error(WHAT, path, &error);
-        placeholder::require_filled(&Value::Object(fields.clone())).map_err(wrong)?;
+        let whole = Value::Object(fields.clone());
+        placeholder::require_filled(&whole).map_err(wrong)?;
+        erc20::check_all(&whole).map_err(|error| text::file_error(WHAT, path, &error))?;
 
         let edits = Edits::take(&mut fields).map_err(wrong)?;
         let mut deployment: Deployment = if fields == own {
@@ -222,6 +225,14 @@ mod tests {
         assert!(
             Deployment::load(&number).unwrap_err().to_string().contains("surplus: invalid type: integer `5`")
         );
+    }
+
+    #[test]
+    fn a_mistyped_denom_is_refused() {
+        let file = tempfile::Builder::new().suffix(".toml").tempfile().unwrap();
+        fs::write(&file, "[[contracts]]\ninit.assets = [{ asset.native = 'erc20:0xa00c' }]").unwrap();
+        let refused = Deployment::load(file.path()).unwrap_err().to_string();
+        assert!(refused.contains("\"erc20:0xa00c\" needs 40 hexadecimal digits"), "{refused}");
     }
 
     #[test]

@@ -20,7 +20,7 @@ pub use units::Units;
 
 use crate::contracts::decode::{self, Form};
 use crate::contracts::older;
-use crate::interchain::hyperlane;
+use crate::interchain::{erc20, hyperlane, ibc};
 use crate::io::substitution::substitute_all;
 use crate::io::{document, text};
 use crate::network::Asset;
@@ -115,6 +115,9 @@ impl Proposal {
 impl Action {
     fn message(&self, units: &Units<'_>) -> Result<CosmosMsg> {
         let Units { names, assets, .. } = *units;
+        let written = serde_json::to_value(self).map_err(|e| Error::Internal(e.to_string()))?;
+        erc20::check_all(&written).map_err(|error| Error::Usage(error.to_string()))?;
+        check_receivers(&written)?;
         let read =
             |contract: &str, form, msg: &Value| units.read(contract, form, &substitute_all(msg, names)?);
         let json =
@@ -197,6 +200,25 @@ impl Action {
                 WasmMsg::UpdateAdmin { contract_addr: names(contract)?, admin: names(admin)? }.into()
             }
         })
+    }
+}
+
+/// Injective rejects an IBC transfer to `0x…`. A file does not say where its channel leads, but bech32 works on every chain.
+fn check_receivers(value: &Value) -> Result<()> {
+    let text = |field| value.get(field).and_then(Value::as_str);
+    if let Some(receiver) = text("receiver").or(text("remote_address"))
+        && text("channel").is_some_and(|channel| channel.starts_with("channel-"))
+        && ibc::is_hex_receiver(receiver)
+    {
+        return Err(Error::Usage(format!(
+            "write the receiver {} as the account's bech32 address, like inj1… on Injective",
+            text::quoted(receiver)
+        )));
+    }
+    match value {
+        Value::Array(items) => items.iter().try_for_each(check_receivers),
+        Value::Object(fields) => fields.values().try_for_each(check_receivers),
+        _ => Ok(()),
     }
 }
 

@@ -459,3 +459,24 @@ fn a_wrong_unit_or_type_names_its_field() {
         assert!(error.contains(reason), "{msg}: {error}");
     }
 }
+
+#[test]
+fn a_mistyped_denom_and_a_hexadecimal_receiver_are_refused() {
+    let hex = "0xa00c59ff5a080d2b954d0c75e46e22a0c371235a";
+    let transfer = |to: &str| json!({"channel": "channel-0", "remote_address": to});
+    let forward = json!({"order": {"forward": {"channel": "channel-0", "receiver": hex}}});
+    let encode = |msg| {
+        let messages = vec![Action::Execute { contract: "other".into(), msg, funds: None }];
+        let proposal = Proposal { title: "t".into(), description: format!("erc20:{hex}"), messages };
+        proposal.messages(&|name| Ok(name.into()), &[]).map_err(|error| error.to_string())
+    };
+    for (msg, cause) in [
+        (json!({"denom": format!("erc20:{hex}")}), "must be spelled erc20:0xa00C59fF"),
+        (transfer(hex), "bech32 address"),
+        (forward, "bech32 address"),
+    ] {
+        let error = encode(msg).unwrap_err();
+        assert!(error.contains(cause), "{error}");
+    }
+    encode(transfer("inj17c4us49gzm0aj4lsluswn5st9yn2cnwgu4c3s3")).unwrap();
+}

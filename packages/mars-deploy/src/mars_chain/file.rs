@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::Error;
 use mars_client::coins::max_gas_price;
+use mars_client::interchain::erc20;
 use mars_client::io::{document, moment};
 use mars_client::network::amount::Amount;
 use mars_client::network::{Apis, Asset};
@@ -151,6 +152,7 @@ impl ChainFile {
             Self::check_names,
             Self::check_addresses,
             Self::check_stakes,
+            Self::check_spellings,
             Self::check_test_coins,
             Self::check_vouchers,
             Self::check_gas_prices,
@@ -328,6 +330,12 @@ impl ChainFile {
             ));
         }
         Ok(())
+    }
+
+    fn check_spellings(&self) -> Result<(), String> {
+        let test_coins = self.test_coins.iter().map(|coin| &coin.denom);
+        let mut denoms = self.fee_vouchers.iter().chain(self.gas_prices.keys()).chain(test_coins);
+        denoms.try_for_each(|denom| erc20::check(denom)).map_err(|error| error.to_string())
     }
 
     fn check_vouchers(&self) -> Result<(), String> {

@@ -197,6 +197,11 @@ fn the_coordinator_names_the_issuer_of_usdc() {
     Launch::with(json!({"fee_vouchers": [path], "gas_prices": prices}))
         .refuses(&GENTXS, "\"FILL IN: the same path\" in gas_prices");
 
+    let lower = path.to_lowercase();
+    for file in [priced(&lower, "0.02"), json!({"fee_vouchers": [path], "gas_prices": {&lower: "0.02"}})] {
+        Launch::with(file).refuses(&GENTXS, &format!("must be spelled {path}"));
+    }
+
     let launch = Launch::with(priced(path, "0.02"));
     launch.collect(&GENTXS, Home::result);
     let usdc = "ibc/14769705A983F0CFD52C8574DC283FAA69626BD371C18CCD0F60F1714B1790B8";
@@ -379,9 +384,11 @@ fn the_registry_lists_each_token_once_as_a_coin() {
 #[test]
 fn a_foreign_coin_needs_a_free_symbol_and_its_real_denom() {
     let home = Home::with_network();
-    for (symbol, denom, reason) in
-        [("USDM", "uusdm", "already stands for"), ("EURC", "ibc/27394F", "voucher's path")]
-    {
+    for (symbol, denom, reason) in [
+        ("USDM", "uusdm", "already stands for"),
+        ("EURC", "ibc/27394F", "voucher's path"),
+        ("EURC", "erc20:0xa00c59ff5a080d2b954d0c75e46e22a0c371235a", "must be spelled erc20:0xa00C59fF"),
+    ] {
         let command = format!(
             "chain add-coin {symbol} --denom {denom} --channel channel-0 --decimals 6 --origin a --origin-id a-1"
         );

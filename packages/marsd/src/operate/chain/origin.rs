@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use mars_client::interchain::erc20;
 use mars_client::io::json;
 use mars_client::network::{Asset, Mars, Network};
 use serde::Deserialize;
@@ -49,9 +50,7 @@ impl AddCoin {
             }
             None => {
                 origin.assets.push(Asset::native(base, symbol, *decimals));
-                warning = Some(format!(
-                    "the registry lists no {base} on {origin_id}; check its spelling and its case"
-                ));
+                warning = Some(format!("the registry lists no {base} on {origin_id}; check its spelling"));
             }
         }
         match listed {
@@ -73,6 +72,17 @@ impl AddCoin {
                 described.chain_id,
                 self.origin,
                 self.origin_id
+            )));
+        }
+        // The registry can be the one that is wrong.
+        let is_recased =
+            |asset: &&Asset| asset.base.eq_ignore_ascii_case(base) && erc20::check(&asset.base).is_ok();
+        if let Some(listed) = assets.iter().find(is_recased)
+            && assets.iter().all(|asset| asset.base != base)
+        {
+            return Err(Failure::usage(format!(
+                "the registry spells {base} as {}, and a denom's case matters",
+                listed.base
             )));
         }
         let mut origin = Network { assets: earlier.to_vec(), mars: Mars::default(), ..described };
@@ -159,8 +169,10 @@ mod tests {
             error(AddCoin { origin_id: "noble-1".into(), ..command(&folder) })
                 .contains("describes injective")
         );
+        let recased = command(&folder).list_origin(&mut vec![], "Peggy0x1").unwrap_err().message();
+        assert!(recased.starts_with("the registry spells Peggy0x1 as peggy0x1"), "{recased}");
         let warning = |command: AddCoin| command.list_origin(&mut vec![], "erc20:0xab").unwrap().unwrap();
-        assert!(warning(command(&folder)).contains("its case"));
+        assert!(warning(command(&folder)).contains("the registry lists no erc20:0xab"));
         assert!(warning(AddCoin { origin_folder: None, ..command(&folder) }).contains("--origin-folder"));
     }
 }
