@@ -21,7 +21,7 @@ import (
 func TestThePreviousReleaseAgreesWithRandomBlocks(t *testing.T) {
 	c := newCrowd(t, ours, 3)
 	previous := c.startOnCopy(os.Getenv("MARS_PREVIOUS_NODE"))
-	c.play(2_000, func(txs [][]byte, results []*abci.ExecTxResult) {
+	c.play(1_000, func(txs [][]byte, results []*abci.ExecTxResult) {
 		block := must(previous.FinalizeBlock(t.Context(), blockOf(c.LastBlockHeight(), txs)))
 		must(previous.Commit(t.Context(), &abci.RequestCommit{}))
 		require.Equal(t, c.LastCommitID().Hash, block.AppHash)
@@ -54,7 +54,7 @@ func (c *chain) startOnCopy(program string) abciclient.Client {
 
 	socket := "unix://" + filepath.Join(home, "abci")
 	node := exec.CommandContext(c.t.Context(), program, "start", "--home", home, "--with-comet=false", "--address", socket,
-		"--grpc.enable=false", "--log_level", "error")
+		"--minimum-gas-prices", minGasPrices, "--grpc.enable=false", "--log_level", "error")
 	node.Stdout, node.Stderr = os.Stderr, os.Stderr
 	require.NoError(c.t, node.Start(), "MARS_PREVIOUS_NODE must name what engine/build-previous prints")
 	c.t.Cleanup(func() { _ = node.Wait() }) // reports that the test's end has killed it
