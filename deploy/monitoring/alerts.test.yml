@@ -24,6 +24,8 @@ tests:
       - { series: 'mars_keeper_alert{kind="escrow"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="escrow_frozen"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="escrow_unchecked"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="backing"}', values: 1+0x15 }
+      - { series: 'mars_keeper_alert{kind="liquidation"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="route_deficit"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="route_unchecked"}', values: 1+0x15 }
       - { series: 'mars_keeper_alert{kind="route_unwatched"}', values: 1+0x15 }
@@ -67,6 +69,8 @@ tests:
           - { labels: '{alertname="MarsEscrowShort",kind="escrow"}', value: 1 }
           - { labels: '{alertname="MarsEscrowFrozen",kind="escrow_frozen"}', value: 1 }
           - { labels: '{alertname="MarsEscrowUnchecked",kind="escrow_unchecked"}', value: 1 }
+          - { labels: '{alertname="MarsBackingFalls",kind="backing"}', value: 1 }
+          - { labels: '{alertname="MarsOwnLoanAtRisk",kind="liquidation"}', value: 1 }
           - { labels: '{alertname="MarsRouteDeficit",kind="route_deficit"}', value: 1 }
           - { labels: '{alertname="MarsRouteUnchecked",kind="route_unchecked"}', value: 1 }
           - { labels: '{alertname="MarsRouteUnwatched",kind="route_unwatched"}', value: 1 }
