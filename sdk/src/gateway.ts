@@ -1,6 +1,7 @@
 // Writes orders for the gateway: as the memo of a transfer from another chain, or as a call on this one.
 
 import type { AssetAmount } from "./amount.js";
+import { assertNotHex } from "./ibc.js";
 import { ethereumKeyType } from "./keys.js";
 import type { Call } from "./message.js";
 import { type Asset, assetKey, type Network, type NetworkFile } from "./network.js";
@@ -99,6 +100,7 @@ function checked(network: Network, { action, deadline, owner, forward }: Order, 
       `No key can sign for both ${owner} and ${forward.receiver}. Ask the wallet for each.`,
     );
   }
+  assertNotHex(forward.receiver);
   return { action, deadline, owner, forward };
 }
 
@@ -109,7 +111,7 @@ function inFull({ route, minOut, ...order }: GatewayOrder): Order {
 
 /**
  * The receiver and the memo of the transfer. Never send to this receiver without the memo.
- * Throws `RangeError` if the order is malformed, or names a burn address without `gift`.
+ * Throws `RangeError` if the order is malformed, forwards to a `0x…` address, or names a burn address without `gift`.
  *
  * Ask the wallet for the `owner`. Nobody can sign for an Injective or Ethereum address with a changed prefix.
  */

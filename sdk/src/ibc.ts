@@ -22,9 +22,22 @@ export type ConnectedChain = {
   channels: Channel[];
 };
 
-/** Sends a coin to another chain. Throws `RangeError` if the receiver is a burn address, unless `gift` is set. */
+/** Injective would reject such a packet only after it was sent. Every chain with the transfer module takes bech32. */
+export function assertNotHex(receiver: string): void {
+  if (/^(0x|[\da-f]{40}$)/i.test(receiver.trim())) {
+    throw new RangeError(
+      `${receiver} cannot receive an IBC transfer. Give the account's bech32 address, such as inj1… on Injective.`,
+    );
+  }
+}
+
+/**
+ * Sends a coin to another chain. Throws `RangeError` if the receiver is written as `0x…`, or if it is a burn address
+ * and `gift` is not set.
+ */
 export function ibcTransfer(transfer: CoinTransfer, options?: GiftOptions): Message[] {
   assertNoBurn(transfer.receiver, options);
+  assertNotHex(transfer.receiver);
   return [transfer];
 }
 

@@ -80,7 +80,7 @@ test("an owner with the bytes of a hexadecimal receiver is rejected", () => {
   const owner = "mars1w508d6qejxtdg4y5r3zarvary0c5xw7kqqqqqq";
   const to = (receiver: string) => () => gatewayOrder(network, { ...order, owner, forward: { receiver } });
   expect(to("0x751E76e8199196d454941c45d1b3a323f1433bd6")).toThrow("No key can sign for both");
-  expect(to("0x751E76e8199196d454941c45d1b3a323f1433bd7")).not.toThrow();
+  expect(to("0x751E76e8199196d454941c45d1b3a323f1433bd7")).toThrow("Give the account's bech32 address");
 });
 
 test("a gateway can pay only if it has the network's payments contract", async () => {

@@ -36,6 +36,21 @@ test("a transfer over IBC to a burn address must be a gift", () => {
 });
 
 test.each([
+  "0xa00C59fF5a080D2b954d0c75e46E22a0c371235a",
+  " 0XA00C59FF5A080D2B954D0C75E46E22A0C371235A",
+  "0xa00c59ff",
+  "a00C59fF5a080D2b954d0c75e46E22a0c371235a",
+])("the receiver '%s' is refused, since Injective would reject the packet", (receiver) => {
+  const forward = { channel: "channel-0", receiver };
+  const transfer = { ...forward, port: "transfer", coin: { denom: "uusdm", amount: "1" }, timeout: 1 };
+  const order = { action: { mint: { min_out: "1" } }, deadline: 1, owner: account, forward };
+  const reason = "cannot receive an IBC transfer. Give the account's bech32 address";
+  expect(() => ibcTransfer(transfer, GIFT)).toThrow(reason);
+  expect(() => gatewayOrder(network, order, GIFT)).toThrow(reason);
+  expect(() => gatewayCall(network, network.amount("1 USDC"), order)).toThrow(reason);
+});
+
+test.each([
   ["owner", { owner: burn }],
   ["forward receiver", { owner: account, forward: { receiver: remoteBurn, channel: "channel-0" } }],
 ])("an order whose %s is a burn address must be a gift", (_, addresses) => {
