@@ -6,6 +6,7 @@ import { fromBase64 } from "mars-sdk/wire";
 import type { Page } from "playwright-core";
 import { afterEach, beforeAll, expect, test } from "vitest";
 import { message } from "../../sdk/test/protobuf";
+import { refusals } from "../../tests/vectors/escrows.json";
 import { addressOn } from "../src/actions/addresses";
 import { voucher } from "../src/actions/channels";
 import { atStep, pick, press, sees, type } from "./act";
@@ -148,4 +149,52 @@ test("the first page and every form that sends USDC from Noble warn of a short e
   await page.goto(invoice);
   await pick(page, "You pay", "USDC on Noble");
   await sees(page, warning);
+});
+
+/** Noble's figures are fine, but it answers every simulation with this error. */
+const refusing = (log: string) => async (page: Page) => {
+  await withCounter("9000000")(page);
+  await page.route(`${stage.chain.rpc}/noble`, (route) => {
+    const call = route.request().postDataJSON();
+    if (!call.params?.path?.endsWith("/Simulate")) return route.fallback();
+    return route.fulfill({ json: { id: call.id, result: { response: { code: 6, codespace: "sdk", log } } } });
+  });
+};
+
+test("during a freeze, an exit, a sale and a transfer to Noble need consent, and deposits say why they fail", async () => {
+  await stage.chain.marsd("dev", "set-balance", "minter", "100USDC");
+  await stage.chain.marsd("tx", "treasury", "mint", "50USDC", "--from", "minter", "--yes");
+  const frozen = "A node of Noble reports that the issuer has frozen the USDC in escrow there.";
+  const page = await stage.open("/treasury", { wallet: refusing(refusals.paused), width: 360 });
+  await sees(page, frozen);
+  const forms = [
+    "/swap?pay=20USDM&way=exit",
+    "/swap?pay=20USDM&get=USDC@noble-1",
+    "/swap?pay=5USDC&get=USDC@noble-1",
+  ];
+  for (const [at, path] of [...forms, "/transfer"].entries()) {
+    await page.goto(stage.url + path);
+    if (path === "/transfer") await type(page, "You send", "5", "USDC");
+    await sees(page, `You could be left with USDC that cannot return to Noble. ${frozen}`);
+    expect(await page.locator("form").innerText()).not.toContain("within a minute");
+    const button = page.locator("form button[type=submit]");
+    expect(await button.isDisabled()).toBe(true);
+    await inspectScreen(page, `frozen-${at}`);
+    await page.getByLabel(/anyway$/).check();
+    await button.click();
+    await page.getByRole("dialog").getByText(frozen).waitFor();
+    await page.getByRole("button", { name: "Confirm", disabled: false }).waitFor();
+  }
+  await page.goto(`${stage.url}/mint?pay=5USDC@noble-1`);
+  await sees(page, `You could lose any USDC that you bring from Noble. ${frozen}`);
+  await sees(page, "The coin's issuer has blocked this transfer.");
+  await inspectScreen(page, "frozen-deposit");
+});
+
+test("a hook that runs out of gas is no freeze", async () => {
+  const page = await stage.open("/treasury", { wallet: refusing(refusals.hook_out_of_gas), width: 360 });
+  await sees(page, "Noble holds enough for all the USDC on this chain.");
+  await sees(page, "Not checked for a freeze. A simulated transfer failed for another reason.");
+  await page.goto(`${stage.url}/swap?pay=5USDC&get=USDC@noble-1`);
+  await sees(page, "Usually within a minute");
 });

@@ -6,6 +6,7 @@ import "./loopback";
 import {
   CosmosTxV1Beta1TxPb,
   createTransaction,
+  getEthereumAddress,
   PrivateKey,
   MsgTransfer as TheirTransfer,
 } from "@injectivelabs/sdk-ts";
@@ -25,6 +26,7 @@ import { voucher } from "../../src/actions/channels";
 import { press, sees, sign, type } from "../act";
 import { WAIT_LIMIT } from "../limits";
 import { answer } from "../orbit";
+import { inspectScreen } from "../screen";
 import { staged } from "../stage";
 import { type Extension, openKeplr } from "./extension";
 
@@ -56,7 +58,7 @@ beforeAll(async () => {
     extra_codecs: ["injective"],
     fees: { fee_tokens: [{ denom: "inj", average_gas_price: 160_000_000 }] },
     apis: { rpc: node, rest: node },
-    assets: [coin("inj", "INJ", 18), coin(DENOM, "USDC", 6)],
+    assets: [coin("inj", "INJ", 18), coin(DENOM, "USDX.inj", 6)],
     mars: { contracts: {} },
   };
   const arrived = coin(voucher({ port: "transfer", channel: "channel-0" }, DENOM), "USDX", 6);
@@ -161,7 +163,11 @@ test("the first page leads to the balance there, and all of it is sent with a me
   const here = await stage().chain.addressOf("guardian");
   await type(page, "To an address on Injective", here);
   await sees(page, "This is not an address on Injective. To send to it, choose an asset on Mars");
-  await type(page, "To an address on Injective", addressOn("inj", here));
+  await type(page, "To an address on Injective", "0x5aaeb6053F3E94C9b9A09f33669435E7Ef1BeAed");
+  await sees(page, "This is not an address on Injective. It has a typo.");
+  await type(page, "To an address on Injective", getEthereumAddress(addressOn("inj", here)));
+  await sees(page, addressOn("inj", here));
+  await press(page, "Use this address");
   await type(page, "Memo (optional, public)", "104729");
   await press(page, "Max");
   await sign(page, "Send 250 USDX");
@@ -179,6 +185,26 @@ test("the first page leads to the balance there, and all of it is sent with a me
   ]);
   await page.getByRole("link", { name: "Portfolio" }).click();
   await sees(page, "USDX on Injective250 USDX");
+});
+
+test("the account is shown in both forms, and the coin has one name on every form", async () => {
+  const keplr = await openKeplr(mnemonic);
+  const page = await stage().open("/transfer?way=back", {
+    wallet: (page) => keplr.install(page).then(() => mockInjective(page, [])),
+    width: 360,
+  });
+  await type(page, "You send", "5", "USDX");
+  await sees(page, "Send 5 USDX");
+  // Only USDC has a route with CCTP.
+  const file = JSON.stringify(await stage().chain.network());
+  const json = JSON.parse(file.replaceAll('"USDC"', '"OLD"').replaceAll('"USDX"', '"USDC"'));
+  await page.route("**/network.json", (route) => route.fulfill({ json }));
+  await page.goto(stage().url);
+  await press(page, "Add funds");
+  await press(page, "Your address on Injective");
+  await sees(page, key.toBech32());
+  await sees(page, new RegExp(`^${key.toHex()}$`, "i"));
+  await inspectScreen(page, "both-forms");
 });
 
 test("a Ledger is refused, with what to do instead", async () => {

@@ -17,6 +17,10 @@ export const prefixOf = ({ file }: Network, chainId: string): string | undefined
   [file, ...(file.mars.chains ?? [])].find(({ chain_id }) => chain_id === chainId)?.bech32_prefix ??
   PREFIXES.get(chainId);
 
+/** Whether a text is meant as the `0x…` form of an account, on a chain that has it. Only Injective is supported. */
+export const isHexOn = (text: string, prefix: string | undefined): prefix is string =>
+  prefix === PREFIXES.get("injective-1") && text.startsWith("0x");
+
 /** The longest address that Bech32 allows. */
 const MAX_ADDRESS = 90;
 

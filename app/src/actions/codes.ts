@@ -49,8 +49,10 @@ export function readPaymentCode(network: Network, code: string): Reading {
 
 /** The path of the form Send with a scanned address in it. The memo of another address is dropped. */
 export function withAddress(form: URLSearchParams, code: string): string {
-  const to = code.trim().toLowerCase();
-  const next = new URLSearchParams({ ...Object.fromEntries(form), to });
+  const text = code.trim();
+  const to = text.toLowerCase();
+  // The case of a `0x…` address is its checksum.
+  const next = new URLSearchParams({ ...Object.fromEntries(form), to: text.startsWith("0x") ? text : to });
   if ((form.get("to")?.toLowerCase() || to) !== to) next.delete("memo");
   return `/send?${next}`;
 }

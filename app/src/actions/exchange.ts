@@ -33,8 +33,8 @@ export type Fact = {
 };
 
 /**
- * In basis points: the price impact, the loss at the oracle's prices, the parts with no price or an old one, and the
- * loss of an exit that forfeits assets.
+ * In basis points: the price impact, the loss at the oracle's prices, the parts with no price or an old one, the
+ * loss of an exit that forfeits assets, and the part that may not be able to return to its issuer.
  */
 export type Losses = {
   impact?: bigint;
@@ -42,6 +42,7 @@ export type Losses = {
   unpriced?: bigint;
   stale?: bigint;
   forfeit?: bigint;
+  stranded?: bigint;
 };
 
 /** What somebody agrees to by signing. */
@@ -55,6 +56,8 @@ export type Terms = {
   pays: AssetAmount[];
   gets: AssetAmount[];
   facts: Fact[];
+  /** A voucher that is sent back to the chain from which it came. */
+  returns?: Asset | undefined;
   /** That of the transaction. One of the facts must show it. */
   memo?: string;
   /** The amounts among the facts that follow the market, so that a review notices when they move. */

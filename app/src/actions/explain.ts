@@ -134,6 +134,10 @@ const FAILURES: Record<FailureCode, [problem: string, advice?: string]> = {
   replaced: [t("Another of your transactions replaced it."), t("This one had no effect.")],
   "no funds": [t("Your balance is too low."), t("Add funds, or pay less.")],
   "blocked address": [t("This address of the chain takes no transfers."), t("Choose another recipient.")],
+  "blocked by issuer": [
+    t("The coin's issuer has blocked this transfer."),
+    t("It has paused the coin, or frozen an account."),
+  ],
   "too large": [tooLarge(), t("Enter a smaller amount.")],
   other: [failed()],
 };

@@ -1,6 +1,6 @@
 import { type Asset, type GatewayQuote, Network, type Querier } from "mars-sdk";
 import { expect, test } from "vitest";
-import { foreignAssets } from "../chain/reach";
+import { fileOf, foreignAssets } from "../chain/reach";
 import { readAddress } from "../features/forms/form-address";
 import { labelOf, localOf } from "../money/located";
 import { file, withCoins } from "../test/network";
@@ -61,6 +61,14 @@ test("a chain is offered only with a node, and over the channel of the treasury'
   expect(foreignAssets(network, [{ chainId: "orbit-1", active: true, channels: [impostor] }])).toEqual([]);
   const mars = { ...home.mars, chains: [{ ...orbit, apis: { rpc: [], rest: [] } }] };
   expect(foreignAssets(new Network({ ...network.file, mars }), chains)).toEqual([]);
+});
+
+test("a coin has this chain's symbol on its own chain too, and no other coin there has it", () => {
+  const symbols: Record<string, string> = { USDC: "USDC.inj", MARS: "USDC" };
+  const assets = orbit.assets.map((each) => ({ ...each, symbol: symbols[each.symbol] ?? each.symbol }));
+  const listed = new Network({ ...network.file, mars: { ...home.mars, chains: [{ ...orbit, assets }] } });
+  const there = new Network(fileOf(listed, foreignAssets(listed, chains), "orbit-1") ?? orbit);
+  expect(["uusdc", "umars"].map((denom) => there.assetOfCoin(denom).symbol)).toEqual(["USDC", "umars"]);
 });
 
 test("a link names the chain of an asset", () => {

@@ -97,6 +97,8 @@ export function transfer(
   const outcome = (paid: AssetAmount, timeout: number, calls: Outcome["calls"]): Outcome => ({
     pays: [paid],
     gets: [],
+    // Only the protocol's chain has its vouchers checked.
+    returns: network.has("usdm") && isVoucher(paid.asset) ? paid.asset : undefined,
     facts: [
       { name: t("Goes to"), value: `${receiver} (${to})` },
       { name: t("Arrives"), value: t("Usually within a minute") },

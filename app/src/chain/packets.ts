@@ -11,7 +11,7 @@ import {
   TRANSFER_PORT,
 } from "mars-sdk";
 import { fromHex, toText } from "mars-sdk/wire";
-
+import { failure } from "../wallet/failure";
 import { Feed } from "./feed";
 import { searchTransactions } from "./history";
 import type { Live } from "./live";
@@ -191,6 +191,13 @@ const isRefund = (events: Event[]) =>
       event.type === "wasm-mars_bridge_refunded" ||
       (event.type === "fungible_token_packet" && attributesOf(event).error !== undefined),
   );
+
+/** Whether the coin's issuer made the other chain reject a transfer. Only that chain's events say so. */
+export const isBlockedByIssuer = ({ events }: Fate): boolean =>
+  events
+    .filter(({ type }) => type.endsWith("fungible_token_packet"))
+    .flatMap(({ attributes }) => attributes)
+    .some(({ key, value }) => key.endsWith("error") && failure(value).kind === "blocked by issuer");
 
 /** Why a contract rejected a transfer. The acknowledgement has only a code, but the callback's event has the text. */
 export const refusalOf = ({ events }: Fate): Refusal | undefined =>

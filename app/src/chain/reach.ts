@@ -2,6 +2,7 @@
 
 import {
   type Asset,
+  assetKey,
   type Channel,
   type ConnectedChain,
   connectedChains,
@@ -68,14 +69,41 @@ export function mayBeUsed(network: Network, came: string[]): (channel: Channel) 
 export const withNode = ({ file }: Network, chainId: string): NetworkFile | undefined =>
   file.mars.chains?.find(({ chain_id, apis }) => chain_id === chainId && apis?.rpc?.length > 0);
 
+/** The network file's entry for another chain, in which the `foreign` coins have the symbols that they have here. */
+export const fileOf = ({ file }: Network, foreign: Foreign[], chainId: string): NetworkFile | undefined =>
+  [...foreign.map(({ chain }) => chain.file), ...(file.mars.chains ?? [])].find(
+    ({ chain_id }) => chain_id === chainId,
+  );
+
+/**
+ * Renames coins by their keys, since the registry may say `USDC.inj` for our USDC. Any other coin that has one of the
+ * symbols goes by its denom.
+ */
+function withSymbols(file: NetworkFile, symbols: Map<string, string>): NetworkFile {
+  const taken = new Set(symbols.values());
+  const assets = file.assets.map((asset) => ({
+    ...asset,
+    symbol:
+      symbols.get(assetKey({ native: asset.base })) ?? (taken.has(asset.symbol) ? asset.base : asset.symbol),
+  }));
+  return { ...file, assets };
+}
+
 /**
  * The listed coins on the chains that issue them, and USDM there. A channel counts only if such a coin comes over it,
  * which the hash in the coin's denom proves.
  */
 export function foreignAssets(network: Network, chains: ConnectedChain[]): Foreign[] {
   return chains.flatMap(({ chainId, channels }) => {
-    const file = withNode(network, chainId);
-    if (file === undefined) return [];
+    const listed = withNode(network, chainId);
+    if (listed === undefined) return [];
+    const issued = channels.filter(carriesCoins).flatMap((channel) =>
+      new Network(listed).assets.flatMap((coin) => {
+        const local = "native" in coin.id && network.knownAsset(voucherOf(coin, channel).id);
+        return local ? { local, coin, channel } : [];
+      }),
+    );
+    const file = withSymbols(listed, new Map(issued.map(({ local, coin }) => [coin.key, local.symbol])));
     const foreign = (local: Asset, { id }: Asset, channel: Channel): Foreign => ({
       id,
       key: `${local.key}@${chainId}`,
@@ -87,12 +115,7 @@ export function foreignAssets(network: Network, chains: ConnectedChain[]): Forei
       channel,
       backing: (amount) => [{ asset: local, amount }],
     });
-    const coins = channels.filter(carriesCoins).flatMap((channel) =>
-      new Network(file).assets.flatMap((coin) => {
-        const local = "native" in coin.id && network.knownAsset(voucherOf(coin, channel).id);
-        return local ? foreign(local, coin, channel) : [];
-      }),
-    );
+    const coins = issued.map(({ local, coin, channel }) => foreign(local, coin, channel));
     const usdm = network.assets.find(({ symbol, coin }) => symbol === "USDM" && coin !== undefined);
     const channel = coins[0]?.channel;
     return usdm && channel ? [...coins, foreign(usdm, voucherOf(usdm, turned(channel)), channel)] : coins;

@@ -2,7 +2,7 @@ import "../ui/look/wallet.css";
 
 import { Suspense, useState } from "preact/compat";
 import { useLocation, useSearchParams } from "wouter-preact";
-import { isAddressOf } from "../actions/addresses";
+import { isAddressOf, isHexOn } from "../actions/addresses";
 import { type Reading, readPaymentCode, withAddress } from "../actions/codes";
 import { awaitsAsset, readAddress } from "../features/forms/form-address";
 import UnseenTokens from "../features/forms/unseen-tokens";
@@ -43,8 +43,9 @@ export default function Send() {
       </Missing>
     );
   }
+  const prefix = (isForeign(pay) ? pay.chain : network).file.bech32_prefix;
   const read = (code: string): Reading =>
-    isAddressOf(code.trim(), (isForeign(pay) ? pay.chain : network).file.bech32_prefix)
+    isAddressOf(code.trim(), prefix) || isHexOn(code.trim(), prefix)
       ? { value: withAddress(new URLSearchParams(location.search), code) }
       : readPaymentCode(network, code);
   const open = (path: string): void => {

@@ -5,7 +5,7 @@ import { prefixOf } from "../actions/addresses";
 import { turned } from "../actions/channels";
 import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfer";
 import { chainName } from "../chain/name";
-import { type Reach, withNode } from "../chain/reach";
+import { fileOf, type Reach, withNode } from "../chain/reach";
 import { titleCase } from "../chain/words";
 import { AddressCheck } from "../features/account/address-check";
 import Funding from "../features/account/funding";
@@ -59,7 +59,7 @@ export default function Transfer() {
   );
 }
 
-function Desk({ chains, came, routes }: Reach & { routes: string[] }) {
+function Desk({ chains, came, spendable, routes }: Reach & { routes: string[] }) {
   const { network } = useApp();
   const [way, setWay] = useWay(WAYS, "out");
   // Anybody can give an IBC chain a route's name as its ID, so the keys have a prefix.
@@ -71,7 +71,7 @@ function Desk({ chains, came, routes }: Reach & { routes: string[] }) {
   const linked = new URLSearchParams(useSearch()).get("chain") ?? chosen;
   const chain = chains.find(({ chainId }) => `ibc:${chainId}` === chosen);
   const name = chain ? chainName(network, chain.chainId) : titleCase(chosen);
-  const file = network.file.mars.chains?.find(({ chain_id }) => chain_id === chain?.chainId);
+  const file = chain && fileOf(network, spendable, chain.chainId);
   return (
     <>
       <div className="lead">
@@ -143,7 +143,7 @@ function Open({ chain, came, way, file }: Props) {
       </TransferForm>
     );
   }
-  const reachable = withNode(network, chain.chainId);
+  const reachable = withNode(network, chain.chainId) && file;
   return (
     <>
       <InRecovery />

@@ -10,7 +10,9 @@ const PATTERNS = [
   ["no funds", /insufficient funds|Cannot Sub with/],
   ["blocked address", /is not allowed to receive funds/],
   ["too large", /number too large|Overflow|out of range/],
-  ["out of gas", /out of gas/],
+  ["out of gas", /out of gas|ErrorOutOfGas/],
+  // Injective's words. If the issuer's hook fails instead of refusing, the cause stands between them.
+  ["blocked by issuer", /by EVM hook(: restricted action|$)|^(?!.*EVM hook).*: restricted action/s],
   ["locked", /\b(is|store) locked/i],
   ["offline", /Failed to fetch|NetworkError|Load failed/],
 ] as const;

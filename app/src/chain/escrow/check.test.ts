@@ -5,10 +5,12 @@ import { message } from "../../../../sdk/test/protobuf";
 import vectors from "../../../../tests/vectors/escrows.json";
 import { network } from "../../test/network";
 import { statusAt } from "../../test/node";
-import { checkEscrow, type Verdict } from "./check";
+import { checkEscrow } from "./check";
+import { checkFreeze, selfSend } from "./freeze";
 import type { Unchecked } from "./unchecked";
 
-type Node = typeof vectors.here & typeof vectors.there & { fault?: string };
+type Node = typeof vectors.here &
+  typeof vectors.there & { fault?: string; refusal?: keyof typeof vectors.refusals };
 type Call = { id: number; method: string; params: Record<string, string> };
 
 /** The first field of the response, in the state that a header of this time commits to. */
@@ -23,6 +25,7 @@ function query(node: Node, name: string, request: string, time: number): Uint8Ar
     SupplyOf: () => coin(node.supply),
     Balance: () => coin(request.includes(node.account) ? node.escrow : null),
     TotalEscrowForDenom: () => coin(node.counter),
+    Simulate: () => (request.includes(node.account) ? message([2, 183_806]) : undefined),
     Denom: () => message([1, "uusdc"], ...node.trace.map(hop)),
     Channel: () => message(hop(node.other_end)),
     ChannelClientState: () => message([2, message([1, node.client], [2, message([1, "orbit-1"])])]),
@@ -41,6 +44,8 @@ function respond(node: Node, { method, params }: Call): object {
     };
   }
   const { path = "", data = "", height = latest } = params;
+  if (path.endsWith("/Simulate") && node.refusal)
+    return { response: { code: 6, codespace: "sdk", log: vectors.refusals[node.refusal] } };
   const value = query(
     node,
     path.replace(/.*\//, ""),
@@ -52,7 +57,8 @@ function respond(node: Node, { method, params }: Call): object {
   };
 }
 
-function check({ here, there }: { here?: object | undefined; there: object[] }): Promise<Verdict> {
+/** Starts the nodes of a case, and returns the arguments of a check. */
+function scene({ here, there }: { here?: object | undefined; there: object[] }): [Rpc, Network, string] {
   const nodes = [{ ...vectors.here, ...here }, ...there.map((each) => ({ ...vectors.there, ...each }))];
   const address = (at: number) => `http://127.0.0.1/${at}`;
   vi.stubGlobal("fetch", async (url: string, { body }: { body: string }) => {
@@ -65,11 +71,7 @@ function check({ here, there }: { here?: object | undefined; there: object[] }):
   const { file } = network;
   const apis = { ...file.apis, rpc: there.map((_, at) => ({ address: address(at + 1) })) };
   const issuer: NetworkFile = { ...file, chain_id: "orbit-1", bech32_prefix: "cosmos", apis };
-  return checkEscrow(
-    new Rpc(address(0)),
-    new Network({ ...file, mars: { ...file.mars, chains: [issuer] } }),
-    "ibc/AB",
-  );
+  return [new Rpc(address(0)), new Network({ ...file, mars: { ...file.mars, chains: [issuer] } }), "ibc/AB"];
 }
 
 afterEach(() => {
@@ -78,15 +80,36 @@ afterEach(() => {
 });
 
 test.each(vectors.cases)("$name", async (each) => {
-  const found = await check(each).then(
+  const found = await checkEscrow(...scene(each)).then(
     (it) => [it.supply, it.escrow, it.counter, it.shortfall].map((amount) => amount?.toString() ?? null),
     (error: Unchecked) => error.reason,
   );
   expect(found).toEqual(each.figures ?? each.unchecked);
 });
 
-test("a node that hangs is given up on", async () => {
+test.each(vectors.probes)("the probe for a freeze: $name", async (each) => {
+  const found = await checkFreeze(...scene(each)).then(
+    ({ frozen }) => (frozen ? "frozen" : "none"),
+    (error: Error) => error.name.toLowerCase(),
+  );
+  expect(found).toBe(each.freeze);
+});
+
+test("a node that hangs does not delay the news of a freeze", async () => {
+  vi.spyOn(AbortSignal, "timeout").mockImplementation(() => new AbortController().signal);
+  const there = [{ fault: "hangs" }, { refusal: "paused" }];
+  expect(await checkFreeze(...scene({ there }))).toMatchObject({ frozen: true });
+});
+
+test("the probe is the request that Injective's node accepted", () => {
+  const denom = "erc20:0xa00C59fF5a080D2b954d0c75e46E22a0c371235a";
+  expect(selfSend("inj1a53udazy8ayufvy0s434pfwjcedzqv34u94pek", denom).data).toBe(
+    "12c4010ab3010ab0010a1c2f636f736d6f732e62616e6b2e763162657461312e4d736753656e64128f010a2a696e6a316135337564617a793861797566767930733433347066776a6365647a7176333475393470656b122a696e6a316135337564617a793861797566767930733433347066776a6365647a7176333475393470656b1a350a3065726332303a307861303043353966463561303830443262393534643063373565343645323261306333373132333561120131120a0a0612040a02080112001a00",
+  );
+});
+
+test.each([checkEscrow, checkFreeze])("a node that hangs is given up on: %#", async (check) => {
   const soon = AbortSignal.timeout.bind(AbortSignal, 1);
   vi.spyOn(AbortSignal, "timeout").mockImplementation(soon);
-  await expect(check({ there: [{ fault: "hangs" }] })).rejects.toMatchObject({ reason: "slow" });
+  await expect(check(...scene({ there: [{ fault: "hangs" }] }))).rejects.toMatchObject({ reason: "slow" });
 });

@@ -1,14 +1,11 @@
 // Checks that the chain from which a voucher came still holds the coins. docs/operate/escrow.md explains the rule,
 // and tests/vectors/escrows.json has its cases.
 
-import { type Network, NodeError, type Querier, Rpc, runQuery } from "mars-sdk";
-import { withNode } from "../reach";
+import { type Network, NodeError, type Rpc, runQuery } from "mars-sdk";
+import { askEach, issuerOf } from "./issuer";
 import { commonMoment } from "./moment";
-import { escrowAccount, type Source, sourceOf, textsOf } from "./source";
-import { failedHere, failedThere, Unchecked } from "./unchecked";
-
-/** The time for a comparison with one node, milliseconds. */
-const PATIENCE = 15_000;
+import { type Source, textsOf } from "./source";
+import { failedHere, failedThere } from "./unchecked";
 
 const SUPPLY = "/cosmos.bank.v1beta1.Query/SupplyOf";
 const BALANCE = "/cosmos.bank.v1beta1.Query/Balance";
@@ -31,14 +28,8 @@ export type Verdict = {
 
 /** The worst that any listed node reports, so that no node can hide a shortfall. Fails with `Unchecked`. */
 export async function checkEscrow(here: Rpc, network: Network, voucher: string): Promise<Verdict> {
-  const chain: Querier = { query: async (query) => (await runQuery(here, query)).value };
-  const source = await sourceOf(chain, voucher).catch(failedHere);
-  if (source === undefined) throw new Unchecked("unsupported");
-  const issuer = withNode(network, source.chainId);
-  if (issuer === undefined) throw new Unchecked("unlisted");
-
+  const { source, account, nodes } = await issuerOf(here, network, voucher);
   const compare = async (there: Rpc, signal: AbortSignal): Promise<Verdict> => {
-    const account = escrowAccount(source, issuer.bech32_prefix);
     const moment = await commonMoment(here, there, source.chainId, signal);
     const [supply, escrow] = await Promise.all([
       amountAt(here, moment.here, SUPPLY, voucher).catch(failedHere),
@@ -60,20 +51,8 @@ export async function checkEscrow(here: Rpc, network: Network, voucher: string):
       shortfall,
     };
   };
-  const results = await Promise.allSettled(
-    issuer.apis.rpc.map(({ address }) => inTime((signal) => compare(new Rpc(address), signal))),
-  );
-  const verdicts = results.flatMap((result) => (result.status === "fulfilled" ? result.value : []));
-  if (verdicts.length === 0) throw results.find((result) => result.status === "rejected")?.reason;
+  const verdicts = await askEach(nodes, compare);
   return verdicts.reduce((worst, next) => (next.shortfall > worst.shortfall ? next : worst));
-}
-
-function inTime<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const signal = AbortSignal.timeout(PATIENCE);
-  return new Promise((resolve, reject) => {
-    signal.addEventListener("abort", () => reject(new Unchecked("slow")));
-    work(signal).then(resolve, reject);
-  });
 }
 
 /** Each request ends with a denom, and gets one coin. Chains spell out a zero, so an empty response is not one. */

@@ -10,12 +10,8 @@ const MAX_LAG = 180;
 export type Moment = { time: number; here: number; there: number };
 type Blockchain = { block_metas: { header: { height: string; time: string } }[] };
 
-export async function commonMoment(
-  here: Rpc,
-  there: Rpc,
-  chainId: string,
-  signal: AbortSignal,
-): Promise<Moment> {
+/** The latest blocks of the two nodes. Fails unless `there` runs the chain with this id, and is up to date. */
+export async function latestBlocks(here: Rpc, there: Rpc, chainId: string) {
   const [ours, theirs] = await Promise.all([
     latestBlock(here).catch(failedHere),
     latestBlock(there).catch(failedThere),
@@ -23,7 +19,18 @@ export async function commonMoment(
   if (theirs.chainId !== chainId) throw new Unchecked("wrong_chain");
   const lag = ours.time - theirs.time;
   if (Number.isNaN(lag)) throw new Unchecked("unanswered");
-  if (Math.abs(lag) > MAX_LAG) throw new Unchecked(lag > 0 ? "behind" : "ahead");
+  if (lag > MAX_LAG) throw new Unchecked("behind");
+  return { ours, theirs };
+}
+
+export async function commonMoment(
+  here: Rpc,
+  there: Rpc,
+  chainId: string,
+  signal: AbortSignal,
+): Promise<Moment> {
+  const { ours, theirs } = await latestBlocks(here, there, chainId);
+  if (theirs.time - ours.time > MAX_LAG) throw new Unchecked("ahead");
   const time = Math.min(ours.time, theirs.time);
   const heights = await Promise.all([
     heightAt(here, ours.height, time, signal).catch(failedHere),

@@ -1,3 +1,5 @@
+import { ethereumKeyType } from "mars-sdk";
+import { Suspense } from "preact/compat";
 import { Link } from "wouter-preact";
 import { chainName } from "../../chain/name";
 import { titleCase } from "../../chain/words";
@@ -6,8 +8,11 @@ import { type Foreign, labelOf, linkName } from "../../money/located";
 import { useApp, useRouteNames } from "../../state/hooks";
 import { useForeignAssets, useReach } from "../../state/use-reach";
 import { CopyButton } from "../../ui/copy-button";
+import { lazy } from "../../ui/lazy";
 import { SheetButton } from "../../ui/sheet-button";
 import { useAddressOn } from "./other-chains";
+
+const HexAddress = lazy(() => import("./hex-address"));
 
 /** How coins from elsewhere reach the protocol's chain, and how they go back. */
 export function FundingRoutes() {
@@ -72,6 +77,11 @@ function Address({ of: { chain } }: { of: Foreign }) {
     <div className="stack">
       <p className="address">{address}</p>
       <CopyButton text={address}>{t("Copy address")}</CopyButton>
+      {ethereumKeyType(chain.file) !== undefined && (
+        <Suspense fallback={null}>
+          <HexAddress of={address} chain={chain.name} />
+        </Suspense>
+      )}
     </div>
   );
 }

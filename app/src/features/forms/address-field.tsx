@@ -1,7 +1,7 @@
 import { fromBech32 } from "@cosmjs/encoding";
 import type { Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "preact/compat";
-import { addressProblem, cleanAddress } from "../../actions/addresses";
+import { addressProblem, cleanAddress, isHexOn } from "../../actions/addresses";
 import { lossWarning } from "../../actions/loss";
 import { kindAt } from "../../chain/account-kind";
 import type { Live } from "../../chain/live";
@@ -14,6 +14,8 @@ export type CheckedAddress = {
   address?: string | undefined;
   problem?: string | undefined;
   note?: string | undefined;
+  /** The same account in the form that the chain takes, which the field offers. */
+  instead?: string;
   /** For a contract that may be a wallet: whether the user has said that it is. */
   consent?: [given: boolean, give: (given: boolean) => void];
 };
@@ -49,7 +51,12 @@ export function useAddress(typed: string, role: Role, on?: AddressChain): Checke
   const isLong = isUnlisted && fromBech32(address, address.length).data.length === CONTRACT_BYTES;
   const read = isUnlisted && live ? () => kindAt(live, address, isLong) : undefined;
   const { value: kind, error } = useLoad(["account kind", address], read);
+  const readHex = isHexOn(address, prefix)
+    ? async () => (await import("../../actions/hex-address")).readHexAddress(address, name, prefix)
+    : undefined;
+  const hex = useLoad(["hex address", address, name], readHex).value;
   const [accepted, accept] = useState<string>();
+  if (hex) return hex;
   if (problem) return address === "" ? {} : { problem };
   if (isGift) return { address, note: t("Anything sent to it will belong to the MarsDAO.") };
   if (!(read || isLong) || kind === "account") return { address };
@@ -81,7 +88,7 @@ type Props = {
 /** The field for every address. */
 export function AddressField({ label, value, type, checked, placeholder, action, note, plain }: Props) {
   const id = useId();
-  const { address, problem, consent } = checked;
+  const { address, problem, instead, consent } = checked;
   const below = problem ?? checked.note ?? note;
   return (
     <div className={plain ? "input" : "field"}>
@@ -102,8 +109,19 @@ export function AddressField({ label, value, type, checked, placeholder, action,
         onChange={(event) => type(event.currentTarget.value.trim())}
       />
       {below && (
-        <div id={`${id}-below`} className={consent || (plain && problem) ? "note bad" : "under"}>
+        <div
+          id={`${id}-below`}
+          className={instead ? "note warn stack" : consent || (plain && problem) ? "note bad" : "under"}
+        >
           {below}
+          {instead && (
+            <>
+              <p className="address">{instead}</p>
+              <button type="button" className="button quiet" onClick={() => type(instead)}>
+                {t("Use this address")}
+              </button>
+            </>
+          )}
           {consent && (
             <label className="tick">
               <input

@@ -30,6 +30,7 @@ import { Review, useReviewer } from "./review";
 import { Sums } from "./sums";
 import { busy, Failed, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
+import { useStranded } from "./use-stranded";
 import { useValued } from "./use-valued";
 import { useConsent, Warning } from "./warning";
 import { Ways } from "./ways";
@@ -83,8 +84,10 @@ export function ExchangeForm({
   const quote = valued ?? it.outcome;
   // The package's own quotes have the same warning only for a mint.
   const isWarned = quote?.valued && (way === "mint" || way === undefined);
-  const outcome =
-    quote && !isWarned ? { ...quote, warning: joinWarnings(quote.warning, exchange.warning) } : quote;
+  const { terms: outcome, waits } = useStranded(
+    quote && !isWarned ? { ...quote, warning: joinWarnings(quote.warning, exchange.warning) } : quote,
+    get,
+  );
   const [agreed, agree] = useConsent(outcome?.warning);
   const [reviewer, setReviewer] = useReviewer(step);
 
@@ -131,6 +134,7 @@ export function ExchangeForm({
     Boolean(gate) ||
     possible === undefined ||
     stale ||
+    waits ||
     (slips && readTolerance(it.tolerance).problem !== undefined) ||
     rehearsal.failure !== undefined ||
     !agreed;

@@ -43,3 +43,15 @@ test("the refund of a second payment says that the invoice was paid", () => {
     "Refunded This invoice is already paid. 4.5 USDC went back",
   );
 });
+
+test.each([
+  ["transfer is restricted by EVM hook: restricted action", "The coin's issuer has blocked this transfer."],
+  [
+    "transfer is restricted by EVM hook: panic during EVM hook: types.ErrorOutOfGas",
+    "the other chain rejected it.",
+  ],
+])("a refund after '%s' gives its reason", (value, reason) => {
+  const attributes = [{ key: "ibccallbackerror-error", value }];
+  const events = [{ type: "ibccallbackerror-fungible_token_packet", attributes }];
+  expect(shown("", { stage: "refunded", events })).toContain(`Refunded ${reason}`);
+});

@@ -3,7 +3,7 @@
 import { type Asset, type Event, findEvents, Network, TRANSFER_PORT } from "mars-sdk";
 import { useRef } from "preact/compat";
 import { voucher } from "../../actions/channels";
-import { explain } from "../../actions/explain";
+import { explain, explainFailure } from "../../actions/explain";
 import { invoiceAmount, invoiceName } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import { chainName } from "../../chain/name";
@@ -11,12 +11,13 @@ import {
   deadlineOf,
   type Fate,
   fateOf,
+  isBlockedByIssuer,
   orderOf,
   type Packet,
   packetsIn,
   refusalOf,
 } from "../../chain/packets";
-import { withNode } from "../../chain/reach";
+import { fileOf, withNode } from "../../chain/reach";
 import { rich, t } from "../../i18n";
 import { formatTime } from "../../money/time";
 import { type Answered, type App, useAccount, useApp, useLoad, useNow } from "../../state/hooks";
@@ -41,7 +42,7 @@ function useDestination(packet: Packet | undefined): Destination | undefined {
     channels.some(({ here }) => here.channel === packet?.channel),
   )?.chainId;
   if (id === undefined) return { name: t("the other chain") };
-  const file = network.file.mars.chains?.find(({ chain_id }) => chain_id === id);
+  const file = fileOf(network, value?.spendable ?? [], id);
   return {
     name: chainName(network, id),
     network: file && new Network(file),
@@ -74,6 +75,14 @@ function assetOf(from: Network, to: Network | undefined, { denom, channel }: Pac
   return listed ?? (to ?? from)[base.startsWith("cw20:") ? "assetOf" : "assetOfCoin"](base);
 }
 
+function whyRefunded(fate: Fate, to: string, now: number): string {
+  if (fate.stage === "expired") return t("No relayer delivered it in time.");
+  if (isBlockedByIssuer(fate)) return explainFailure({ kind: "blocked by issuer" }, now).problem;
+  const refusal = refusalOf(fate);
+  if (refusal?.code === "deadline_passed") return t("The order or its invoice had expired.");
+  return refusal ? explain(refusal, now).problem : t("{to} rejected it.", { to });
+}
+
 export function Journey({ packet }: { packet: Packet }) {
   const { network, home } = useApp();
   const you = useAccount()?.address;
@@ -86,13 +95,7 @@ export function Journey({ packet }: { packet: Packet }) {
   const isOrder = home?.network.contractAt(packet.receiver) === "gateway";
   const stage = fate?.stage ?? "sent";
   const deadline = deadlineOf(packet);
-  const refusal = fate && refusalOf(fate);
-  const reason =
-    stage === "expired"
-      ? t("No relayer delivered it in time.")
-      : refusal?.code === "deadline_passed"
-        ? t("The order or its invoice had expired.")
-        : ((refusal && explain(refusal, now).problem) ?? t("{to} rejected it.", { to: to.name }));
+  const reason = fate && whyRefunded(fate, to.name, now);
   return (
     <div className="journey">
       <p className="dim">{t("{amount} to {to}, from {from}", { amount, from, to: to.name })}</p>

@@ -32,7 +32,7 @@ import { ActionButton } from "../forms/action-button";
 import { AmountField, BalanceAfter } from "../forms/amount-field";
 import { useQuote } from "../forms/use-trade";
 import { useConsent, Warning } from "../forms/warning";
-import { EscrowWarning } from "../treasury/escrows";
+import { LazyEscrowWarning } from "../treasury/lazy-escrow-warning";
 
 export type Attempt = { signed: SignedInvoice; asset: Foreign };
 export type PaymentProps<A> = {
@@ -86,7 +86,7 @@ export function ForeignPayment({ signed, asset, assets, choose, facts }: Payment
   const here = chainName(network);
   return (
     <section className="slip">
-      <EscrowWarning of={asset.local} />
+      <LazyEscrowWarning of={asset.local} />
       <AmountField
         label={t("You pay")}
         value={paid ? formatExact(paid.amount, asset.decimals) : ""}

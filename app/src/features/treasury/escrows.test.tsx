@@ -6,7 +6,7 @@ import { network } from "../../test/network";
 import { textOf } from "../../test/render";
 import Funding from "../account/funding";
 import Receive from "../account/receive";
-import { EscrowWarning } from "./escrows";
+import { Escrows, EscrowWarning } from "./escrows";
 
 const home = new Network(JSON.parse(JSON.stringify(network.file).replaceAll("uusdc", "ibc/AB")));
 const WARNING =
@@ -59,6 +59,24 @@ test.each([
       1_500_000n,
     ),
   ).toBe(text);
+});
+
+const FROZEN = "A node of Noble reports that the issuer has frozen the USDC in escrow there.";
+const SHORT = "A node of Noble reports that 1.5 USDC could not return there.";
+const source = { chainId: "noble-1", denom: "uusdc" };
+const figures = (shortfall: bigint) => ({ source, node: "node", time: 0, supply: 2n, escrow: 2n, shortfall });
+
+test.each([
+  [{ freeze: { source, frozen: true } }, FROZEN],
+  [{ freeze: { source, frozen: true }, escrow: figures(0n) }, FROZEN],
+  [{ freeze: { source, frozen: true }, escrow: figures(1_500_000n) }, `${FROZEN} ${SHORT}`],
+  [{ freeze: { source, frozen: false }, escrow: figures(1_500_000n) }, SHORT],
+])("a freeze shows like a shortfall, and neither check hides the other: %#", (loads, text) => {
+  const held = [{ asset: { native: "ibc/AB" }, listed: true }] as Parameters<typeof Escrows>[0]["held"];
+  const page = (part: ReactNode) => textOf(<AtHome>{part}</AtHome>, { answers: {}, now: 0, loads });
+  expect(page(<EscrowWarning />)).toContain(`You could lose any USDC that you bring from Noble. ${text}`);
+  expect(page(<Escrows held={held} />)).toContain(text);
+  expect(page(<Escrows held={held} />)).not.toContain("holds enough");
 });
 
 test("collateral counts even if the network file does not list it", () => {

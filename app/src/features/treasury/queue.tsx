@@ -9,6 +9,7 @@ import { format, formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
 import { ActionButton, ActionStatus } from "../forms/action-button";
+import { useStranded } from "../forms/use-stranded";
 import { useValued } from "../forms/use-valued";
 
 /** The number of claims that one settlement may pay. */
@@ -68,9 +69,10 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const fee = value?.receipt ? BigInt(value.receipt.fee) : undefined;
   const exit = useAnswer(exitClaim(network, claim.id)).value;
   const usdm = (amount: bigint) => ({ asset: network.asset("USDM"), amount });
-  const exitTerms = useValued(
+  const valued = useValued(
     exit && { pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: exit.facts, deal: exit.deal },
   );
+  const exitTerms = useStranded(valued).terms;
   const ahead = Math.max(0, claim.id - head);
   return (
     <div className="claim">

@@ -1,0 +1,63 @@
+import type { Asset } from "mars-sdk";
+import { expect, test } from "vitest";
+import type { Terms } from "../../actions/exchange";
+import { isCovered } from "../../actions/requote";
+import { network } from "../../test/network";
+import { textOf } from "../../test/render";
+import { useStranded } from "./use-stranded";
+
+const [usdm, xms, voucher] = [
+  network.asset("USDM"),
+  network.asset("XMS"),
+  network.assetOf({ native: "ibc/AB" }),
+];
+const abroad = { ...voucher, key: `${voucher.key}@noble-1`, id: { native: "uusdc" }, local: voucher };
+const source = { chainId: "noble-1" };
+const FROZEN = { freeze: { source, frozen: true } };
+
+const sums = (assets: Asset[]) => assets.map((asset) => ({ asset, amount: 1n }));
+const trade = (pays: Asset[], gets: Asset[]): Terms => ({ pays: sums(pays), gets: sums(gets), facts: [] });
+const sale = { ...trade([usdm], [abroad]), facts: [{ name: "Arrives", value: "Soon" }] };
+
+type Result = ReturnType<typeof useStranded>;
+
+function Form({ terms, found }: { terms: Terms; found: Result[] }) {
+  found.push(useStranded(terms));
+  return null;
+}
+
+function checked(terms: Terms, loads: Record<string, unknown>): Result {
+  const found: Result[] = [];
+  textOf(<Form terms={terms} found={found} />, { answers: {}, now: 0, loads });
+  return found[0] ?? expect.unreachable();
+}
+
+test.each<[string, Terms, boolean]>([
+  ["an exit", trade([usdm], [xms, voucher]), true],
+  ["a sale to the issuer's chain", sale, true],
+  ["a transfer there", trade([voucher], [abroad]), true],
+  ["the same on the page Other chains", { ...trade([voucher], []), returns: voucher }, true],
+  ["selling the voucher", trade([voucher], [usdm]), false],
+  ["withdrawing collateral", trade([], [voucher]), false],
+  ["a trade of other assets", trade([usdm], [xms]), false],
+])("during a freeze, %s", (_, terms, asks) => {
+  expect(checked(terms, FROZEN).terms?.warning?.severe ?? false).toBe(asks);
+});
+
+test.each([
+  [FROZEN, "Maybe not: see the warning", false],
+  [{ escrow: { source, shortfall: 1n } }, "Maybe not: see the warning", false],
+  [{ freeze: { source, frozen: false } }, "Soon", false],
+  [{}, "Checking…", true],
+])("a sale promises its arrival only after the check: %#", (loads, value, waits) => {
+  expect(checked(sale, loads)).toMatchObject({ terms: { facts: [{ value }] }, waits });
+});
+
+test("an exit on this chain never waits for the other one", () => {
+  expect(checked(trade([usdm], [voucher]), {}).waits).toBe(false);
+});
+
+test("consent to a poor price does not cover a freeze that is found later", () => {
+  const warning = { text: "Poor.", severe: true, losses: { oracle: 900n } };
+  expect(isCovered(checked({ ...sale, warning }, FROZEN).terms?.warning, warning)).toBe(false);
+});

@@ -1,0 +1,71 @@
+import { useQueries } from "@tanstack/preact-query";
+import type { Asset, AssetId, Network } from "mars-sdk";
+import type { Verdict } from "../../chain/escrow/check";
+import type { Freeze } from "../../chain/escrow/freeze";
+import { chainName } from "../../chain/name";
+import { t } from "../../i18n";
+import { formatExact } from "../../money/amount";
+import { type Answered, useApp } from "../../state/hooks";
+
+const MINUTE = 60_000;
+
+/** The two checks of a voucher's escrow. After a failure, each keeps its last value beside the error. */
+export type EscrowChecks = {
+  asset: Asset;
+  figures: Answered<Verdict>;
+  freeze: Answered<Freeze>;
+  /** Why the voucher may not be able to return, if a check says so. */
+  trouble: { chainId: string; chain: string; text: string } | undefined;
+};
+
+export const exactly = (amount: bigint, { symbol, decimals }: Asset): string =>
+  `${formatExact(amount, decimals)} ${symbol}`;
+
+/** Checks the vouchers among these assets of the protocol's chain, every minute. */
+export function useEscrows(ids: AssetId[]): EscrowChecks[] {
+  const app = useApp();
+  const { live, network } = app.home ?? app;
+  const denoms = [
+    ...new Set(ids.flatMap((id) => ("native" in id && id.native.startsWith("ibc/") ? id.native : []))),
+  ];
+  const each = <T>(name: string, check: (denom: string) => Promise<T>) => ({
+    queries: denoms.map((denom) => live.loaded([name, denom], () => check(denom), MINUTE)),
+  });
+  const compare = async (denom: string) =>
+    (await import("../../chain/escrow/check")).checkEscrow(live.rpc, network, denom);
+  const probe = async (denom: string) =>
+    (await import("../../chain/escrow/freeze")).checkFreeze(live.rpc, network, denom);
+  const compared = useQueries(each("escrow", compare), live.cache);
+  const probed = useQueries(each("freeze", probe), live.cache);
+  return denoms.map((denom, at) => {
+    const asset = network.assetOf({ native: denom });
+    const [figures, freeze] = [compared[at]?.data ?? {}, probed[at]?.data ?? {}];
+    return { asset, figures, freeze, trouble: troubleOf(network, asset, figures.value, freeze.value) };
+  });
+}
+
+function troubleOf(
+  network: Network,
+  asset: Asset,
+  figures?: Verdict,
+  freeze?: Freeze,
+): EscrowChecks["trouble"] {
+  const chainId = (figures ?? freeze)?.source.chainId;
+  if (chainId === undefined) return undefined;
+  const chain = chainName(network, chainId);
+  const text = [
+    freeze?.frozen &&
+      t("A node of {chain} reports that the issuer has frozen the {symbol} in escrow there.", {
+        chain,
+        symbol: asset.symbol,
+      }),
+    figures?.shortfall &&
+      t("A node of {chain} reports that {amount} could not return there.", {
+        chain,
+        amount: exactly(figures.shortfall, asset),
+      }),
+  ]
+    .filter(Boolean)
+    .join(" ");
+  return text === "" ? undefined : { chainId, chain, text };
+}
