@@ -196,13 +196,15 @@ test-network:: require-go build
 	scripts/tools/build-tool marsd --example query_copy
 	PATH=$$(ci/bootstrap/tools nginx):$$PATH QUERY_COPY='$(call absolute,$(target)/node/examples/query_copy)' tests/network --copy
 
-test-interop:: require-go build ## Stock wasmd, USDC from another chain, and Hyperlane
+test-interop:: require-go build ## Stock wasmd, USDC from another chain, Injective's node, and Hyperlane
 	engine/build
 	tests/e2e/run --engine wasmd
 	tests/app wasmd
 	tests/wasmd-cli
 test-interop:: require-go build
 	tests/app two-chains
+test-interop:: require-go build
+	tests/network --injective
 test-interop:: require-go build
 	engine/build
 	hyperlane/install

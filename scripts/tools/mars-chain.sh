@@ -25,11 +25,11 @@ operators = $(printf '%s\n' "$@" | toml_list)
 accounts = $(test_addresses '.*' | grep --invert-match "$deployer" | toml_list)
 stake = "100000XMS"
 fee_money = "4000XMS"
-$(! has_own_node || echo 'fee_vouchers = ["transfer/channel-0/uusdc"]')
+$(! has_own_node || echo "fee_vouchers = [\"$(usdc_path)\"]")
 test_coins = [
     { denom = "ubusd", symbol = "BUSD", decimals = 6, each = 10_000_000_000_000 },
     { denom = "sats", symbol = "BTC", decimals = 8, each = 100_000_000_000 },
-    $(has_orbit || echo '{ denom = "uusdc", symbol = "USDC", decimals = 6, each = 10_000_000_000_000 },')
+    $(has_orbit || has_injective || echo '{ denom = "uusdc", symbol = "USDC", decimals = 6, each = 10_000_000_000_000 },')
 ]
 
 [apis]
@@ -38,6 +38,8 @@ rest = [{ address = "http://$(address mars-0 rest)" }]
 grpc = [{ address = "http://$(address mars-0 grpc)" }]
 TOML
 }
+
+usdc_path() { printf transfer/channel-0/%s "$(if has_injective; then echo "$injective_usdc"; else echo uusdc; fi)"; }
 
 # as_in_0_16 GENESIS: undoes what later releases have changed in the genesis, except for the contracts.
 as_in_0_16() {
@@ -70,7 +72,7 @@ create_mars_chain() {
     has_own_node || as_in_0_16 "$launch/genesis.json"
     [ -z "${BLOCK_GAS-}" ] || set_line "$launch/genesis.json" '"max_gas": "[0-9]+"' "\"max_gas\": \"$BLOCK_GAS\""
 
-    usdc=$(printf transfer/channel-0/uusdc | sha256sum | cut --characters -64)
+    usdc=$(usdc_path | sha256sum | cut --characters -64)
     # shellcheck disable=SC2034 # for configure
     gas_price=0.02uusdm,0.08uxms,0.02ibc/${usdc^^}
     for node in "$@"; do

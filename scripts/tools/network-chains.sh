@@ -14,6 +14,8 @@
 source "$root/scripts/tools/chain.sh"
 # shellcheck source=mars-chain.sh
 source "$root/scripts/tools/mars-chain.sh"
+# shellcheck source=injective.sh
+source "$root/scripts/tools/injective.sh"
 
 is_mars_chain() { [ -f "$home/is-mars-chain" ]; }
 
@@ -31,6 +33,7 @@ choose_mars_chain() {
 program() {
     local installed=$home/$1/cosmovisor/current/bin/marschaind
     if [[ $1 = orbit-* ]]; then echo "$orbitd"
+    elif [[ $1 = injective-* ]]; then injective_program
     elif [ -x "$installed" ]; then echo "$installed"
     elif [ -f "$home/previous-node" ]; then cat "$home/previous-node"
     elif has_own_node; then echo "$marschaind"
@@ -72,7 +75,7 @@ add_orbit_key() {
 
 create_chains() {
     local from to peers index name mnemonic new=$home/new
-    rm -rf "$new" "$home"/orbit-*
+    rm -rf "$new" "$home"/{orbit,injective}-*
     mkdir -p "$new"
     if is_mars_chain; then create_mars_chain "${validators[@]/#/$new/}"; else create_host_chain "${validators[@]/#/$new/}"; fi
     for from in "${validators[@]}"; do
@@ -100,6 +103,7 @@ create_chains() {
         done
         mv "$new"/orbit-* "$home"
     fi
+    ! has_injective || create_injective "$home/injective-0"
     mv "$new"/mars-* "$home"
     rm -r "$new"
 }
@@ -164,15 +168,17 @@ run_hermes() {
 
 # configure_hermes PORT [OPTION...]: writes the settings and keys of the relayer, with these options of hermes-config.
 configure_hermes() {
-    local chain
+    local chain remote=(orbit-local-1 orbit) coin_type
+    ! has_injective || remote=(injective-1 inj)
     "$root/scripts/tools/hermes-config" "${@:2}" "$home/relayer-keys" "$1" \
         mars-local-1 mars "$(address mars-0 rpc)" "$(address mars-0 grpc)" \
-        orbit-local-1 orbit "$(address orbit-0 rpc)" "$(address orbit-0 grpc)" >"$home/hermes.toml"
+        "${remote[@]}" "$(address "${remote[0]%%-*}-0" rpc)" "$(address "${remote[0]%%-*}-0" grpc)" >"$home/hermes.toml"
     sed -n 's/^mnemonic //p' "$root/packages/marsd/assets/accounts" >"$home/mnemonic"
-    for chain in mars-local-1 orbit-local-1; do
+    for chain in mars-local-1 "${remote[0]}"; do
+        case $chain in injective-*) coin_type=60 ;; *) coin_type=118 ;; esac
         # The faucet's account, which is not needed here.
-        run_hermes keys add --chain $chain --key-name relayer --mnemonic-file "$home/mnemonic" \
-            --hd-path "m/44'/118'/0'/0/10" --overwrite
+        run_hermes keys add --chain "$chain" --key-name relayer --mnemonic-file "$home/mnemonic" \
+            --hd-path "m/44'/$coin_type'/0'/0/10" --overwrite
     done
     rm "$home/mnemonic"
 }

@@ -1,20 +1,11 @@
 // Whatever happens between the chains, each token exists once: what the other chain issued is held on its own chain.
 
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 
 import * as chain from "../chain.ts";
 import * as protocol from "../protocol.ts";
+import { type Hop, pending, voucher } from "./channels.ts";
 import { get, marsRest, orbitRest, until } from "./control.ts";
-
-interface Hop {
-  port_id: string;
-  channel_id: string;
-}
-
-/** The denom of a coin that came over a channel. */
-export const voucher = ({ port_id, channel_id }: Hop, base: string) =>
-  `ibc/${createHash("sha256").update(`${port_id}/${channel_id}/${base}`).digest("hex").toUpperCase()}`;
 
 /** What a chain issued for coins of the other one, by their denom there. */
 async function issued(rest: string): Promise<Map<string, bigint>> {
@@ -52,19 +43,6 @@ async function held(rest: string, denom: string): Promise<bigint> {
   );
   // On the Mars chain, the counters of the fee coins start at 10^36.
   return BigInt(amount.amount) % 10n ** 36n;
-}
-
-/** The number of transfers from a chain that are pending. */
-async function pending(rest: string): Promise<number> {
-  const { channels } = await get<{ channels: Hop[] }>(`${rest}/ibc/core/channel/v1/channels`);
-  const found = await Promise.all(
-    channels.map(({ port_id, channel_id }) =>
-      get<{ commitments: unknown[] }>(
-        `${rest}/ibc/core/channel/v1/channels/${channel_id}/ports/${port_id}/packet_commitments`,
-      ),
-    ),
-  );
-  return found.reduce((sum, { commitments }) => sum + commitments.length, 0);
 }
 
 /** Waits until no transfer is pending, which can take Hermes's `clear_interval`. Returns the time in seconds. */

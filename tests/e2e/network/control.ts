@@ -23,6 +23,8 @@ export const marsRest = validatorRest(0);
 export const proxyAddress = port(40);
 export const orbitRpc = `http://${port(50)}`;
 export const orbitRest = `http://${port(80)}`;
+/** Injective takes the place of orbit. */
+export const [injectiveRpc, injectiveRest] = [orbitRpc, orbitRest];
 export const keeperMetrics = `http://${port(203)}/metrics`;
 
 /** Runs a verb of scripts/network. */

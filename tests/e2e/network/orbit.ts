@@ -7,7 +7,7 @@ import { fromBech32, toBech32 } from "@cosmjs/encoding";
 import * as chain from "../chain.ts";
 import { result } from "../marsd.ts";
 import * as protocol from "../protocol.ts";
-import { voucher } from "./books.ts";
+import { voucher } from "./channels.ts";
 import { orbitAccount } from "./orbit-account.ts";
 
 /** The client of orbit on mars. */

@@ -10,10 +10,11 @@ import * as chain from "../chain.ts";
 import { file, home, run, validatorRpc } from "./control.ts";
 
 const target = process.env["CARGO_TARGET_DIR"] ?? file("target");
+export const hermesBinary = join(target, "relayer/bin/hermes");
 
 /** Runs hermes with settings from the network's folder. Stop the relayer first, because it signs with the same key. */
 export const hermes = (config: string, ...args: string[]) =>
-  run(join(target, "relayer/bin/hermes"), ["--config", join(home, config), ...args]);
+  run(hermesBinary, ["--config", join(home, config), ...args]);
 
 const client = file(existsSync(join(home, "is-mars-chain")) ? "engine/bin/marschaind" : "engine/bin/wasmd");
 

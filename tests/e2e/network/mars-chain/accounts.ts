@@ -7,7 +7,7 @@ import { coins, GasPrice } from "@cosmjs/stargate";
 
 import * as chain from "../../chain.ts";
 import * as protocol from "../../protocol.ts";
-import { voucher } from "../books.ts";
+import { voucher } from "../channels.ts";
 
 export const ONE = 1_000_000n;
 /** It has this name on both chains. */
