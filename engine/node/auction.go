@@ -37,19 +37,20 @@ func (n *node) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (*
 }
 
 // fill takes each bid that pays, and whose gas limit fits into what the earlier ones have left. The trial run has the
-// block's state, header and order, so every transaction will use exactly the same gas again. That is why a proposer that
-// runs out of time ends its block, instead of adding bids unseen.
-//
-// The bids after the first `executed` are known to fit, and are only checked. See light_trial.go.
+// block's state, header and order, so a bid that it executes will use exactly the same gas again. Those after the first
+// `executed` are only checked (see light_trial.go), and count with their limits. A proposer that runs out of time ends its
+// block, instead of adding bids unseen.
 func (q *queue) fill(trial sdk.Context, left room, bids []*bid, executed int) (txs [][]byte) {
 	deadline := time.Now().Add(q.timeLimit)
 	for i, b := range bids {
-		if i >= executed {
-			if q.charge(trial.WithIsSigverifyTx(true), b, spareGas) {
-				txs = append(txs, b.bytes)
+		if left.fits(b) && q.isTurnOf(trial, b) && q.mayPay(trial, b) {
+			used, paid := b.gas, false
+			if i < executed {
+				used, paid = q.try(trial, b)
+			} else {
+				paid = q.charge(trial.WithIsSigverifyTx(true), b, spareGas)
 			}
-		} else if left.fits(b) && q.isTurnOf(trial, b) && q.mayPay(trial, b) {
-			if used, paid := q.try(trial, b); paid {
+			if paid {
 				txs = append(txs, b.bytes)
 				left.take(b, max(used, b.weight))
 			}

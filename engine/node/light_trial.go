@@ -3,6 +3,7 @@ package main
 import (
 	"math/big"
 	"slices"
+	"time"
 
 	storetypes "cosmossdk.io/store/types"
 	circuittypes "cosmossdk.io/x/circuit/types"
@@ -60,8 +61,13 @@ func (q *queue) mustExecute(ctx sdk.Context, bids []*bid) (count int) {
 	if q.canChangeChecks(ctx) {
 		return len(bids)
 	}
+	// Nobody pays for these reads, and one grant can have a megabyte.
+	deadline := time.Now().Add(q.timeLimit / 10)
 	floors := map[string]floor{} // of the accounts that earlier bids involve
 	for i, b := range bids {
+		if !time.Now().Before(deadline) {
+			return len(bids)
+		}
 		var sure floor
 		if len(b.turns) == 1 && len(b.fee) == 1 && b.fee[0].IsPositive() && string(b.source) == b.payer {
 			var isKnown bool

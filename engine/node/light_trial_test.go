@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"math/big"
+	"math/rand"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	circuittypes "cosmossdk.io/x/circuit/types"
 	"cosmossdk.io/x/feegrant"
 	abci "github.com/cometbft/cometbft/abci/types"
+	"github.com/cosmos/cosmos-sdk/testutil/sims"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
 	vestingtypes "github.com/cosmos/cosmos-sdk/x/auth/vesting/types"
@@ -108,6 +110,41 @@ func TestAGrantedFeeCountsAgainstItsGranter(t *testing.T) {
 	m.proposes(own, granted)
 }
 
+func TestASecondSignerCanSpendItsLaterFee(t *testing.T) {
+	m := newMarket(t)
+	number := func(u user) uint64 { return m.AccountKeeper.GetAccount(m.state(), u.address()).GetAccountNumber() }
+	joint := must(m.TxConfig().TxEncoder()(must(sims.GenSignedMockTx(rand.New(rand.NewSource(1)), m.TxConfig(),
+		[]sdk.Msg{alice.pays(1), bob.pays(funds)}, uxms(2*usualFee), fullBlock/5, chainID,
+		[]uint64{number(alice), number(bob)}, []uint64{0, 0}, alice.key(), bob.key()))))
+	require.Empty(t, m.broadcast(joint))
+	m.send(offer{from: bob, sequence: 1})
+	m.proposes(joint)
+}
+
+func TestABidThatMayEmptyItsBalanceIsInDoubt(t *testing.T) {
+	for left, executed := range map[int64]int{usualFee: 2, usualFee + 1: 0} {
+		m := newMarket(t)
+		m.send(offer{from: alice, messages: []sdk.Msg{alice.pays(funds - usualFee - left)}})
+		m.send(offer{from: alice, sequence: 1})
+		require.Equal(t, executed, m.mustExecute())
+	}
+}
+
+func TestAReplacementIsInDoubt(t *testing.T) {
+	m := newMarket(t)
+	m.send(offer{from: alice})
+	m.send(offer{from: alice, times: 2})
+	require.Equal(t, 1, m.mustExecute())
+}
+
+func TestAProposerWithNoTimeToTellExecutesEveryBid(t *testing.T) {
+	m := newMarket(t)
+	m.send(offer{from: alice})
+	m.send(offer{from: bob})
+	m.node().queue.timeLimit = 0
+	require.Equal(t, 2, m.mustExecute())
+}
+
 func TestLockedCoinsPayNoFee(t *testing.T) {
 	m := newMarket(t)
 	m.onBoth(func(c *chain) { c.lock(alice, uxms(funds/2), 1<<40) })
@@ -147,8 +184,9 @@ func TestNoBidIsUnpaidAfterATransactionThatChangesTheChecks(t *testing.T) {
 func TestNoGasLimitIsTooLowOnlyInTheBlock(t *testing.T) {
 	fortune := sdk.NewCoins(sdk.NewCoin("uxms", math.NewIntFromBigInt(new(big.Int).Lsh(big.NewInt(1), 255))))
 	m := newMarket(t)
+	m.proposes(m.send(offer{from: bob})) // stores his key, which later checks need not do
 	var checks uint64
-	for spare := uint64(0); spare <= 2*spareGas+1_000; spare += 1_000 {
+	for spare := uint64(300); spare <= 2*spareGas+1_300; spare += 1_000 {
 		m.onBoth(func(c *chain) {
 			if c.BankKeeper.GetSupply(c.state(), "uxms").Amount.IsUint64() {
 				require.NoError(t, c.BankKeeper.MintCoins(c.state(), "mint", fortune))

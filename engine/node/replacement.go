@@ -63,6 +63,8 @@ func (q *queue) replace(ctx sdk.Context, old, b *bid, tx signing.Tx) (sdk.Contex
 	if err != nil {
 		return checked, err
 	}
+	// The old bid may have stored its signer's key, so these checks were cheaper than a block's.
+	b.gasForMessages = 0
 	if _, err := q.swapSequences(ctx, current); err != nil {
 		return checked, err
 	}
