@@ -88,9 +88,11 @@ impl Search<'_> {
         Ok(last)
     }
 
-    /// Reads these loans. The page after one has the next ones too, unless dust lies between them.
+    /// Reads these loans. The page after one has the next ones too, unless dust lies between them. It also
+    /// shows which of them have been repaid, which after a crash can be thousands.
     async fn visit(&mut self, keys: BTreeSet<Key>) -> Result<()> {
-        for key in keys {
+        let mut keys = keys.into_iter().peekable();
+        while let Some(key) = keys.next() {
             if self.found.contains_key(&key) || self.is_complete() {
                 continue;
             }
@@ -99,7 +101,9 @@ impl Search<'_> {
             let loan = self.chain.smart_if_found(self.contract, &query).await?;
             self.add(loan);
             if !self.is_complete() {
-                self.page(Some(key)).await?;
+                let last = self.page(Some(key.clone())).await?.filter(|last| last.0 == key.0);
+                let is_read = |next: &Key| next.0 == key.0 && last.as_ref().is_none_or(|last| next <= last);
+                while keys.next_if(is_read).is_some() {}
             }
         }
         Ok(())
