@@ -43,6 +43,16 @@ pub struct Budget<'a> {
     pub is_worth: &'a (dyn Fn(Uint128) -> bool + Sync),
 }
 
+/// Messages that have been simulated, and the first offer for them.
+pub struct Estimate {
+    messages: Vec<Any>,
+    has_market: bool,
+    price: Decimal,
+    gas: u64,
+    /// In base units of the fee coin.
+    pub fee: Uint128,
+}
+
 /// The fees that the versions of one transaction offer. The chain charges at most one of them.
 struct Offers {
     first: Uint128,
@@ -131,11 +141,16 @@ impl Account {
             .messages)
     }
 
-    /// Simulates messages, and returns their fee in base units of the fee coin.
-    pub async fn cost(&self, chain: &Chain, messages: &[Any]) -> Result<Uint128> {
+    /// Returns to the usual gas price if a raised one has run out.
+    pub fn expire_bid(&mut self, now: u64) {
+        self.bid.expire(now);
+    }
+
+    /// Simulates messages.
+    pub async fn estimate(&self, chain: &Chain, messages: Vec<Any>) -> Result<Estimate> {
         let market = chain.market_gas_price(&self.bid.listed.denom).await?;
-        let (_, _, fee) = self.first_offer(chain, messages, market).await?;
-        Ok(fee)
+        let (price, gas, fee) = self.first_offer(chain, &messages, market).await?;
+        Ok(Estimate { messages, has_market: market.is_some(), price, gas, fee })
     }
 
     /// The gas price, the gas limit and the fee. An account that cannot pay the market's price offers the listed one,
@@ -150,7 +165,7 @@ impl Account {
         if listed < current {
             let balance = chain.balance(self.address.as_ref(), &self.bid.listed.denom).await?;
             let balance = balance.amount.parse().unwrap_or(Uint128::MAX);
-            match self.estimate(chain, messages, current).await {
+            match self.cost(chain, messages, current).await {
                 Ok((gas, fee)) if fee <= balance => return Ok((current, gas, fee)),
                 Ok(_) => {}
                 Err(Error::Rejected(refused)) if refused.log.contains("insufficient funds") => {}
@@ -158,12 +173,12 @@ impl Account {
             }
         }
         let price = listed.min(current);
-        let (gas, fee) = self.estimate(chain, messages, price).await?;
+        let (gas, fee) = self.cost(chain, messages, price).await?;
         Ok((price, gas, fee))
     }
 
     /// The gas limit and the fee.
-    async fn estimate(&self, chain: &Chain, messages: &[Any], price: Decimal) -> Result<(u64, Uint128)> {
+    async fn cost(&self, chain: &Chain, messages: &[Any], price: Decimal) -> Result<(u64, Uint128)> {
         let options = self.options(Gas::Auto { adjustment: GAS_ADJUSTMENT }, price);
         let estimate = self.signer(chain)?.estimate(messages, &options).await?;
         let fee = estimate.fee.first().and_then(|coin| coin.amount.parse::<u128>().ok());
@@ -179,12 +194,11 @@ impl Account {
     pub async fn send(
         &mut self,
         chain: &Chain,
-        messages: &[Any],
+        mut estimate: Estimate,
         job: Job,
         Budget { max_daily_spend, is_worth }: Budget<'_>,
         now: u64,
     ) -> Result<(Included, Uint128)> {
-        self.bid.expire(now);
         let spending = Spending::new(&self.lock, now);
         // A broken record raises an alert, and must not stop prices or pauses.
         let recorded = |result: Result<()>| match result {
@@ -195,8 +209,7 @@ impl Account {
         let reserve = |fee| recorded(spending.reserve(fee, job.spending_limit(max_daily_spend), &denom));
         let mut may_retry = true;
         loop {
-            let market = chain.market_gas_price(&denom).await?;
-            let (price, gas, fee) = self.first_offer(chain, messages, market).await?;
+            let Estimate { messages, has_market, price, gas, fee } = estimate;
             // With a fixed limit, the signer pays only once, and only a fee that is reserved here.
             let (signer, options) = (self.signer(chain)?, self.options(Gas::Exactly(gas), price));
             reserve(fee)?;
@@ -210,9 +223,9 @@ impl Account {
                 }
                 is_approved
             };
-            let may_rise = market.is_some() && price < self.bid.max;
+            let may_rise = has_market && price < self.bid.max;
             let bidding = may_rise.then_some(Bidding { max_price: self.bid.max, approve: &approve });
-            let outcome = signer.send_bidding(messages, &options, bidding.as_ref(), WAIT, &|_| {}).await;
+            let outcome = signer.send_bidding(&messages, &options, bidding.as_ref(), WAIT, &|_| {}).await;
             let offers = offers.into_inner().unwrap_or_else(PoisonError::into_inner);
             let fee = offers.charged(&outcome);
             if fee < offers.highest() {
@@ -229,6 +242,7 @@ impl Account {
                 }
                 outcome => return Ok((outcome?, fee)),
             }
+            estimate = self.estimate(chain, messages).await?;
         }
     }
 

@@ -179,7 +179,7 @@ pub struct GuardConfig {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LiquidateConfig {
-    /// Maximum size of one payment, like `5000USDM`.
+    /// The most that one transaction pays, like `5000USDM`.
     pub max_usdm: String,
 }
 

@@ -8,8 +8,8 @@ use crate::config::EXAMPLE;
 
 /// `max_gas_price`, as a multiple of the usual one.
 const MAX_BID: Decimal = Decimal::percent(400);
-/// The gas that `max_daily_spend` buys at that price.
-const DAILY_GAS: u64 = 500_000_000;
+/// The gas that `max_daily_spend` buys at that price. It is enough to liquidate the launch's 2,500 smallest loans.
+const DAILY_GAS: u64 = 2_000_000_000;
 const XMS: &str = "# [[asset]]\n# name = \"XMS\"\n# min_sources = 1\n# sources = [\"pool\"]\n";
 
 /// [`EXAMPLE`], with fees that this network takes. On the Mars chain, it also reports XMS.
@@ -24,7 +24,7 @@ pub fn example(network: &Network) -> Result<String> {
     let max = GasPrice { amount: token.gas_price()?.amount.saturating_mul(MAX_BID), denom: denom.clone() };
     let text = EXAMPLE
         .replace("0.1umars", &format!("{}{denom}", max.amount))
-        .replace("50MARS", &format!("{}{denom}", max.times(DAILY_GAS)?));
+        .replace("200MARS", &format!("{}{denom}", max.times(DAILY_GAS)?));
     Ok(if denom == "uxms" { text.replace(XMS, &XMS.replace("# ", "")) } else { text })
 }
 
@@ -38,9 +38,9 @@ mod tests {
     #[test]
     fn the_example_pays_in_a_coin_that_keepers_have() {
         for (denoms, price, spend, assets) in [
-            (["uusdm", "umars"], "0.1umars", "50MARS", 2),
-            (["uusdm", "uxms"], "0.32uxms", "160000000uxms", 3),
-            (["untrn", "uatom"], "0.32untrn", "160000000untrn", 2),
+            (["uusdm", "umars"], "0.1umars", "200MARS", 2),
+            (["uusdm", "uxms"], "0.32uxms", "640000000uxms", 3),
+            (["untrn", "uatom"], "0.32untrn", "640000000untrn", 2),
         ] {
             let tokens = denoms.map(|denom| json!({"denom": denom, "average_gas_price": 0.08}));
             let network = json!({"chain_id": "c", "bech32_prefix": "mars", "fees": {"fee_tokens": tokens}});

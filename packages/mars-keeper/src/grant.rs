@@ -47,7 +47,7 @@ pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<R
         let Some(guardian) = guardian else { return lost(format!("{sender} is not {name}'s guardian")) };
         sunset = sunset.min(guardian.sunset);
         let pause = Call::new(contract, &json!({"pause": {"switch": switch}}), "")?;
-        match guard.cost(view.chain, &guard.messages(view.chain, view.network, &pause).await?).await {
+        match guard.estimate(view.chain, guard.messages(view.chain, view.network, &pause).await?).await {
             Ok(_) => {}
             // The call has reached the contract, where the switch is paused already.
             Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}

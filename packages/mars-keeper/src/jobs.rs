@@ -5,7 +5,7 @@ mod burn;
 mod fees;
 pub mod guard;
 mod launch;
-mod liquidate;
+pub(crate) mod liquidate;
 mod overdue;
 pub mod peg;
 mod poke;
@@ -87,12 +87,22 @@ impl Job {
         Self::Burn,
     ];
 
-    /// How many times in a row the job runs while its calls succeed. A large loan takes many payments.
+    /// How many times in a row the job runs while its calls succeed.
     pub(crate) fn max_rounds(self) -> usize {
         match self {
+            // A foreclosure can leave a loss, and each round covers that of one maturity.
             Self::Liquidate => 20,
             // Funds are claimed first, and then returned.
             Self::Reclaim => 2,
+            _ => 1,
+        }
+    }
+
+    /// How many of the job's calls share a transaction.
+    pub(crate) fn calls_per_transaction(self) -> usize {
+        match self {
+            // Thousands of overdue loans can each need a call within the hour.
+            Self::Liquidate => 15,
             _ => 1,
         }
     }
@@ -163,6 +173,15 @@ impl Call {
     pub fn at(address: &str, msg: &impl Serialize, why: String) -> Result<Self> {
         let messages = vec![Message::to(Target::Address(address.into()), msg)?];
         Ok(Self { messages, why, reward: Uint128::zero() })
+    }
+
+    /// One transaction that makes all of these calls.
+    pub fn join(calls: &[Self]) -> Self {
+        Self {
+            messages: calls.iter().flat_map(|call| call.messages.clone()).collect(),
+            why: Vec::from_iter(calls.iter().map(|call| call.why.as_str())).join("; "),
+            reward: calls.iter().fold(Uint128::zero(), |sum, call| sum.saturating_add(call.reward)),
+        }
     }
 
     /// The oracle pays nobody, and reports should not wait for a simulation to show that.
@@ -298,16 +317,8 @@ impl Job {
             },
             Self::Unwind => unwind::due(view).await,
             Self::Settle => settle::due(view).await,
-            Self::Liquidate => match shared.max_usdm {
-                Some(max_usdm) => {
-                    let fee_denom = &shared.config.chain.max_gas_price.denom;
-                    combine([
-                        liquidate::due(view, payer, max_usdm, fee_denom).await,
-                        overdue::due(view).await,
-                    ])
-                }
-                None => overdue::due(view).await,
-            },
+            // Liquidations depend on each other, so a `liquidate::Series` plans them one batch at a time.
+            Self::Liquidate => overdue::due(view).await,
             Self::Poke => poke::due(view).await,
             Self::Fees => fees::due(view).await,
             Self::Allocate => allocate::due(view).await,

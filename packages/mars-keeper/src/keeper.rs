@@ -14,13 +14,14 @@ use crate::alerts::Alert;
 use crate::config::Config;
 use crate::feed::{self, Round};
 use crate::jobs::Job;
+use crate::rounds::{self, Mode, Run};
 use crate::routes::{self, Route};
 pub use crate::shared::Planned;
 use crate::shared::Shared;
 use crate::turns::Turns;
 use crate::watch::or_unanswered;
 use crate::watcher::{WATCH_PERIOD, ticks};
-use crate::{gauges, grant, guard, node, rounds};
+use crate::{gauges, grant, guard, node};
 
 /// Interval between checks for due price reports.
 const REPORT_PERIOD: Duration = Duration::from_secs(3);
@@ -92,20 +93,28 @@ impl Keeper {
             let mut ticks = ticks(REPORT_PERIOD);
             while jobs.contains(&Job::Feed) && !feeders.is_empty() {
                 ticks.tick().await;
-                match Round::read(shared).await {
-                    Ok(round) => record(shared, Job::Feed, &round.report(shared, feeders).await),
-                    Err(error) => record(shared, Job::Feed, &[Err(error)]),
-                }
+                let results = match Round::read(shared).await {
+                    Ok(round) => round.report(shared, feeders).await,
+                    Err(error) => vec![Err(error)],
+                };
+                results.iter().for_each(|done| rounds::log(shared, Job::Feed, done));
+                record(shared, Job::Feed, &results);
             }
         };
-        // In a loop of its own, so that a long series of liquidations cannot delay a pause.
-        let guarding = async {
-            if let Some(mut guardian) = guardian.clone().filter(|_| jobs.contains(&Job::Guard)) {
-                repeat(shared, &mut guardian, &[Job::Guard]).await;
+        // A pause must not wait for other jobs, nor they for a crash to be cleared. Loops that share a key hold
+        // its lock only until a node has accepted their transaction.
+        let alone = async |job, account: Option<Account>| {
+            if let Some(mut account) = account.filter(|_| jobs.contains(&job)) {
+                repeat(shared, &mut account, &[job]).await;
             }
         };
-        let others: Vec<Job> =
-            jobs.iter().copied().filter(|job| !matches!(job, Job::Feed | Job::Guard)).collect();
+        let guarding = alone(Job::Guard, guardian.clone());
+        let liquidating = alone(Job::Liquidate, Some(payer.clone()));
+        let others: Vec<Job> = jobs
+            .iter()
+            .copied()
+            .filter(|job| !matches!(job, Job::Feed | Job::Guard | Job::Liquidate))
+            .collect();
         let watcher = &shared.watcher;
         let keys = watcher.send_alerts("keys", WATCH_PERIOD, async || {
             check_keys(shared, &accounts, guardian.as_ref()).await
@@ -123,6 +132,7 @@ impl Keeper {
             watcher.run(),
             prices,
             guarding,
+            liquidating,
             repeat(shared, payer, &others),
             keys,
             health,
@@ -140,7 +150,9 @@ impl Keeper {
         shared.markets.forget().await;
         let mut results: Vec<_> =
             unconfigured(&shared.config, jobs).into_iter().map(|(job, error)| (job, Err(error))).collect();
-        for job in jobs {
+        // Clearing a crash can take minutes, so it comes after the other jobs.
+        let (last, first): (Vec<&Job>, Vec<&Job>) = jobs.iter().partition(|job| **job == Job::Liquidate);
+        for job in first.into_iter().chain(last) {
             let done = match job {
                 Job::Feed if feeders.is_empty() => continue,
                 Job::Feed => feed::once(shared, feeders).await.unwrap_or_else(|error| vec![Err(error)]),
@@ -161,30 +173,25 @@ impl Keeper {
         conclude(shared, results)
     }
 
-    /// What [`Keeper::once`] would do, with its cost.
+    /// What [`Keeper::once`] would do first, with its cost.
     pub async fn plan(&mut self) -> Result<Vec<Planned>> {
-        let shared = &self.shared;
-        let mut results = if self.guardian.is_some() { audit_routes(shared).await } else { vec![] };
+        let Self { shared, payer, feeders, guardian } = self;
+        let mut results = if guardian.is_some() { audit_routes(shared).await } else { vec![] };
         let view = shared.view().await?;
         shared.guard.take();
         shared.markets.forget().await;
-        let mut due = vec![];
-        if !self.feeders.is_empty() {
-            let round = feed::confirmed_round(shared, &self.feeders).await?;
-            for feeder in &self.feeders {
-                due.extend(round.due(shared, feeder.address.as_ref())?.map(|call| (feeder, Job::Feed, call)));
+        if !feeders.is_empty() {
+            let round = feed::confirmed_round(shared, feeders).await?;
+            for feeder in feeders {
+                let Some(call) = round.due(shared, feeder.address.as_ref())? else { continue };
+                let planned = Run::new(shared, feeder, Job::Feed, Mode::Plan).only(view, &call).await;
+                results.extend(planned.into_iter().map(|planned| (Job::Feed, planned)));
             }
         }
         for job in Job::ALL {
-            let account = self.guardian.as_ref().filter(|_| job == Job::Guard).unwrap_or(&self.payer);
-            match job.due(shared, view, account.address.as_ref()).await {
-                Ok(calls) => due.extend(calls.into_iter().map(|call| (account, job, call))),
-                Err(error) => results.push((job, Err(error))),
-            }
-        }
-        for (account, job, call) in due {
-            let planned = rounds::plan(shared, view, account, job, &call).await;
-            results.extend(planned.transpose().map(|planned| (job, planned)));
+            let account = guardian.as_mut().filter(|_| job == Job::Guard).unwrap_or(payer);
+            let planned = Run::new(shared, account, job, Mode::Plan).all(view).await;
+            results.extend(planned.into_iter().flatten().map(|planned| (job, planned)));
         }
         conclude(shared, results)
     }
@@ -225,23 +232,13 @@ fn unconfigured(config: &Config, jobs: &[Job]) -> Vec<(Job, Error)> {
 /// Returns the first error, after logging the results that it would hide.
 fn conclude(shared: &Shared, results: Vec<(Job, Result<Planned>)>) -> Result<Vec<Planned>> {
     if results.len() > 1 && results.iter().any(|(_, done)| done.is_err()) {
-        results.iter().for_each(|(job, done)| log_result(shared, *job, done));
+        results.iter().for_each(|(job, done)| rounds::log(shared, *job, done));
     }
     results.into_iter().map(|(_, done)| done).collect()
 }
 
-fn log_result(shared: &Shared, job: Job, done: &Result<Planned>) {
-    shared.watcher.log(&match done {
-        Ok(Planned { why, txhash, .. }) => {
-            format!("{job}: {why}: {}", txhash.as_deref().unwrap_or("not sent"))
-        }
-        Err(error) => format!("{job}: {error}"),
-    });
-}
-
-/// Logs a job's round, and notes whether it failed.
+/// Notes whether a job's round has failed.
 fn record(shared: &Shared, job: Job, results: &[Result<Planned>]) {
-    results.iter().for_each(|done| log_result(shared, job, done));
     let failure = results.iter().find_map(|done| done.as_ref().err());
     shared.watcher.metrics.set(gauges::JOB_FAILING, &[&job.to_string()], u8::from(failure.is_some()));
     shared.health.job(job, failure.map(ToString::to_string));
@@ -255,7 +252,7 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
         for job in jobs {
             // The watcher raises one alert for a missing node, instead of one per job.
             let Ok(view) = shared.view().await else { break };
-            if let Some(results) = rounds::in_turn(shared, view, account, &mut turns, *job).await {
+            if let Some(results) = Run::new(shared, account, *job, Mode::InTurn(&mut turns)).all(view).await {
                 record(shared, *job, &results);
             }
         }

@@ -1,5 +1,7 @@
 //! Finds late or undercollateralized loans.
 
+use std::cmp::Reverse;
+
 use cosmwasm_std::Uint128;
 use mars_client::Result;
 use mars_client::chain::Chain;
@@ -14,7 +16,15 @@ use crate::jobs::View;
 
 pub const CONTRACT: &str = "fixed-income";
 
+/// A loan that has debt, with its maturity.
+pub struct Debt {
+    pub date: u64,
+    pub terms: Params,
+    pub loan: LoanResponse,
+}
+
 /// A loan that looks as if it could be liquidated. The contract decides.
+#[derive(Clone)]
 pub struct Troubled {
     pub date: u64,
     pub loan: LoanResponse,
@@ -23,6 +33,31 @@ pub struct Troubled {
     pub min_part: Uint128,
     /// For a loan that is only late: the bonus that its own grows to.
     pub full_bonus: Option<Bps>,
+    /// The debt above the liquidation threshold at the market price, in uusdm. Lenders lose this much if the price
+    /// falls on by the threshold's margin.
+    exposure: u128,
+}
+
+impl Debt {
+    pub fn troubled(&self, prices: &[Priced], now: u64) -> Option<Troubled> {
+        let Self { date, terms, loan } = self;
+        let priced = prices.iter().find(|priced| priced.entry.asset == loan.asset)?;
+        priced.is_troubled(loan, terms, now).then(|| Troubled {
+            date: *date,
+            loan: loan.clone(),
+            collateral: priced.clone(),
+            min_part: terms.min_debt,
+            full_bonus: (!priced.is_short(loan, terms)).then_some(terms.bonus),
+            exposure: priced.exposure(loan, terms),
+        })
+    }
+}
+
+impl Troubled {
+    /// Sorts the loans on which lenders could lose most first, and then the largest debts.
+    pub fn rank(&self) -> Reverse<(u128, Uint128)> {
+        Reverse((self.exposure, self.loan.due))
+    }
 }
 
 /// The loans that are late or undercollateralized at the time `now`, with their maturities.
@@ -31,33 +66,35 @@ pub async fn liquidatable(chain: &Chain, network: &Network, now: u64) -> Result<
     Ok(found.into_iter().map(|troubled| (troubled.date, troubled.loan)).collect())
 }
 
-/// The largest debt comes first.
+/// In the order of [`Troubled::rank`].
 pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
-    if !view.has(CONTRACT) {
+    let prices = prices(view).await?;
+    if prices.is_empty() {
         return Ok(vec![]);
     }
-    let listed: CollateralResponse = view.ask(CONTRACT, &QueryMsg::Collateral {}).await?;
-    let mut assets = vec![];
-    for entry in listed.collateral.into_iter().filter(|entry| !entry.debt.is_zero()) {
-        assets.push(Priced::query(view, entry).await?);
-    }
-    if assets.is_empty() {
-        return Ok(vec![]);
-    }
-    let (contract, mut found) = (view.address(CONTRACT)?, vec![]);
-    for date in list::dates(view.chain, contract).await?.dates.into_iter().filter(|date| !date.debt.is_zero())
-    {
-        for loan in view.debtors.loans(view.chain, contract, date.date).await? {
-            let priced = assets.iter().find(|priced| priced.entry.asset == loan.asset);
-            if let Some(priced) = priced.filter(|priced| priced.is_troubled(&loan, &date.terms, view.now)) {
-                let (collateral, min_part) = (priced.clone(), date.terms.min_debt);
-                let full_bonus = (!priced.is_short(&loan, &date.terms)).then_some(date.terms.bonus);
-                found.push(Troubled { date: date.date, loan, collateral, min_part, full_bonus });
-            }
-        }
-    }
-    found.sort_by_key(|troubled| std::cmp::Reverse(troubled.loan.due));
+    let mut found: Vec<_> =
+        debts(view).await?.iter().filter_map(|debt| debt.troubled(&prices, view.now)).collect();
+    found.sort_by_key(Troubled::rank);
     Ok(found)
+}
+
+/// Reads every loan that has debt.
+pub async fn debts(view: View<'_>) -> Result<Vec<Debt>> {
+    let (contract, mut found) = (view.address(CONTRACT)?, vec![]);
+    for date in list::dates(view.chain, contract).await?.dates.iter().filter(|date| !date.debt.is_zero()) {
+        let loans = view.debtors.loans(view.chain, contract, date.date).await?;
+        found.extend(loans.into_iter().map(|loan| Debt { date: date.date, terms: date.terms, loan }));
+    }
+    Ok(found)
+}
+
+/// The prices of the assets that secure any debt.
+pub async fn prices(view: View<'_>) -> Result<Vec<Priced>> {
+    let mut prices = vec![];
+    for entry in collateral_in_use(view).await? {
+        prices.push(Priced::query(view, entry).await?);
+    }
+    Ok(prices)
 }
 
 /// An asset and its high price, if liquidations can use that.
@@ -100,6 +137,13 @@ impl Priced {
         })
     }
 
+    /// Zero without a price, because the keeper cannot liquidate then.
+    fn exposure(&self, loan: &LoanResponse, params: &Params) -> u128 {
+        let secured = self.value(loan.loan.collateral).zip(params.of_level(self.entry.level));
+        let limit = secured.and_then(|(value, terms)| mars_math::bps_of_floor(value, terms.line.u128()).ok());
+        limit.map_or(0, |limit| loan.due.u128().saturating_sub(limit))
+    }
+
     fn is_troubled(&self, loan: &LoanResponse, params: &Params, now: u64) -> bool {
         let is_late = loan.late_after.is_some_and(|late| now > late);
         !loan.loan.debt.is_zero() && (is_late || self.is_short(loan, params))
@@ -108,11 +152,15 @@ impl Priced {
 
 /// The assets that are the collateral of any debt.
 pub async fn securing_debt(view: View<'_>) -> Result<Vec<Asset>> {
+    Ok(collateral_in_use(view).await?.into_iter().map(|it| it.asset).collect())
+}
+
+async fn collateral_in_use(view: View<'_>) -> Result<Vec<CollateralEntry>> {
     if !view.has(CONTRACT) {
         return Ok(vec![]);
     }
     let listed: CollateralResponse = view.ask(CONTRACT, &QueryMsg::Collateral {}).await?;
-    Ok(listed.collateral.into_iter().filter(|it| !it.debt.is_zero()).map(|it| it.asset).collect())
+    Ok(listed.collateral.into_iter().filter(|it| !it.debt.is_zero()).collect())
 }
 
 #[cfg(test)]

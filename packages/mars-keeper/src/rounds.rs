@@ -1,96 +1,223 @@
 //! Makes the calls of a job.
 
-use mars_client::{Error, Result};
+use cosmwasm_std::Uint128;
+use mars_client::{Error, Refused, Result};
 use mars_types::RefusalCode;
 
 use crate::account::Account;
+use crate::jobs::liquidate::{Series, Step};
 use crate::jobs::{Call, Job, View};
 use crate::shared::{Planned, Shared};
 use crate::turns::Turns;
 
-/// Does a job if it is due, and returns the result of each call. None while other keepers have their turn.
-pub async fn in_turn(
-    shared: &Shared,
-    view: View<'_>,
-    account: &mut Account,
-    turns: &mut Turns,
-    job: Job,
-) -> Option<Vec<Result<Planned>>> {
-    let calls = match job.due(shared, view, account.address.as_ref()).await {
-        Ok(calls) => calls,
-        Err(error) => return Some(vec![Err(error)]),
-    };
-    let wait = shared.config.chain.wait.as_secs();
-    if !calls.is_empty() && !turns.is_mine(job, account.address.as_ref(), wait, view.now) {
-        return None;
-    }
-    turns.end(job);
-    Some(work(shared, account, job, Ok((view, calls))).await)
+pub enum Mode<'a> {
+    /// Estimates the first calls, and sends nothing.
+    Plan,
+    Once,
+    /// Waits for this keeper's turn, and logs each result as it arrives.
+    InTurn(&'a mut Turns),
 }
 
-/// Like [`in_turn`], without waiting.
-pub async fn once(shared: &Shared, account: &mut Account, job: Job) -> Vec<Result<Planned>> {
-    let found = due(shared, account, job).await;
-    work(shared, account, job, found).await
-}
-
-type Due<'a> = Result<(View<'a>, Vec<Call>)>;
-
-async fn due<'a>(shared: &'a Shared, account: &Account, job: Job) -> Due<'a> {
-    let view = shared.view().await?;
-    Ok((view, job.due(shared, view, account.address.as_ref()).await?))
-}
-
-async fn work<'a>(
+/// One run of a job.
+pub struct Run<'a> {
     shared: &'a Shared,
-    account: &mut Account,
+    account: &'a mut Account,
     job: Job,
-    mut found: Due<'a>,
-) -> Vec<Result<Planned>> {
-    let mut results = vec![];
-    for _ in 0..job.max_rounds() {
-        let Ok((view, calls)) = &found else { break };
-        let mut round = vec![];
-        for call in calls {
-            match plan(shared, *view, account, job, call).await {
-                Ok(Some(_)) => round.push(shared.send(account, job, call, view.now).await),
-                Ok(None) => {}
-                Err(error) => round.push(Err(error)),
+    mode: Mode<'a>,
+    results: Vec<Result<Planned>>,
+    is_waiting: bool,
+}
+
+enum Outcome {
+    Done(Planned),
+    NotWorthItsFee,
+    /// By the simulation, so nothing was sent.
+    Refused(Refused),
+    Failed(Error),
+}
+
+impl<'a> Run<'a> {
+    pub fn new(shared: &'a Shared, account: &'a mut Account, job: Job, mode: Mode<'a>) -> Self {
+        Self { shared, account, job, mode, results: vec![], is_waiting: false }
+    }
+
+    /// Does what is due, and returns the result of each call. None while other keepers have their turn.
+    pub async fn all(mut self, view: View<'a>) -> Option<Vec<Result<Planned>>> {
+        if let Some(max_usdm) = self.shared.max_usdm.filter(|_| self.job == Job::Liquidate)
+            && let Err(error) = self.liquidate(view, max_usdm).await
+        {
+            self.report(Err(error));
+        }
+        match self.rounds(view).await {
+            _ if self.is_waiting => return None,
+            Ok(()) => {
+                if let Mode::InTurn(turns) = &mut self.mode {
+                    turns.end(self.job);
+                }
+            }
+            Err(error) => self.report(Err(error)),
+        }
+        Some(self.results)
+    }
+
+    /// Makes a call that the job does not find by itself.
+    pub async fn only(mut self, view: View<'a>, call: &Call) -> Vec<Result<Planned>> {
+        self.make(view, std::slice::from_ref(call)).await;
+        self.results
+    }
+
+    /// Liquidates batch after batch. Returns the error that ends the series early.
+    async fn liquidate(&mut self, view: View<'a>, max_usdm: Uint128) -> Result<()> {
+        let (shared, fee_denom) = (self.shared, &self.shared.config.chain.max_gas_price.denom);
+        let series = Series::read(view, self.account.address.as_ref(), max_usdm, fee_denom).await?;
+        let Some(mut series) = series else { return Ok(()) };
+        loop {
+            let view = shared.view().await?;
+            let step = series.next(view).await;
+            for failure in series.failures.drain(..) {
+                // A transaction that was sent has been counted.
+                if matches!(failure, Error::Rejected(_)) {
+                    shared.watcher.metrics.call(self.job, "failed");
+                }
+                self.report(Err(failure));
+            }
+            let batch = match step? {
+                Step::Batch(batch) if self.has_turn(view) => batch,
+                Step::Skip => continue,
+                Step::Batch(_) | Step::End => return Ok(()),
+            };
+            match self.attempt(view, &batch.call).await {
+                Outcome::Done(done) => {
+                    if done.txhash.is_some() {
+                        series.paid(&batch)
+                    } else {
+                        series.only_planned(&batch)
+                    }
+                    self.report(Ok(done));
+                }
+                Outcome::NotWorthItsFee => series.not_worth(&batch),
+                Outcome::Refused(refused) => series.failed(&batch, Error::Rejected(refused))?,
+                Outcome::Failed(error) => {
+                    shared.watcher.log(&format!("{}: {}: {error}", self.job, batch.call.why));
+                    series.failed(&batch, error)?;
+                }
             }
         }
-        let has_progressed = round.iter().any(Result::is_ok);
-        results.extend(round);
-        if !has_progressed {
-            break;
-        }
-        // Also after the last round: a job reports a failed part only when its other parts have nothing to do.
-        found = due(shared, account, job).await;
     }
-    results.extend(found.err().map(Err));
-    results
+
+    /// Makes the calls that are due, and again while some succeed. A rejection is a failure only if its call is still
+    /// due afterwards: otherwise someone else was faster. Returns an error if the job cannot find its calls.
+    async fn rounds(&mut self, mut view: View<'a>) -> Result<()> {
+        let (shared, job) = (self.shared, self.job);
+        if job == Job::Liquidate {
+            // The series may have taken minutes.
+            view = shared.view().await?;
+        }
+        let mut calls = job.due(shared, view, self.account.address.as_ref()).await?;
+        if calls.is_empty() || !self.has_turn(view) {
+            return Ok(());
+        }
+        for _ in 0..job.max_rounds() {
+            let before = self.results.len();
+            let rejected = self.make(view, &calls).await;
+            let has_progressed = self.results.iter().skip(before).flatten().any(|done| done.txhash.is_some());
+            if !has_progressed && rejected.is_empty() {
+                break;
+            }
+            // Also after the last round: a job reports a failed part only when its other parts have nothing to do.
+            view = shared.view().await?;
+            calls = job.due(shared, view, self.account.address.as_ref()).await?;
+            for (call, refused) in rejected {
+                if calls.iter().any(|other| other.messages == call.messages || other.why == call.why) {
+                    shared.watcher.metrics.call(job, "failed");
+                    self.report(Err(Error::Rejected(refused)));
+                }
+            }
+            if !has_progressed {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the calls that the chain would reject, except those that wait for a pause to end. Calls that fail
+    /// together are made one by one.
+    async fn make(&mut self, view: View<'_>, calls: &[Call]) -> Vec<(Call, Refused)> {
+        let mut rejected = vec![];
+        for group in calls.chunks(self.job.calls_per_transaction()) {
+            if group.len() > 1
+                && let Outcome::Done(done) = self.attempt(view, &Call::join(group)).await
+            {
+                self.report(Ok(done));
+                continue;
+            }
+            for call in group {
+                match self.attempt(view, call).await {
+                    Outcome::Done(done) => self.report(Ok(done)),
+                    Outcome::NotWorthItsFee => {}
+                    Outcome::Refused(refused) => {
+                        if refused.refusal().is_none_or(|refusal| refusal.code != RefusalCode::Paused) {
+                            rejected.push((call.clone(), refused));
+                        }
+                    }
+                    Outcome::Failed(error) => self.report(Err(error)),
+                }
+            }
+        }
+        rejected
+    }
+
+    async fn attempt(&mut self, view: View<'_>, call: &Call) -> Outcome {
+        let (shared, job) = (self.shared, self.job);
+        let estimate = match shared.estimate(self.account, call, view.now).await {
+            Ok(estimate) => estimate,
+            Err(Error::Rejected(refused)) => {
+                shared.watcher.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
+                return Outcome::Refused(refused);
+            }
+            Err(error) => return Outcome::Failed(error),
+        };
+        let (why, fee, reward) = (call.why.clone(), estimate.fee, call.reward);
+        if !shared.is_worth(reward)(fee) {
+            return Outcome::NotWorthItsFee;
+        }
+        if matches!(self.mode, Mode::Plan) {
+            return Outcome::Done(Planned { job, why, fee, reward, txhash: None });
+        }
+        let sent = shared.send_estimated(self.account, job, call, estimate, view.now).await;
+        sent.map_or_else(Outcome::Failed, Outcome::Done)
+    }
+
+    /// For a job that has a call to make.
+    fn has_turn(&mut self, view: View<'_>) -> bool {
+        if let Mode::InTurn(turns) = &mut self.mode {
+            let wait = self.shared.config.chain.wait.as_secs();
+            self.is_waiting |= !turns.is_mine(self.job, self.account.address.as_ref(), wait, view.now);
+        }
+        !self.is_waiting
+    }
+
+    fn report(&mut self, result: Result<Planned>) {
+        if matches!(self.mode, Mode::InTurn(_)) {
+            log(self.shared, self.job, &result);
+        }
+        self.results.push(result);
+    }
 }
 
-/// Estimates a call. None if it is not worth its fee, waits for a pause to end, or is no longer due because someone
-/// else was faster. Any other rejection means that the job cannot do its work.
-pub async fn plan(
-    shared: &Shared,
-    view: View<'_>,
-    account: &Account,
-    job: Job,
-    call: &Call,
-) -> Result<Option<Planned>> {
-    let refused = match shared.plan(account, job, call).await {
-        Err(Error::Rejected(refused)) => refused,
-        planned => return planned,
-    };
-    shared.watcher.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
-    if refused.refusal().is_some_and(|refusal| refusal.code == RefusalCode::Paused) {
-        return Ok(None);
+/// Does a job without waiting for other keepers.
+pub async fn once(shared: &Shared, account: &mut Account, job: Job) -> Vec<Result<Planned>> {
+    match shared.view().await {
+        Ok(view) => Run::new(shared, account, job, Mode::Once).all(view).await.unwrap_or_default(),
+        Err(error) => vec![Err(error)],
     }
-    let again = job.due(shared, view, account.address.as_ref()).await?;
-    if !again.iter().any(|other| other.messages == call.messages || other.why == call.why) {
-        return Ok(None);
-    }
-    shared.watcher.metrics.call(job, "failed");
-    Err(Error::Rejected(refused))
+}
+
+pub fn log(shared: &Shared, job: Job, done: &Result<Planned>) {
+    shared.watcher.log(&match done {
+        Ok(Planned { why, txhash, .. }) => {
+            format!("{job}: {why}: {}", txhash.as_deref().unwrap_or("not sent"))
+        }
+        Err(error) => format!("{job}: {error}"),
+    });
 }

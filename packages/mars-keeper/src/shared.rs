@@ -9,7 +9,7 @@ use mars_client::network::amount::Amount;
 use mars_client::network::{GasPrice, Network};
 use mars_client::{Error, Kind, Result};
 
-use crate::account::{Account, Budget};
+use crate::account::{Account, Budget, Estimate};
 use crate::config::Config;
 use crate::guard::Guard;
 use crate::health::Health;
@@ -29,7 +29,7 @@ pub struct Shared {
     pub guard: RefCell<Option<Guard>>,
     /// In base units of the fee coin.
     pub max_daily_spend: Uint128,
-    /// Maximum size of one payment for a loan, uusdm; none: no loans are liquidated.
+    /// The most that one transaction pays for loans, uusdm; none: no loans are liquidated.
     pub max_usdm: Option<Uint128>,
     /// None: the keeper does not trade.
     pub peg: Option<peg::Limits>,
@@ -118,17 +118,15 @@ impl Shared {
         self.clock.lock().unwrap_or_else(PoisonError::into_inner).now()
     }
 
-    /// Estimates a call. None if its reward is not worth the fee.
-    pub async fn plan(&self, account: &Account, job: Job, call: &Call) -> Result<Option<Planned>> {
+    /// Simulates a call.
+    pub async fn estimate(&self, account: &mut Account, call: &Call, now: u64) -> Result<Estimate> {
         let Watcher { chain, network, .. } = &self.watcher;
-        let fee = account.cost(chain, &account.messages(chain, network, call).await?).await?;
-        let worth = self.is_worth(call.reward)(fee);
-        let planned = Planned { job, why: call.why.clone(), fee, reward: call.reward, txhash: None };
-        Ok(worth.then_some(planned))
+        account.expire_bid(now);
+        account.estimate(chain, account.messages(chain, network, call).await?).await
     }
 
     /// Tells whether a call with this reward is worth a fee. One without a reward is a duty, at any fee.
-    fn is_worth(&self, reward: Uint128) -> impl Fn(Uint128) -> bool + Sync {
+    pub fn is_worth(&self, reward: Uint128) -> impl Fn(Uint128) -> bool + Sync {
         let (decimals, usd) = (self.fee_decimals, self.config.chain.fee_coin_usd);
         move |fee| {
             reward.is_zero()
@@ -138,10 +136,23 @@ impl Shared {
 
     /// Sends a call and waits for its result.
     pub async fn send(&self, account: &mut Account, job: Job, call: &Call, now: u64) -> Result<Planned> {
-        let Watcher { chain, network, metrics, .. } = &self.watcher;
-        let messages = account.messages(chain, network, call).await?;
+        let estimate = self.estimate(account, call, now).await;
+        let estimate = estimate.inspect_err(|_| self.watcher.metrics.call(job, "failed"))?;
+        self.send_estimated(account, job, call, estimate, now).await
+    }
+
+    /// Like [`Shared::send`], for a call that has just been simulated.
+    pub async fn send_estimated(
+        &self,
+        account: &mut Account,
+        job: Job,
+        call: &Call,
+        estimate: Estimate,
+        now: u64,
+    ) -> Result<Planned> {
+        let Watcher { chain, metrics, .. } = &self.watcher;
         let budget = Budget { max_daily_spend: self.max_daily_spend, is_worth: &self.is_worth(call.reward) };
-        let sent = account.send(chain, &messages, job, budget, now).await;
+        let sent = account.send(chain, estimate, job, budget, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {
             Ok(_) => "done",
             Err(Kind::TimedOut) => "unknown",

@@ -22,7 +22,7 @@ impl Turns {
         let since = *self.since.entry(job).or_insert(now);
         let delay = match job {
             // The harm lasts for as long as the keeper waits.
-            Job::Peg => 0,
+            Job::Peg | Job::Liquidate => 0,
             // Feeders could restart a standby keeper's wait with one true report.
             Job::Guard => return true,
             // The next round may look into other outboxes.
@@ -58,9 +58,10 @@ mod tests {
     }
 
     #[test]
-    fn trades_and_pauses_do_not_wait_for_other_keepers() {
+    fn trades_liquidations_and_pauses_do_not_wait_for_other_keepers() {
         let mut turns = Turns::default();
         assert!(turns.is_mine(Job::Peg, "mars1a", 0, 1_000));
+        assert!(turns.is_mine(Job::Liquidate, "mars1a", 0, 1_000));
         assert!(turns.is_mine(Job::Guard, "mars1a", 60, 1_000));
     }
 

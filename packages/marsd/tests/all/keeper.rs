@@ -1,5 +1,6 @@
 //! What a keeper and a watcher say when something goes wrong. tests/e2e has the jobs themselves.
 
+mod crash;
 mod evm;
 mod holder;
 mod routes;
