@@ -124,12 +124,3 @@ func (c *crowd) randomOffer() offer {
 	}
 	return o
 }
-
-// afterFullTrialRun returns the block that executing every bid would give.
-func (c *crowd) afterFullTrialRun() (txs [][]byte) {
-	n, bids := c.node(), c.node().queue.waiting
-	require.NoError(c.t, n.tryBlock(c.proposalRequest(), []abci.VoteInfo{vote}, func(trial sdk.Context) {
-		txs = n.queue.fill(trial, room{50_000_000, 1 << 20}, bids, len(bids))
-	}))
-	return txs
-}

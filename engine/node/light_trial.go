@@ -18,7 +18,8 @@ import (
 // that only if they can make a later bid fail its checks. So the trial run executes the bids up to the last one that is
 // in doubt, and only checks the rest. A bid is beyond doubt if:
 //
-//   - it has one signer, who pays its own fee in one coin, and has given no authz grant;
+//   - it has one signer, who pays its own fee in one coin, and has given no authz grant (under another signer's grant,
+//     a delegation could enlarge that account, and so the gas of the checks);
 //   - that signer's earlier bids are only payments and contract calls, and it has more than they and this fee can take;
 //   - its gas limit leaves room for checks that cost more than in the trial run;
 //   - no transaction can change the checks themselves.
@@ -28,6 +29,10 @@ import (
 // spareGas is the most that skipped messages can add to a bid's checks. They can lengthen the balances of its payer and
 // of the fee collector to 78 digits, and each digit costs 30 gas to write and 3 for every read.
 const spareGas = 7_500
+
+// spareGasOnAdmission also allows for checks that have become dearer since: they may have deleted a balance, and now
+// write one. A bid with less is executed, so that it is not left out for lack of spareGas.
+const spareGasOnAdmission = 3 * spareGas
 
 // outlayOf returns how much of its fee's coin a transaction can take from its payer, or nil if that is unknown.
 func outlayOf(tx sdk.FeeTx) *big.Int {
@@ -75,8 +80,7 @@ func (q *queue) mustExecute(ctx sdk.Context, bids []*bid) (count int) {
 				sure = q.floorOf(ctx, b.source, b.fee[0].Denom)
 			}
 		}
-		// Twice, because the checks may cost more in the trial run than they did on admission.
-		if !sure.exceeds(b.fee) || b.gasForMessages < 2*spareGas {
+		if !sure.exceeds(b.fee) || b.gasForMessages < spareGasOnAdmission {
 			count = i + 1
 		}
 		for _, turn := range b.turns {

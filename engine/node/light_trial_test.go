@@ -18,6 +18,8 @@ import (
 	"github.com/cosmos/cosmos-sdk/x/authz"
 	banktypes "github.com/cosmos/cosmos-sdk/x/bank/types"
 	"github.com/stretchr/testify/require"
+
+	"mars/engine/node/consensus"
 )
 
 // usualFee is that of an offer with the default gas and price, in uxms.
@@ -186,7 +188,7 @@ func TestNoGasLimitIsTooLowOnlyInTheBlock(t *testing.T) {
 	m := newMarket(t)
 	m.proposes(m.send(offer{from: bob})) // stores his key, which later checks need not do
 	var checks uint64
-	for spare := uint64(300); spare <= 2*spareGas+1_300; spare += 1_000 {
+	for spare := uint64(300); spare <= spareGasOnAdmission+1_300; spare += 1_000 {
 		m.onBoth(func(c *chain) {
 			if c.BankKeeper.GetSupply(c.state(), "uxms").Amount.IsUint64() {
 				require.NoError(t, c.BankKeeper.MintCoins(c.state(), "mint", fortune))
@@ -206,11 +208,18 @@ func TestNoGasLimitIsTooLowOnlyInTheBlock(t *testing.T) {
 		if checks == 0 {
 			checks = fullBlock/10 - m.node().queue.waiting[1].gasForMessages
 		}
-		requirePaid(t, m.commit(m.proposal()...))
-		for len(m.mempool) > 0 {
-			requirePaid(t, m.commit(m.proposal()...))
-		}
+		expected := m.afterFullTrialRun()
+		requirePaid(t, m.proposes(expected...))
 	}
+}
+
+// afterFullTrialRun returns the block that executing every bid would give.
+func (m *market) afterFullTrialRun() (txs [][]byte) {
+	n, bids := m.node(), m.node().queue.waiting
+	require.NoError(m.t, n.tryBlock(m.proposalRequest(), []abci.VoteInfo{vote}, func(trial sdk.Context) {
+		txs = n.queue.fill(trial, room{consensus.BlockGas(trial), 1 << 20}, bids, len(bids))
+	}))
+	return txs
 }
 
 func requirePaid(t *testing.T, results []*abci.ExecTxResult) {
