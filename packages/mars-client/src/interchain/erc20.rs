@@ -14,7 +14,8 @@ const PREFIX: &str = "erc20:";
 pub enum Mistyped {
     #[error("{} needs 40 hexadecimal digits after erc20:0x; copy the denom again from its issuer", quoted(.0))]
     Digits(String),
-    #[error("{} must be spelled {right}, because a denom's case matters", quoted(.typed))]
+    /// A text in one case has no checksum that could vouch for its digits.
+    #[error("a denom's case matters: if every digit of {} is right, it must be spelled {right}", quoted(.typed))]
     Case { typed: String, right: String },
     #[error(
         "{} has a wrong checksum, so a digit may be mistyped; copy the denom again from its issuer. Only if \
