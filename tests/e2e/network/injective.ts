@@ -35,10 +35,13 @@ const settled = (limit = 120) =>
     async () => (await pending(injectiveRest)) + (await pending(marsRest)) === 0,
   );
 
+type Quote = Record<"receiver" | "memo" | "expected", string>;
+const quoteOf = (...query: string[]) =>
+  result<Quote>("query", "gateway", ...query, "--owner", "trader", "--forward", user);
+
 /** Sends a coin with the memo of `marsd query gateway`, for proceeds on Injective. Returns the quoted proceeds. */
 async function order(coin: string, ...query: string[]): Promise<bigint> {
-  type Quote = Record<"receiver" | "memo" | "expected", string>;
-  const quote = await result<Quote>("query", "gateway", ...query, "--owner", "trader", "--forward", user);
+  const quote = await quoteOf(...query);
   await transfer(quote.receiver, coin, "--memo", quote.memo);
   await settled();
   return BigInt(quote.expected);
@@ -136,7 +139,47 @@ test("a hook that runs out of gas is no freeze", async () => {
   await sendInj(HOOK, 1);
 });
 
-test("they report a blacklisted escrow, while others can still send USDC", async (t) => {
+test("the relayer's job refunds others while one sender is blacklisted", async (t) => {
+  // The user pays its fees, because the hook blacklists an account by its balance of INJ.
+  const { address: blocked } = JSON.parse(
+    await injective.injectived("keys", "add", "blocked", "--output", "json"),
+  );
+  await injective.transact("feegrant", "grant", user, blocked);
+  await injective.transact("bank", "send", user, blocked, `${2n * ONE}${USDC}`);
+  const before = await holdings();
+  const { receiver, memo } = await quoteOf("mint-memo", "1000USDC", "--way", "mint", "--min-out", "1001USDM");
+
+  await network("kill", "relayer");
+  t.after(() => network("start", "relayer"));
+  // Each sends an order that the gateway rejects, and a transfer that times out after a nanosecond.
+  for (const flags of [
+    ["--memo", memo],
+    ["--packet-timeout-timestamp", "1"],
+  ]) {
+    await transfer(receiver, `${ONE}${USDC}`, ...flags, "--from", blocked, "--fee-granter", user);
+    await transfer(receiver, `${1000n * ONE}${USDC}`, ...flags);
+  }
+  await sendInj(blocked, 1);
+  await sendInj(HOOK, 1);
+  const state = async () => ({
+    owed: before.usdc - (await holdings()).usdc,
+    pending: await pending(injectiveRest),
+  });
+  const duringPause = await guide.clearPackets().catch(String);
+  assert.deepEqual(await state(), { owed: 2000n * ONE, pending: 4 });
+
+  await sendInj(HOOK, 2);
+  const afterPause = await guide.clearPackets().catch(String);
+  assert.deepEqual(await state(), { owed: 0n, pending: 2 });
+  assert.match(duringPause, /clear-packets: 4 pending/);
+  assert.match(afterPause, /clear-packets: 2 pending.*(\ninjective-1 transfer channel-0 \d+){2}\n$/);
+
+  await sendInj(blocked, 1);
+  await guide.clearPackets();
+  assert.equal(await injective.balance(injectiveRest, blocked, USDC), 2n * ONE);
+});
+
+test("doctor and the watcher report a blacklisted escrow, while others can still send USDC", async (t) => {
   await sendInj(escrow, 1);
   await injective.transact("bank", "send", user, user, `1${USDC}`);
   assert.match(await doctor("escrow of USDC"), FROZEN);

@@ -1,7 +1,7 @@
-// Runs the launch guide's commands for Injective as they are printed.
+// Runs the manual's commands for Injective as they are printed.
 
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 import * as chain from "../../chain.ts";
@@ -10,12 +10,15 @@ import { file, home, injectiveRpc, run, setting } from "../control.ts";
 import { hermesBinary } from "../tools.ts";
 import { CHAIN_ID, CHANNEL, GAS_PRICE, nodeHome, USDC, user } from "./node.ts";
 
-const blocks = [
-  ...readFileSync(file("docs/operate/mars-chain.md"), "utf8").matchAll(
-    /<!-- tested by: tests\/network --injective -->\s+```sh\n(.*?)```/gs,
-  ),
-].map(([, commands]) => commands);
-assert.equal(blocks.length, 3, "the guide's blocks for Injective");
+function blocksOf(page: string, count: number): string[] {
+  const marked = /<!-- tested by: tests\/network --injective -->\s+```sh\n(.*?)```/gs;
+  const found = [...readFileSync(file(page), "utf8").matchAll(marked)].map(([, commands = ""]) => commands);
+  assert.equal(found.length, count, `the blocks for Injective in ${page}`);
+  return found;
+}
+
+const [opening, sending, returning] = blocksOf("docs/operate/mars-chain.md", 3);
+const [clearing] = blocksOf("docs/operate/relayer.md", 1);
 
 /** What the reader has defined by then. Here one keyring holds all keys. */
 const PRELUDE = `
@@ -24,7 +27,7 @@ address() { marsd keys show "$1" --address; }
 injectived() { command injectived "$@" --home "$injective_home"; }
 marsd() { "$marsd" "$@"; }`;
 
-async function follow(block: number): Promise<string> {
+async function follow(commands: string | undefined): Promise<string> {
   const env = {
     ...process.env,
     PATH: `${dirname(hermesBinary)}:${setting("PATH")}`,
@@ -40,7 +43,7 @@ async function follow(block: number): Promise<string> {
     issuer_channel: CHANNEL,
     issuer_rpc: injectiveRpc,
   };
-  return (await run("bash", ["-euc", `${PRELUDE}\n${blocks[block]}`], { cwd: home, env })).stdout;
+  return (await run("bash", ["-euc", `${PRELUDE}\n${commands}`], { cwd: home, env })).stdout;
 }
 
 /** Injective's folder in the chain registry, with our node in place of the public ones. */
@@ -76,8 +79,15 @@ function writeRegistry(): void {
 
 export function openChannel(): Promise<string> {
   writeRegistry();
-  return follow(0);
+  return follow(opening);
 }
 
-export const sendFirstUsdc = () => follow(1);
-export const returnFirstUsdc = () => follow(2);
+export const sendFirstUsdc = () => follow(sending);
+export const returnFirstUsdc = () => follow(returning);
+
+/** The relayer's five-minute job, which the reader runs in a checkout. */
+export function clearPackets(): Promise<string> {
+  rmSync(join(home, "scripts"), { force: true });
+  symlinkSync(file("scripts"), join(home, "scripts"));
+  return follow(clearing);
+}

@@ -28,9 +28,10 @@ export async function balance(rest: string, holder: string, denom: string): Prom
   return BigInt((await get<{ balance: { amount: string } }>(url)).balance.amount);
 }
 
-/** Sends a transaction of the user, and waits until it has succeeded. Returns its height. */
+/** Sends a transaction, by default of the user, and waits until it has succeeded. Returns its height. */
 export async function transact(...args: string[]): Promise<number> {
-  const flags = ["--from", user, "--chain-id", CHAIN_ID, "--node", injectiveRpc, "--yes", "--output", "json"];
+  const from = args.includes("--from") ? [] : ["--from", user];
+  const flags = [...from, "--chain-id", CHAIN_ID, "--node", injectiveRpc, "--yes", "--output", "json"];
   const fee = ["--gas", "auto", "--gas-adjustment", "1.5", "--gas-prices", `${GAS_PRICE}inj`];
   const sent = JSON.parse(await injectived("tx", ...args, ...flags, ...fee));
   assert.equal(sent.code, 0, sent.raw_log);
