@@ -43,6 +43,8 @@ const TRADE_PAGE = /app\/src\/pages\/trade\.tsx$/;
 const INVOICE_PAGE = /app\/src\/pages\/pay\.tsx$/;
 /** What it shares with the trade page is in the first file too, so that it loads without the forms. */
 const PORTFOLIO = /app\/src\/pages\/portfolio\.tsx$/;
+/** The first pages warn of an escrow, and must not load the trade page's form for it. */
+const ESCROWS = /app\/src\/features\/treasury\/use-escrows\.ts$/;
 
 /** Whether one of these pages imports the module, by way of others too. */
 function isUsedBy(
@@ -98,6 +100,7 @@ export default defineConfig({
                 isUsedBy(TRADE_PAGE, id, graph) && isUsedBy(INVOICE_PAGE, id, graph) ? "forms" : null,
               test: SOURCES,
             },
+            { name: "use-escrows", test: ESCROWS },
             {
               name: (id, graph) => (isUsedBy(TRADE_PAGE, id, graph) ? "exchange" : null),
               test: SOURCES,

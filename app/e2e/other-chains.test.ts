@@ -142,7 +142,7 @@ test("the first page and every form that sends USDC from Noble warn of a short e
   const warning = "You could lose any USDC that you bring from Noble.";
   const page = await stage.open("/mint?pay=10USDC@noble-1", { wallet: withCounter("1"), width: 360 });
   await sees(page, warning);
-  for (const path of ["/overview", "/transfer?way=back"]) {
+  for (const path of ["/", "/overview", "/transfer?way=back"]) {
     await page.goto(stage.url + path);
     await sees(page, warning);
   }
@@ -191,10 +191,24 @@ test("during a freeze, an exit, a sale and a transfer to Noble need consent, and
   await inspectScreen(page, "frozen-deposit");
 });
 
-test("a hook that runs out of gas is no freeze", async () => {
+test("a hook that runs out of gas is no freeze, but a transfer needs consent", async () => {
   const page = await stage.open("/treasury", { wallet: refusing(refusals.hook_out_of_gas), width: 360 });
   await sees(page, "Noble holds enough for all the USDC on this chain.");
   await sees(page, "Not checked for a freeze. A simulated transfer failed for another reason.");
   await page.goto(`${stage.url}/swap?pay=5USDC&get=USDC@noble-1`);
+  await sees(page, "a simulated transfer failed on the issuer's chain.");
+  expect(await page.locator("form").innerText()).not.toContain("within a minute");
+  await page.getByLabel(/anyway$/).check();
+  await page.locator("form button[type=submit]:enabled").waitFor();
+});
+
+test("a freeze that begins during the review stops Confirm", async () => {
+  const page = await stage.open("/swap?pay=5USDC&get=USDC@noble-1", { wallet: withCounter("9000000") });
   await sees(page, "Usually within a minute");
+  await page.locator("form button[type=submit]").click();
+  await page.getByRole("button", { name: "Confirm", disabled: false }).waitFor();
+  await refusing(refusals.paused)(page);
+  await page.getByRole("button", { name: "Confirm", disabled: true }).waitFor();
+  await press(page, "Review the new quote");
+  await page.getByRole("dialog").getByText("the issuer has frozen the USDC").waitFor();
 });

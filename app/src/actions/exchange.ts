@@ -43,6 +43,7 @@ export type Losses = {
   stale?: bigint;
   forfeit?: bigint;
   stranded?: bigint;
+  unchecked?: bigint;
 };
 
 /** What somebody agrees to by signing. */
@@ -72,6 +73,8 @@ export type Terms = {
   order?: Way | undefined;
   /** What is received can grow with every block, which is no reason for another review. */
   accrues?: boolean;
+  /** The denoms whose escrows `warning` accounts for. A review keeps probing them for a freeze. */
+  vouchers?: string[];
   /** Shown above the button; a severe one must be confirmed first, for its `losses`. */
   warning?: { text: string; severe: boolean; losses?: Losses } | undefined;
 };

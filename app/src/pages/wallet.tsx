@@ -8,6 +8,7 @@ import { PriceNotes } from "../features/figures/price-notes";
 import UnseenTokens from "../features/forms/unseen-tokens";
 import { YourLoans } from "../features/loans/your-loans";
 import { Outbox } from "../features/transfers/outbox";
+import { LazyEscrowWarning } from "../features/treasury/lazy-escrow-warning";
 import { UsdmNotice } from "../features/treasury/usdm-card";
 import { useValues } from "../features/treasury/use-values";
 import { HoldingList } from "../features/wallet/holding-list";
@@ -24,6 +25,9 @@ import { Icon } from "../ui/marks";
 const WalletHistory = lazy(() => import("../features/wallet/wallet-history"));
 const LocalValue = lazy(() => import("../features/wallet/local-value"));
 const InFlight = lazy(() => import("../features/transfers/in-flight"));
+
+/** In milliseconds. A check downloads block headers of two chains, and an idle wallet must use little data. */
+const ESCROW_CHECK = 15 * 60_000;
 
 /** A phone's first page: what the account can spend, the three ways to move it, and its history. */
 export default function Wallet({ address }: { address: string }) {
@@ -72,6 +76,7 @@ export default function Wallet({ address }: { address: string }) {
       {here.error !== undefined && <p className="note bad">{t("The balances could not be updated.")}</p>}
       {network.has("fixed-income") && <YourLoans address={address} />}
       <UsdmNotice />
+      {local.length > 0 && <LazyEscrowWarning every={ESCROW_CHECK} />}
       <Uncounted chains={remote.chains} hasUnlisted={hasUnlisted} />
       <Suspense fallback={null}>{tradesRemotely(network) && <InFlight />}</Suspense>
       {network.has("gateway") && <Outbox />}

@@ -16,7 +16,7 @@ type Scene = {
   answers: Answers;
   /** Responses of the chain's modules, by the last part of the query's key, such as `Proposal 2`. */
   modules?: Record<string, Uint8Array | Error>;
-  /** What `useLoad` gives, by the first part of its key. */
+  /** What `useLoad` gives, by the first part of its key. An error makes it fail. */
   loads?: Record<string, unknown>;
   /** Of every transaction. */
   progress?: Progress;
@@ -67,6 +67,11 @@ export function markupOf(
     if (response) return { value: query.read(response), height: 1 };
     return query.key.endsWith(" decimals") ? price(query) : answer(query.key);
   };
+  const loaded = (name: string) => {
+    const value = loads[name];
+    if (value instanceof Error) return { error: value.message, cause: value };
+    return name in loads ? { value } : undefined;
+  };
   const account = { name: "reader", address, wallet: "Keplr" };
   const app = {
     network,
@@ -77,10 +82,7 @@ export function markupOf(
         initialData: respond(query),
       }),
       followed: (key: string) => ({ queryKey: [key] }),
-      loaded: (queryKey: [string]) => ({
-        queryKey,
-        initialData: queryKey[0] in loads ? { value: loads[queryKey[0]] } : undefined,
-      }),
+      loaded: (queryKey: [string]) => ({ queryKey, initialData: loaded(queryKey[0]) }),
       block: { height: 1, time: now },
       connection: "live",
     },

@@ -101,6 +101,11 @@ test("a node that hangs does not delay the news of a freeze", async () => {
   expect(await checkFreeze(...scene({ there }))).toMatchObject({ frozen: true });
 });
 
+test("a node that is down does not hide another's failed simulation", async () => {
+  const there = [{ fault: "garbage" }, { refusal: "hook_out_of_gas" }];
+  await expect(checkFreeze(...scene({ there }))).rejects.toMatchObject({ reason: "unsimulated" });
+});
+
 test("the probe is the request that Injective's node accepted", () => {
   const denom = "erc20:0xa00C59fF5a080D2b954d0c75e46E22a0c371235a";
   expect(selfSend("inj1a53udazy8ayufvy0s434pfwjcedzqv34u94pek", denom).data).toBe(

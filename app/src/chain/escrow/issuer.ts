@@ -22,15 +22,16 @@ export async function issuerOf(here: Rpc, network: Network, voucher: string): Pr
   return { source, account: escrowAccount(source, file.bech32_prefix), nodes };
 }
 
-/** The answers of the nodes that give one in time. If none does, it fails as the first did. */
+/** The answers of the nodes that give one in time. Without any, a failed simulation outranks the other errors. */
 export async function askEach<T>(
   nodes: Rpc[],
   ask: (there: Rpc, signal: AbortSignal) => Promise<T>,
 ): Promise<T[]> {
   const results = await Promise.allSettled(nodes.map((there) => inTime((signal) => ask(there, signal))));
   const answers = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
-  if (answers.length === 0) throw results.find((result) => result.status === "rejected")?.reason;
-  return answers;
+  if (answers.length > 0) return answers;
+  const errors = results.flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
+  throw errors.find((error) => error instanceof Unchecked && error.reason === "unsimulated") ?? errors[0];
 }
 
 function inTime<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {

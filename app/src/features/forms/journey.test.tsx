@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Fate } from "../../chain/packets";
 import { formatTime } from "../../money/time";
+import { AppContext, useApp } from "../../state/hooks";
 import { textOf } from "../../test/render";
 import { Journey } from "./journey";
 
@@ -54,4 +55,24 @@ test.each([
   const attributes = [{ key: "ibccallbackerror-error", value }];
   const events = [{ type: "ibccallbackerror-fungible_token_packet", attributes }];
   expect(shown("", { stage: "refunded", events })).toContain(`Refunded ${reason}`);
+});
+
+/** An overdue transfer from another chain to the protocol's. */
+function Inbound({ denom }: { denom: string }) {
+  const app = useApp();
+  return (
+    <AppContext value={{ ...app, home: app }}>
+      <Journey packet={{ ...packet, denom, memo: "", timeout: NOW }} />
+    </AppContext>
+  );
+}
+
+test.each([
+  ["rejected", "uusdc", true, "Your refund waits for the issuer to end a freeze."],
+  ["sent", "uusdc", true, "your refund waits for the issuer to end a freeze."],
+  ["rejected", "uusdc", false, "Your refund is on its way"],
+  ["rejected", "transfer/channel-0/uxms", true, "Your refund is on its way"],
+])("the refund of a %s transfer of %s, with a freeze: %s", (stage, denom, frozen, text) => {
+  const loads = { fate: { stage, events: [] }, freeze: { frozen } };
+  expect(textOf(<Inbound denom={denom} />, { answers: {}, loads, now: NOW })).toContain(text);
 });

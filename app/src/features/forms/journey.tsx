@@ -25,6 +25,7 @@ import { useReach } from "../../state/use-reach";
 import { Row } from "../../ui/row";
 import { appOf, OnChain, useHome } from "../account/other-chains";
 import { ErrorNote } from "../figures/error-note";
+import { useFreezes } from "../treasury/use-freezes";
 
 /** How often a transfer that is on its way is looked up, in milliseconds. */
 const EVERY = 3_000;
@@ -83,18 +84,26 @@ function whyRefunded(fate: Fate, to: string, now: number): string {
   return refusal ? explain(refusal, now).problem : t("{to} rejected it.", { to });
 }
 
+/** Whether a freeze is known to hold the refund. Only a coin that is sent to the protocol's chain comes from a checked escrow. */
+function useRefundFrozen({ denom, channel, farChannel }: Packet, isDue: boolean): boolean {
+  const isEscrowed = useApp().home !== undefined && !denom.startsWith(`transfer/${channel}/`);
+  const denoms = isDue && isEscrowed ? [voucher({ port: TRANSFER_PORT, channel: farChannel }, denom)] : [];
+  return useFreezes(denoms).some(({ value }) => value?.frozen);
+}
+
 export function Journey({ packet }: { packet: Packet }) {
   const { network, home } = useApp();
   const you = useAccount()?.address;
   const now = useNow();
   const to = useDestination(packet);
   const { value: fate, cause } = useFate(packet);
+  const stage = fate?.stage ?? "sent";
+  const deadline = deadlineOf(packet);
+  const isFrozen = useRefundFrozen(packet, stage === "rejected" || (stage === "sent" && now >= deadline));
   if (to === undefined) return null;
   const amount = formatAmount({ asset: assetOf(network, to.network, packet), amount: packet.amount });
   const from = chainName(network);
   const isOrder = home?.network.contractAt(packet.receiver) === "gateway";
-  const stage = fate?.stage ?? "sent";
-  const deadline = deadlineOf(packet);
   const reason = fate && whyRefunded(fate, to.name, now);
   return (
     <div className="journey">
@@ -108,6 +117,8 @@ export function Journey({ packet }: { packet: Packet }) {
               {deadline < Infinity &&
                 t("Refunded unless it arrives by {time}", { time: formatTime(deadline, now) })}
             </>
+          ) : isFrozen ? (
+            rich("<b>Overdue</b> Unless it has arrived, your refund waits for the issuer to end a freeze.")
           ) : (
             rich("<b>Overdue</b> Unless it has arrived, it is refunded as soon as a relayer reports that.")
           )}
@@ -121,7 +132,12 @@ export function Journey({ packet }: { packet: Packet }) {
         ))}
       {stage === "rejected" && (
         <p>
-          <b>{t("Your refund is on its way")}</b> {reason}
+          <b>
+            {isFrozen
+              ? t("Your refund waits for the issuer to end a freeze.")
+              : t("Your refund is on its way")}
+          </b>{" "}
+          {reason}
         </p>
       )}
       {(stage === "refunded" || stage === "expired") && (

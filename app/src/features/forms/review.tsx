@@ -8,6 +8,7 @@ import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
 import { loadSendingCode } from "../../wallet/sending-code";
 import { busy, type Progress } from "../../wallet/transactions";
+import { useFreezes } from "../treasury/use-freezes";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Sums } from "./sums";
 import { useConsent, Warning } from "./warning";
@@ -16,6 +17,7 @@ export type Signable = Terms & { calls: Calls };
 
 /** The gas price on display is the one that gets signed, so it must be recent; in milliseconds. */
 const FEE_REFRESH = 5_000;
+const FREEZE_REFRESH = 5_000;
 
 type Props = {
   /** Names the action if its terms do not. */
@@ -41,6 +43,8 @@ export function Review({ action, current, consented, confirm, close }: Props) {
   const [title] = useState(action);
   const [agreed, agree] = useConsent(shown?.warning, consented);
   const rehearsal = useRehearsal(shown?.calls, { every: FEE_REFRESH, memo: shown?.memo });
+  // The form shares these answers, so a new freeze comes back as a warning of `current`.
+  useFreezes(shown?.vouchers ?? [], FREEZE_REFRESH);
   // Otherwise it would be fetched between Confirm and the wallet's prompt.
   useEffect(() => void loadSendingCode(), []);
   if (shown === undefined) return null;

@@ -1,7 +1,8 @@
 import type { Asset } from "mars-sdk";
 import { expect, test } from "vitest";
 import type { Terms } from "../../actions/exchange";
-import { isCovered } from "../../actions/requote";
+import { isCovered, isRequoted } from "../../actions/requote";
+import { Unchecked } from "../../chain/escrow/unchecked";
 import { network } from "../../test/network";
 import { textOf } from "../../test/render";
 import { useStranded } from "./use-stranded";
@@ -51,6 +52,32 @@ test.each([
   [{}, "Checking…", true],
 ])("a sale promises its arrival only after the check: %#", (loads, value, waits) => {
   expect(checked(sale, loads)).toMatchObject({ terms: { facts: [{ value }] }, waits });
+});
+
+const UNKNOWN = "Unknown: not checked for a freeze";
+const FAILED = { freeze: new Unchecked("unsimulated") };
+const holding = (escrow: bigint) => ({ escrow: { source, escrow, shortfall: 0n } });
+
+test.each([
+  ["the node is down", { freeze: new Unchecked("unanswered") }, UNKNOWN, false],
+  ["the node hangs", { freeze: new Unchecked("slow") }, UNKNOWN, false],
+  ["the probe's code is not loaded", { freeze: new Error("offline") }, UNKNOWN, false],
+  ["a full escrow cannot send", { ...FAILED, ...holding(5n) }, "Maybe not: see the warning", true],
+  ["an escrow without figures cannot send", FAILED, "Maybe not: see the warning", true],
+  ["the escrow is empty", { ...FAILED, ...holding(0n) }, "Soon", undefined],
+  ["no issuer is listed", { freeze: new Unchecked("unlisted") }, "Soon", undefined],
+  ["the connection cannot be checked", { freeze: new Unchecked("unsupported") }, "Soon", undefined],
+])("without a verdict because %s", (_, loads, arrives, severe) => {
+  const { terms, waits } = checked(sale, loads);
+  expect([terms?.facts[0]?.value, terms?.warning?.severe, waits]).toEqual([arrives, severe, false]);
+  // An exit on this chain promises no arrival, so it mentions only what needs consent.
+  expect(checked(trade([usdm], [voucher]), loads).terms?.warning?.severe).toBe(severe || undefined);
+});
+
+test("an open review does not keep its promise once the probe fails", () => {
+  const poor = { ...sale, warning: { text: "Poor.", severe: false } };
+  const { terms = expect.unreachable() } = checked(poor, { freeze: new Unchecked("unanswered") });
+  expect(isRequoted(poor, terms)).toBe(true);
 });
 
 test("an exit on this chain never waits for the other one", () => {

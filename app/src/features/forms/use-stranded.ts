@@ -1,9 +1,10 @@
 import type { Asset } from "mars-sdk";
 import type { Terms } from "../../actions/exchange";
 import { joinWarnings } from "../../actions/price-limits";
+import type { Unchecked } from "../../chain/escrow/unchecked";
 import { t } from "../../i18n";
 import { isForeign, localOf } from "../../money/located";
-import { useEscrows } from "../treasury/use-escrows";
+import { type EscrowChecks, useEscrows } from "../treasury/use-escrows";
 
 /** What is bought or sent home. Whoever withdraws a deposit pays nothing, and deposits from abroad have a band. */
 function atStake({ pays, gets, returns }: Terms): Asset[] {
@@ -15,6 +16,31 @@ function atStake({ pays, gets, returns }: Terms): Asset[] {
     )
     .map(({ asset }) => localOf(asset));
   return returns ? [...bought, returns] : bought;
+}
+
+/** Severe if there is a sign that the voucher cannot return, and mild if the probe merely got no answer. */
+function warningOf({ asset: { symbol }, figures, freeze, trouble }: EscrowChecks): Terms["warning"] {
+  const severe = (text: string) => ({ text, severe: true, losses: { stranded: 10_000n } });
+  if (trouble) {
+    const { chain, text } = trouble;
+    return severe(
+      `${t("You could be left with {symbol} that cannot return to {chain}.", { symbol, chain })} ${text}`,
+    );
+  }
+  const reason = (freeze.cause as Partial<Unchecked> | undefined)?.reason;
+  if (freeze.error === undefined || reason === "unlisted" || reason === "unsupported") return undefined;
+  if (reason !== "unsimulated") {
+    const text = t("The app could not check whether the issuer has frozen {symbol}.", { symbol });
+    return { text, severe: false, losses: { unchecked: 0n } };
+  }
+  // An empty escrow has nothing to send.
+  if (figures.value?.escrow === 0n && figures.error === undefined) return undefined;
+  return severe(
+    t(
+      "You could be left with {symbol} that cannot leave this chain: a simulated transfer failed on the issuer's chain.",
+      { symbol },
+    ),
+  );
 }
 
 /**
@@ -31,20 +57,16 @@ export function useStranded<T extends Terms>(
     ({ asset }) => assets.some(({ key }) => key === asset.key),
   );
   if (terms === undefined || checks.length === 0) return { terms, waits: false };
-  const warning = checks
-    .map(({ asset: { symbol }, trouble }): Terms["warning"] => {
-      if (trouble === undefined) return undefined;
-      const risk = t("You could be left with {symbol} that cannot return to {chain}.", {
-        symbol,
-        chain: trouble.chain,
-      });
-      return { text: `${risk} ${trouble.text}`, severe: true, losses: { stranded: 10_000n } };
-    })
-    .reduce(joinWarnings);
   const isArrival = ({ name }: { name: string }) => name === t("Arrives");
-  const waits =
-    !warning && terms.facts.some(isArrival) && checks.some(({ freeze }) => !freeze.value && !freeze.error);
-  const value = warning ? t("Maybe not: see the warning") : waits && t("Checking…");
+  const arrives = terms.facts.some(isArrival);
+  const warning = checks
+    .map(warningOf)
+    .filter((each) => arrives || each?.severe)
+    .reduce(joinWarnings, undefined);
+  const waits = arrives && !warning?.severe && checks.some(({ freeze }) => !freeze.value && !freeze.error);
+  const doubt = waits ? t("Checking…") : warning && t("Unknown: not checked for a freeze");
+  const value = warning?.severe ? t("Maybe not: see the warning") : doubt;
   const facts = terms.facts.map((fact) => (value && isArrival(fact) ? { ...fact, value } : fact));
-  return { terms: { ...terms, facts, warning: joinWarnings(warning, terms.warning) }, waits };
+  const vouchers = checks.map(({ denom }) => denom);
+  return { terms: { ...terms, facts, vouchers, warning: joinWarnings(warning, terms.warning) }, waits };
 }

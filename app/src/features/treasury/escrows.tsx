@@ -24,6 +24,8 @@ type Scope = {
   of?: Asset;
   /** Only about the coins of the chain with this id. */
   from?: string;
+  /** The time between checks in milliseconds, if not a minute. */
+  every?: number;
 };
 
 /**
@@ -39,9 +41,9 @@ export function EscrowWarning(scope: Scope): ReactNode {
   );
 }
 
-function Troubles({ of, from }: Scope): ReactNode {
+function Troubles({ of, from, every }: Scope): ReactNode {
   const all = [...useApp().network.assets.map(({ id }) => id), ...useCollateral()];
-  return useEscrows(of ? [of.id] : all).map(
+  return useEscrows(of ? [of.id] : all, every).map(
     ({ asset: { key, symbol }, trouble }) =>
       trouble &&
       (from ?? trouble.chainId) === trouble.chainId && (

@@ -6,11 +6,13 @@ import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { formatExact } from "../../money/amount";
 import { type Answered, useApp } from "../../state/hooks";
+import { useFreezes } from "./use-freezes";
 
 const MINUTE = 60_000;
 
 /** The two checks of a voucher's escrow. After a failure, each keeps its last value beside the error. */
 export type EscrowChecks = {
+  denom: string;
   asset: Asset;
   figures: Answered<Verdict>;
   freeze: Answered<Freeze>;
@@ -21,26 +23,22 @@ export type EscrowChecks = {
 export const exactly = (amount: bigint, { symbol, decimals }: Asset): string =>
   `${formatExact(amount, decimals)} ${symbol}`;
 
-/** Checks the vouchers among these assets of the protocol's chain, every minute. */
-export function useEscrows(ids: AssetId[]): EscrowChecks[] {
+/** Checks the vouchers among these assets of the protocol's chain, `every` so many milliseconds. */
+export function useEscrows(ids: AssetId[], every = MINUTE): EscrowChecks[] {
   const app = useApp();
   const { live, network } = app.home ?? app;
   const denoms = [
     ...new Set(ids.flatMap((id) => ("native" in id && id.native.startsWith("ibc/") ? id.native : []))),
   ];
-  const each = <T>(name: string, check: (denom: string) => Promise<T>) => ({
-    queries: denoms.map((denom) => live.loaded([name, denom], () => check(denom), MINUTE)),
-  });
   const compare = async (denom: string) =>
     (await import("../../chain/escrow/check")).checkEscrow(live.rpc, network, denom);
-  const probe = async (denom: string) =>
-    (await import("../../chain/escrow/freeze")).checkFreeze(live.rpc, network, denom);
-  const compared = useQueries(each("escrow", compare), live.cache);
-  const probed = useQueries(each("freeze", probe), live.cache);
+  const queries = denoms.map((denom) => live.loaded(["escrow", denom], () => compare(denom), every));
+  const compared = useQueries({ queries }, live.cache);
+  const probed = useFreezes(denoms, every);
   return denoms.map((denom, at) => {
     const asset = network.assetOf({ native: denom });
-    const [figures, freeze] = [compared[at]?.data ?? {}, probed[at]?.data ?? {}];
-    return { asset, figures, freeze, trouble: troubleOf(network, asset, figures.value, freeze.value) };
+    const [figures, freeze] = [compared[at]?.data ?? {}, probed[at] ?? {}];
+    return { denom, asset, figures, freeze, trouble: troubleOf(network, asset, figures.value, freeze.value) };
   });
 }
 
