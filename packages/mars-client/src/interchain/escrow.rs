@@ -20,7 +20,7 @@ use cosmwasm_std::Uint256;
 use mars_types::{Asset, fixed_income, treasury};
 
 pub use self::figures::Figures;
-pub use self::freeze::{Freeze, probe};
+pub use self::freeze::{Freeze, Probe, probe};
 use self::issuer::{Answers, Issuer};
 pub use self::moment::MAX_LAG;
 use self::source::Source;
@@ -55,6 +55,9 @@ pub enum Unchecked {
     /// The chain executed the probe's transfer, which failed, but not because the issuer refused it.
     #[error("the simulated transfer failed: {}", line(.0))]
     Transfer(String),
+    /// For a caller that remembers earlier verdicts.
+    #[error("a node that found a problem has given no verdict since")]
+    Unretracted,
     /// The reason of each listed node.
     #[error("{}", .0.iter().map(|(node, why)| format!("{node}: {why}")).collect::<Vec<_>>().join("; "))]
     Nodes(Vec<(String, Unchecked)>),

@@ -6,11 +6,11 @@ mod mock;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::{join, join_all};
 use mars_client::Result;
-use mars_client::interchain::escrow::{self, Freeze, Unchecked};
+use mars_client::interchain::escrow::{self, Probe, Unchecked};
 
 use crate::alerts::Alert;
 use crate::gauges;
@@ -24,7 +24,28 @@ const MAX_UNCHECKED: u64 = 1_800;
 #[derive(Debug, Default)]
 pub struct Escrows {
     figures: BTreeMap<String, Standing>,
+    shortfall_witnesses: BTreeMap<String, Witnesses>,
     probes: BTreeMap<String, Probes>,
+}
+
+/// The places of the listed nodes whose last verdict was a problem. Another node's word does not end it.
+#[derive(Debug, Default)]
+struct Witnesses(BTreeSet<usize>);
+
+impl Witnesses {
+    /// Takes whether each node that answered finds the problem. Fails if none does, but a witness was silent.
+    fn hear(&mut self, answers: impl Iterator<Item = (usize, bool)>) -> Result<(), Unchecked> {
+        let mut is_found = false;
+        for (place, finds) in answers {
+            is_found |= finds;
+            if finds {
+                self.0.insert(place);
+            } else {
+                self.0.remove(&place);
+            }
+        }
+        if is_found || self.0.is_empty() { Ok(()) } else { Err(Unchecked::Unretracted) }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +79,12 @@ impl Escrows {
         // Any chain counts, because a forged upgrade of the client could rename the issuer's.
         let lists_nodes = network.mars.chains.iter().any(|other| other.rpc().is_some());
         let (earlier, mut alerts, mut shortfalls) = (std::mem::take(&mut self.figures), vec![], vec![]);
-        for (voucher, (verdict, freeze)) in vouchers.iter().zip(verdicts) {
+        for (voucher, (verdict, probe)) in vouchers.iter().zip(verdicts) {
+            let witnesses = self.shortfall_witnesses.entry(voucher.base.clone()).or_default();
+            let verdict = verdict.and_then(|verdict| {
+                witnesses.hear(verdict.shortfalls.iter().map(|(place, short)| (*place, !short.is_zero())))?;
+                Ok(verdict)
+            });
             let (symbol, before) = (voucher.symbol.as_str(), earlier.get(&voucher.base).copied());
             // No alert ends without a verdict.
             let alert =
@@ -90,8 +116,9 @@ impl Escrows {
             }
             self.figures.insert(voucher.base.clone(), standing);
             let probes = self.probes.entry(voucher.base.clone()).or_default();
-            alerts.extend(probes.alert(symbol, freeze, holds_coins, now, log));
+            alerts.extend(probes.alert(symbol, probe, holds_coins, now, log));
         }
+        self.shortfall_witnesses.retain(|denom, _| self.figures.contains_key(denom));
         self.probes.retain(|denom, _| self.figures.contains_key(denom));
         metrics.replace(gauges::ESCROW_SHORTFALL, shortfalls);
         Ok(alerts)
@@ -103,6 +130,7 @@ impl Escrows {
 struct Probes {
     standing: Option<Standing>,
     have_worked: bool,
+    witnesses: Witnesses,
 }
 
 impl Probes {
@@ -111,12 +139,16 @@ impl Probes {
     fn alert(
         &mut self,
         symbol: &str,
-        found: Result<Option<Freeze>, Unchecked>,
+        found: Result<Probe, Unchecked>,
         holds_coins: bool,
         now: u64,
         log: &dyn Fn(&str),
     ) -> Option<Alert> {
         self.have_worked |= found.is_ok();
+        let found = found.and_then(|probe| {
+            self.witnesses.hear(probe.refusals.into_iter())?;
+            Ok(probe.freeze)
+        });
         let (standing, text, alert) = match found {
             Ok(None) => (Standing::Sound, "not frozen".into(), None),
             Ok(Some(freeze)) => {

@@ -3,6 +3,7 @@
 //! Its chain simulates a transfer of one base unit from the escrow account to itself, which needs no key and no fee.
 //! Injective's `permissions` module refuses that if the coin is paused or the account is blacklisted.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
@@ -13,6 +14,16 @@ use crate::chain::Chain;
 use crate::network::Network;
 use crate::tx::{message, simulate_unsigned};
 use crate::{Error, Refused};
+
+/// What the listed nodes say about a transfer from the escrow.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Probe {
+    /// None if the coins can move. One node's refusal counts, so that no node can hide a freeze.
+    pub freeze: Option<Freeze>,
+    /// Whether each node that gave a verdict refuses it, by its place among the listed nodes.
+    pub refusals: BTreeMap<usize, bool>,
+}
 
 /// The issuer's refusal, as at least one node reports it.
 #[derive(Debug, Clone)]
@@ -45,22 +56,24 @@ impl fmt::Display for Freeze {
     }
 }
 
-/// None if the coins can move. One node's refusal counts, so that no node can hide a freeze.
-pub async fn probe(chain: &Chain, network: &Network, voucher: &str) -> Result<Option<Freeze>, Unchecked> {
+/// Fails if no listed node gives a verdict.
+pub async fn probe(chain: &Chain, network: &Network, voucher: &str) -> Result<Probe, Unchecked> {
     let issuer = Issuer::of(chain, network, voucher).await?;
     let Answers { found, failures } = issuer.ask(|there| is_frozen(chain, there, &issuer)).await;
     if found.is_empty() {
         return Err(Unchecked::Nodes(failures));
     }
+    let refusals = found.iter().map(|answer| (answer.place, answer.value)).collect();
     let (refusing, allowing): (Vec<_>, Vec<_>) = found.into_iter().partition(|answer| answer.value);
-    Ok(refusing.first().map(|first| Freeze {
+    let freeze = refusing.first().map(|first| Freeze {
         node: first.node.clone(),
         chain_id: issuer.source.chain_id,
         account: issuer.account,
         refusing_nodes: refusing.len(),
         allowing_nodes: allowing.len(),
         failed_nodes: failures.len(),
-    }))
+    });
+    Ok(Probe { freeze, refusals })
 }
 
 async fn is_frozen(here: &Chain, there: Chain, issuer: &Issuer) -> Result<bool, Unchecked> {

@@ -34,7 +34,7 @@ async fn probes_match_the_vectors() {
         let network = mock::network(case).await;
         let found = escrow::probe(&Chain::new(network.rpc().unwrap()).unwrap(), &network, "ibc/AB").await;
         let verdict =
-            found.as_ref().map_or("unchecked", |freeze| freeze.as_ref().map_or("none", |_| "frozen"));
+            found.as_ref().map_or("unchecked", |probe| probe.freeze.as_ref().map_or("none", |_| "frozen"));
         assert_eq!(case["freeze"], verdict, "{case}: {found:?}");
     }
 }
@@ -212,6 +212,23 @@ async fn one_nodes_false_alarm_does_not_hide_what_another_finds() {
     assert!(round(["100", "100"]).await.is_empty());
     let theft = round(["70", "70"]).await;
     assert!(theft[0].ends_with("2 of 2 nodes agree"), "{theft:?}");
+}
+
+#[tokio::test]
+async fn only_the_node_that_found_a_problem_can_end_it() {
+    for (kind, witness) in
+        [("escrow_frozen", json!({"refusal": "paused"})), ("escrow", json!({"escrow": [[0, "0"]]}))]
+    {
+        let mut rounds = Rounds::new();
+        assert_eq!(rounds.after(0, json!({"there": [witness, {}]})).await.len(), 1);
+        for _ in 0..2 {
+            assert!(rounds.after(700, json!({"there": [{"fault": "garbage"}, {}]})).await.is_empty());
+            assert_eq!(rounds.incidents.active(), [[kind, "USDC"]]);
+        }
+        let retracted = || json!({"there": [{}, {"fault": "garbage"}]});
+        assert!(rounds.after(60, retracted()).await.is_empty());
+        assert_eq!(rounds.after(600, retracted()).await, [format!("resolved: {kind} USDC")]);
+    }
 }
 
 #[tokio::test]
