@@ -202,13 +202,19 @@ test("a hook that runs out of gas is no freeze, but a transfer needs consent", a
   await page.locator("form button[type=submit]:enabled").waitFor();
 });
 
-test("a freeze that begins during the review stops Confirm", async () => {
+test("a freeze that begins during the review stops Confirm until it is accepted, but an outage does not", async () => {
   const page = await stage.open("/swap?pay=5USDC&get=USDC@noble-1", { wallet: withCounter("9000000") });
   await sees(page, "Usually within a minute");
   await page.locator("form button[type=submit]").click();
   await page.getByRole("button", { name: "Confirm", disabled: false }).waitFor();
+  await refusing(refusals.no_simulation)(page);
+  const review = page.getByRole("dialog");
+  await review.getByText("The app could not check whether the issuer has frozen USDC.").waitFor();
+  await page.getByRole("button", { name: "Confirm", disabled: false }).waitFor();
   await refusing(refusals.paused)(page);
   await page.getByRole("button", { name: "Confirm", disabled: true }).waitFor();
-  await press(page, "Review the new quote");
-  await page.getByRole("dialog").getByText("the issuer has frozen the USDC").waitFor();
+  await review.getByText("the issuer has frozen the USDC").waitFor();
+  await sees(page, "To continue, accept the warning above.");
+  await review.getByLabel("Continue anyway").check();
+  await page.getByRole("button", { name: "Confirm", disabled: false }).waitFor();
 });

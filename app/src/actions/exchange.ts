@@ -43,7 +43,6 @@ export type Losses = {
   stale?: bigint;
   forfeit?: bigint;
   stranded?: bigint;
-  unchecked?: bigint;
 };
 
 /** What somebody agrees to by signing. */
@@ -75,6 +74,8 @@ export type Terms = {
   accrues?: boolean;
   /** The denoms whose escrows `warning` accounts for. A review keeps probing them for a freeze. */
   vouchers?: string[];
+  /** Says which of them could not be probed. Unlike a warning, it never calls for another review. */
+  unchecked?: string | undefined;
   /** Shown above the button; a severe one must be confirmed first, for its `losses`. */
   warning?: { text: string; severe: boolean; losses?: Losses } | undefined;
 };

@@ -1,3 +1,4 @@
+import { t } from "../i18n";
 import { max } from "../money/amount";
 import type { Losses, Terms } from "./exchange";
 
@@ -31,4 +32,22 @@ export function isRequoted(shown: Terms, current: Terms): boolean {
   return (
     moved || shown.order !== current.order || assetsOf(shown) !== assetsOf(current) || graver || hasNewLoss
   );
+}
+
+export const isArrival = ({ name }: { name: string }): boolean => name === t("Arrives");
+export const mayStrand = ({ warning }: Terms): boolean => warning?.losses?.stranded !== undefined;
+
+/**
+ * Adds to a review what the checks of an escrow have found since, and leaves its figures alone. It takes only worse
+ * news, so that a node that keeps changing its answer interrupts the review at most once.
+ */
+export function withEscrowNews<T extends Terms>(shown: T, current: Terms): T {
+  const isWorse = mayStrand(current) || (current.unchecked !== undefined && shown.unchecked === undefined);
+  if (mayStrand(shown) || !isWorse) return shown;
+  return {
+    ...shown,
+    facts: shown.facts.map((fact) => (isArrival(fact) && current.facts.find(isArrival)) || fact),
+    unchecked: current.unchecked,
+    warning: mayStrand(current) ? current.warning : shown.warning,
+  };
 }

@@ -57,10 +57,13 @@ function respond(node: Node, { method, params }: Call): object {
   };
 }
 
+/** The checks remember what a node has found, so each test has its own addresses. */
+let run = 0;
+
 /** Starts the nodes of a case, and returns the arguments of a check. */
 function scene({ here, there }: { here?: object | undefined; there: object[] }): [Rpc, Network, string] {
   const nodes = [{ ...vectors.here, ...here }, ...there.map((each) => ({ ...vectors.there, ...each }))];
-  const address = (at: number) => `http://127.0.0.1/${at}`;
+  const address = (at: number) => `http://127.0.0.1/${run}/${at}`;
   vi.stubGlobal("fetch", async (url: string, { body }: { body: string }) => {
     const node = nodes.find((_, at) => address(at) === url) as Node;
     if (node.fault) return node.fault === "hangs" ? new Promise(() => {}) : new Response("<html>");
@@ -75,6 +78,7 @@ function scene({ here, there }: { here?: object | undefined; there: object[] }):
 }
 
 afterEach(() => {
+  run += 1;
   vi.unstubAllGlobals();
   vi.restoreAllMocks();
 });
@@ -88,8 +92,10 @@ test.each(vectors.cases)("$name", async (each) => {
 });
 
 test.each(vectors.probes)("the probe for a freeze: $name", async (each) => {
+  // The vectors have no verdict of their own for a failed transfer: there, a working node overrules it.
+  const failed = each.there.every((node) => "refusal" in node) ? "unchecked" : "none";
   const found = await checkFreeze(...scene(each)).then(
-    ({ frozen }) => (frozen ? "frozen" : "none"),
+    ({ transfer }) => ({ allowed: "none", failed, frozen: "frozen" })[transfer],
     (error: Error) => error.name.toLowerCase(),
   );
   expect(found).toBe(each.freeze);
@@ -98,12 +104,35 @@ test.each(vectors.probes)("the probe for a freeze: $name", async (each) => {
 test("a node that hangs does not delay the news of a freeze", async () => {
   vi.spyOn(AbortSignal, "timeout").mockImplementation(() => new AbortController().signal);
   const there = [{ fault: "hangs" }, { refusal: "paused" }];
-  expect(await checkFreeze(...scene({ there }))).toMatchObject({ frozen: true });
+  expect(await checkFreeze(...scene({ there }))).toMatchObject({ transfer: "frozen" });
 });
 
-test("a node that is down does not hide another's failed simulation", async () => {
-  const there = [{ fault: "garbage" }, { refusal: "hook_out_of_gas" }];
-  await expect(checkFreeze(...scene({ there }))).rejects.toMatchObject({ reason: "unsimulated" });
+/** A node that gives no verdict. Unlike one that is down, it is not retried, which would take seconds. */
+const STALE = { time: 419_000 };
+
+test.each([STALE, {}])("another node does not hide a failed simulation: %o", async (other) => {
+  const there = [other, { refusal: "hook_out_of_gas" }];
+  expect(await checkFreeze(...scene({ there }))).toMatchObject({ transfer: "failed" });
+});
+
+test.each(["no_simulation", "no_account"])("%s is no failure of the transfer", async (refusal) => {
+  await expect(checkFreeze(...scene({ there: [{ refusal }] }))).rejects.toMatchObject({
+    reason: "unanswered",
+  });
+});
+
+test.each([
+  [checkFreeze, { refusal: "paused" }, { transfer: "frozen" }, { transfer: "allowed" }],
+  [checkFreeze, { refusal: "hook_out_of_gas" }, { transfer: "failed" }, { transfer: "allowed" }],
+  [checkEscrow, { escrow: [[0, "70"]] }, { shortfall: 30n }, { shortfall: 0n }],
+])("a bad finding stands until the same node withdraws it: %#", async (check, faulty, bad, fine) => {
+  const ask = (...there: object[]) => check(...scene({ there }));
+  expect(await ask(faulty, {})).toMatchObject(bad);
+  expect(await ask(STALE, {})).toMatchObject(bad);
+  expect(await ask(STALE, STALE)).toMatchObject(bad);
+  expect(await ask({}, STALE)).toMatchObject(fine);
+  // Good news does not outlast its node.
+  await expect(ask(STALE, STALE)).rejects.toMatchObject({ reason: "behind" });
 });
 
 test("the probe is the request that Injective's node accepted", () => {

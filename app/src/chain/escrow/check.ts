@@ -2,7 +2,7 @@
 // and tests/vectors/escrows.json has its cases.
 
 import { type Network, NodeError, type Rpc, runQuery } from "mars-sdk";
-import { askEach, issuerOf } from "./issuer";
+import { issuerOf, worstOfNodes } from "./issuer";
 import { commonMoment } from "./moment";
 import { type Source, textsOf } from "./source";
 import { failedHere, failedThere } from "./unchecked";
@@ -26,9 +26,12 @@ export type Verdict = {
   shortfall: bigint;
 };
 
+const askNodes = worstOfNodes<Verdict>(({ shortfall }) => shortfall);
+
 /** The worst that any listed node reports, so that no node can hide a shortfall. Fails with `Unchecked`. */
 export async function checkEscrow(here: Rpc, network: Network, voucher: string): Promise<Verdict> {
-  const { source, account, nodes } = await issuerOf(here, network, voucher);
+  const issuer = await issuerOf(here, network, voucher);
+  const { source, account } = issuer;
   const compare = async (there: Rpc, signal: AbortSignal): Promise<Verdict> => {
     const moment = await commonMoment(here, there, source.chainId, signal);
     const [supply, escrow] = await Promise.all([
@@ -51,8 +54,7 @@ export async function checkEscrow(here: Rpc, network: Network, voucher: string):
       shortfall,
     };
   };
-  const verdicts = await askEach(nodes, compare);
-  return verdicts.reduce((worst, next) => (next.shortfall > worst.shortfall ? next : worst));
+  return askNodes(issuer, compare);
 }
 
 /** Each request ends with a denom, and gets one coin. Chains spell out a zero, so an empty response is not one. */

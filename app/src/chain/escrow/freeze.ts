@@ -4,34 +4,41 @@
 import { type Network, type Query, QueryFailed, type Rpc, runQuery } from "mars-sdk";
 import { decodeFields, encodeFields, fromHex } from "mars-sdk/wire";
 import { failure } from "../../wallet/failure";
-import { askEach, issuerOf } from "./issuer";
+import { issuerOf, worstOfNodes } from "./issuer";
 import { latestBlocks } from "./moment";
 import type { Source } from "./source";
-import { failedThere, Unchecked } from "./unchecked";
+import { failedThere } from "./unchecked";
 
-export type Freeze = { source: Source; frozen: boolean };
+/** The transfer has `failed` if it was executed, and stopped by something other than the issuer's decision. */
+export type Freeze = { source: Source; transfer: keyof typeof SEVERITY };
 
-/** Frozen if any listed node says so. Fails with `Unchecked`. It is apart from `checkEscrow`, so neither hides the other. */
+const SEVERITY = { allowed: 0n, failed: 1n, frozen: 2n };
+const askNodes = worstOfNodes<Freeze>(({ transfer }) => SEVERITY[transfer]);
+
+/** The worst that any listed node reports. Fails with `Unchecked`. It is apart from `checkEscrow`, so neither hides the other. */
 export async function checkFreeze(here: Rpc, network: Network, voucher: string): Promise<Freeze> {
-  const { source, account, nodes } = await issuerOf(here, network, voucher);
+  const issuer = await issuerOf(here, network, voucher);
+  const { source, account } = issuer;
   return new Promise((resolve, reject) => {
-    // A node that hangs must not hold back the warning of another.
-    const probe = async (there: Rpc): Promise<void> => {
+    const probe = async (there: Rpc): Promise<Freeze> => {
       await latestBlocks(here, there, source.chainId);
-      if (await isRefused(there, account, source.denom)) resolve({ source, frozen: true });
+      const found = { source, transfer: await simulate(there, account, source.denom) };
+      // A node that hangs must not hold back the warning of another.
+      if (found.transfer === "frozen") resolve(found);
+      return found;
     };
-    askEach(nodes, probe).then(() => resolve({ source, frozen: false }), reject);
+    askNodes(issuer, probe).then(resolve, reject);
   });
 }
 
-async function isRefused(there: Rpc, account: string, denom: string): Promise<boolean> {
+async function simulate(there: Rpc, account: string, denom: string): Promise<Freeze["transfer"]> {
   try {
     await runQuery(there, selfSend(account, denom));
-    return false;
+    return "allowed";
   } catch (error) {
     if (!(error instanceof QueryFailed)) return failedThere(error);
-    if (failure(error).kind === "blocked by issuer") return true;
-    throw new Unchecked("unsimulated", error);
+    if (failure(error).kind === "blocked by issuer") return "frozen";
+    return error.message.includes("message index") ? "failed" : failedThere(error);
   }
 }
 

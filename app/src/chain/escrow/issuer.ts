@@ -22,16 +22,33 @@ export async function issuerOf(here: Rpc, network: Network, voucher: string): Pr
   return { source, account: escrowAccount(source, file.bech32_prefix), nodes };
 }
 
-/** The answers of the nodes that give one in time. Without any, a failed simulation outranks the other errors. */
-export async function askEach<T>(
-  nodes: Rpc[],
-  ask: (there: Rpc, signal: AbortSignal) => Promise<T>,
-): Promise<T[]> {
-  const results = await Promise.allSettled(nodes.map((there) => inTime((signal) => ask(there, signal))));
-  const answers = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
-  if (answers.length > 0) return answers;
-  const errors = results.flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
-  throw errors.find((error) => error instanceof Unchecked && error.reason === "unsimulated") ?? errors[0];
+/**
+ * Returns a function that asks every node, and gives the finding of the greatest `severity`, where zero means fine.
+ * A node's bad finding stands until that node gives another, so that its outage does not let the others overrule it.
+ */
+export function worstOfNodes<T>(severity: (finding: T) => bigint) {
+  const standing = new Map<string, T>();
+  return async (
+    { source, nodes }: Issuer,
+    ask: (there: Rpc, signal: AbortSignal) => Promise<T>,
+  ): Promise<T> => {
+    const latest = async (there: Rpc): Promise<T> => {
+      const key = `${there.address} ${source.channel} ${source.denom}`;
+      try {
+        const finding = await inTime((signal) => ask(there, signal));
+        standing.set(key, finding);
+        return finding;
+      } catch (error) {
+        const last = standing.get(key);
+        if (last === undefined || severity(last) === 0n) throw error;
+        return last;
+      }
+    };
+    const results = await Promise.allSettled(nodes.map(latest));
+    const findings = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
+    if (findings.length === 0) throw results.find((result) => result.status === "rejected")?.reason;
+    return findings.reduce((worst, next) => (severity(next) > severity(worst) ? next : worst));
+  };
 }
 
 function inTime<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {

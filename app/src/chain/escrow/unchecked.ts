@@ -9,7 +9,6 @@ const REASONS = {
   ahead: t("This chain's node is too far behind."),
   unanswered: t("The other chain's node gave no usable answer."),
   unanswered_here: t("This chain's node gave no usable answer."),
-  unsimulated: t("A simulated transfer failed for another reason."),
   slow: t("The nodes took too long."),
 };
 

@@ -73,6 +73,6 @@ test.each([
   ["rejected", "uusdc", false, "Your refund is on its way"],
   ["rejected", "transfer/channel-0/uxms", true, "Your refund is on its way"],
 ])("the refund of a %s transfer of %s, with a freeze: %s", (stage, denom, frozen, text) => {
-  const loads = { fate: { stage, events: [] }, freeze: { frozen } };
+  const loads = { fate: { stage, events: [] }, freeze: { transfer: frozen ? "frozen" : "allowed" } };
   expect(textOf(<Inbound denom={denom} />, { answers: {}, loads, now: NOW })).toContain(text);
 });

@@ -88,7 +88,7 @@ function whyRefunded(fate: Fate, to: string, now: number): string {
 function useRefundFrozen({ denom, channel, farChannel }: Packet, isDue: boolean): boolean {
   const isEscrowed = useApp().home !== undefined && !denom.startsWith(`transfer/${channel}/`);
   const denoms = isDue && isEscrowed ? [voucher({ port: TRANSFER_PORT, channel: farChannel }, denom)] : [];
-  return useFreezes(denoms).some(({ value }) => value?.frozen);
+  return useFreezes(denoms).some(({ value }) => value?.transfer === "frozen");
 }
 
 export function Journey({ packet }: { packet: Packet }) {

@@ -2,7 +2,7 @@ import type { Calls, GasPrice } from "mars-sdk";
 import { type ReactNode, useEffect, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { formatAmount } from "../../actions/preview";
-import { isRequoted } from "../../actions/requote";
+import { isRequoted, mayStrand, withEscrowNews } from "../../actions/requote";
 import { listOf, t } from "../../i18n";
 import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
@@ -39,7 +39,9 @@ export function useReviewer(step: Progress | undefined) {
 
 /** The last look before the wallet opens. Its figures stand still, and they are what gets signed. */
 export function Review({ action, current, consented, confirm, close }: Props) {
-  const [shown, show] = useState(current);
+  const [held, show] = useState(current);
+  const shown = held && current ? withEscrowNews(held, current) : held;
+  if (shown !== held) show(shown);
   const [title] = useState(action);
   const [agreed, agree] = useConsent(shown?.warning, consented);
   const rehearsal = useRehearsal(shown?.calls, { every: FEE_REFRESH, memo: shown?.memo });
@@ -78,6 +80,11 @@ export function Review({ action, current, consented, confirm, close }: Props) {
         {current === undefined && (
           <p className="note bad" role="alert">
             {t("This is not possible at the moment. Close the review to see why.")}
+          </p>
+        )}
+        {mayStrand(shown) && !agreed && !changed && (
+          <p className="note warn" role="alert">
+            {t("The coin may not be able to return to its issuer. To continue, accept the warning above.")}
           </p>
         )}
         {changed && (

@@ -1,7 +1,7 @@
 import type { Asset } from "mars-sdk";
 import { expect, test } from "vitest";
 import type { Terms } from "../../actions/exchange";
-import { isCovered, isRequoted } from "../../actions/requote";
+import { isCovered, isRequoted, withEscrowNews } from "../../actions/requote";
 import { Unchecked } from "../../chain/escrow/unchecked";
 import { network } from "../../test/network";
 import { textOf } from "../../test/render";
@@ -14,7 +14,7 @@ const [usdm, xms, voucher] = [
 ];
 const abroad = { ...voucher, key: `${voucher.key}@noble-1`, id: { native: "uusdc" }, local: voucher };
 const source = { chainId: "noble-1" };
-const FROZEN = { freeze: { source, frozen: true } };
+const FROZEN = { freeze: { source, transfer: "frozen" } };
 
 const sums = (assets: Asset[]) => assets.map((asset) => ({ asset, amount: 1n }));
 const trade = (pays: Asset[], gets: Asset[]): Terms => ({ pays: sums(pays), gets: sums(gets), facts: [] });
@@ -48,14 +48,17 @@ test.each<[string, Terms, boolean]>([
 test.each([
   [FROZEN, "Maybe not: see the warning", false],
   [{ escrow: { source, shortfall: 1n } }, "Maybe not: see the warning", false],
-  [{ freeze: { source, frozen: false } }, "Soon", false],
+  [{ freeze: { source, transfer: "allowed" } }, "Soon", false],
   [{}, "Checking…", true],
 ])("a sale promises its arrival only after the check: %#", (loads, value, waits) => {
   expect(checked(sale, loads)).toMatchObject({ terms: { facts: [{ value }] }, waits });
 });
 
+/** False for a mere note, and undefined if nothing is said. */
+const needsConsent = (terms?: Terms) => terms?.warning?.severe ?? (terms?.unchecked ? false : undefined);
+
 const UNKNOWN = "Unknown: not checked for a freeze";
-const FAILED = { freeze: new Unchecked("unsimulated") };
+const FAILED = { freeze: { source, transfer: "failed" } };
 const holding = (escrow: bigint) => ({ escrow: { source, escrow, shortfall: 0n } });
 
 test.each([
@@ -69,15 +72,35 @@ test.each([
   ["the connection cannot be checked", { freeze: new Unchecked("unsupported") }, "Soon", undefined],
 ])("without a verdict because %s", (_, loads, arrives, severe) => {
   const { terms, waits } = checked(sale, loads);
-  expect([terms?.facts[0]?.value, terms?.warning?.severe, waits]).toEqual([arrives, severe, false]);
-  // An exit on this chain promises no arrival, so it mentions only what needs consent.
-  expect(checked(trade([usdm], [voucher]), loads).terms?.warning?.severe).toBe(severe || undefined);
+  expect([terms?.facts[0]?.value, needsConsent(terms), waits]).toEqual([arrives, severe, false]);
+  const exit = checked(trade([usdm], [voucher]), loads);
+  expect([needsConsent(exit.terms), exit.waits]).toEqual([severe, false]);
 });
 
-test("an open review does not keep its promise once the probe fails", () => {
-  const poor = { ...sale, warning: { text: "Poor.", severe: false } };
-  const { terms = expect.unreachable() } = checked(poor, { freeze: new Unchecked("unanswered") });
-  expect(isRequoted(poor, terms)).toBe(true);
+test("a flaky node interrupts a review once, and never as a new quote", () => {
+  const [fine, down] = [{ freeze: { source, transfer: "allowed" } }, { freeze: new Unchecked("unanswered") }];
+  let shown: Terms = sale;
+  const seen = [fine, down, fine, FAILED, down, FAILED, fine, FROZEN].map((loads) => {
+    const { terms = expect.unreachable() } = checked(sale, loads);
+    const before = shown;
+    shown = withEscrowNews(shown, terms);
+    expect(isRequoted(shown, terms)).toBe(false);
+    return shown === before ? "same" : [shown.facts[0]?.value, needsConsent(shown)];
+  });
+  const [noted, warned] = [
+    [UNKNOWN, false],
+    ["Maybe not: see the warning", true],
+  ];
+  expect(seen).toEqual(["same", noted, "same", warned, "same", "same", "same", "same"]);
+});
+
+test("news of an escrow does not slip other figures into a review", () => {
+  const { terms = expect.unreachable() } = checked(
+    { ...sale, gets: [{ asset: abroad, amount: 9n }] },
+    FROZEN,
+  );
+  const shown = withEscrowNews(sale, terms);
+  expect([shown.gets, isRequoted(shown, terms)]).toEqual([sale.gets, true]);
 });
 
 test("an exit on this chain never waits for the other one", () => {

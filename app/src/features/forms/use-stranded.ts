@@ -1,6 +1,7 @@
 import type { Asset } from "mars-sdk";
 import type { Terms } from "../../actions/exchange";
 import { joinWarnings } from "../../actions/price-limits";
+import { isArrival } from "../../actions/requote";
 import type { Unchecked } from "../../chain/escrow/unchecked";
 import { t } from "../../i18n";
 import { isForeign, localOf } from "../../money/located";
@@ -18,7 +19,7 @@ function atStake({ pays, gets, returns }: Terms): Asset[] {
   return returns ? [...bought, returns] : bought;
 }
 
-/** Severe if there is a sign that the voucher cannot return, and mild if the probe merely got no answer. */
+/** The warning if there is a sign that the voucher cannot return. */
 function warningOf({ asset: { symbol }, figures, freeze, trouble }: EscrowChecks): Terms["warning"] {
   const severe = (text: string) => ({ text, severe: true, losses: { stranded: 10_000n } });
   if (trouble) {
@@ -27,12 +28,7 @@ function warningOf({ asset: { symbol }, figures, freeze, trouble }: EscrowChecks
       `${t("You could be left with {symbol} that cannot return to {chain}.", { symbol, chain })} ${text}`,
     );
   }
-  const reason = (freeze.cause as Partial<Unchecked> | undefined)?.reason;
-  if (freeze.error === undefined || reason === "unlisted" || reason === "unsupported") return undefined;
-  if (reason !== "unsimulated") {
-    const text = t("The app could not check whether the issuer has frozen {symbol}.", { symbol });
-    return { text, severe: false, losses: { unchecked: 0n } };
-  }
+  if (freeze.value?.transfer !== "failed") return undefined;
   // An empty escrow has nothing to send.
   if (figures.value?.escrow === 0n && figures.error === undefined) return undefined;
   return severe(
@@ -41,6 +37,13 @@ function warningOf({ asset: { symbol }, figures, freeze, trouble }: EscrowChecks
       { symbol },
     ),
   );
+}
+
+/** The note if a probe that could have had an answer got none. */
+function noteOf({ asset: { symbol }, freeze }: EscrowChecks): string[] {
+  const reason = (freeze.cause as Partial<Unchecked> | undefined)?.reason;
+  if (freeze.error === undefined || reason === "unlisted" || reason === "unsupported") return [];
+  return [t("The app could not check whether the issuer has frozen {symbol}.", { symbol })];
 }
 
 /**
@@ -57,16 +60,16 @@ export function useStranded<T extends Terms>(
     ({ asset }) => assets.some(({ key }) => key === asset.key),
   );
   if (terms === undefined || checks.length === 0) return { terms, waits: false };
-  const isArrival = ({ name }: { name: string }) => name === t("Arrives");
-  const arrives = terms.facts.some(isArrival);
-  const warning = checks
-    .map(warningOf)
-    .filter((each) => arrives || each?.severe)
-    .reduce(joinWarnings, undefined);
-  const waits = arrives && !warning?.severe && checks.some(({ freeze }) => !freeze.value && !freeze.error);
-  const doubt = waits ? t("Checking…") : warning && t("Unknown: not checked for a freeze");
-  const value = warning?.severe ? t("Maybe not: see the warning") : doubt;
+  const warning = checks.map(warningOf).reduce(joinWarnings);
+  const unchecked = warning ? undefined : checks.flatMap(noteOf).join(" ") || undefined;
+  const waits =
+    terms.facts.some(isArrival) && !warning && checks.some(({ freeze }) => !freeze.value && !freeze.error);
+  const doubt = waits ? t("Checking…") : unchecked && t("Unknown: not checked for a freeze");
+  const value = warning ? t("Maybe not: see the warning") : doubt;
   const facts = terms.facts.map((fact) => (value && isArrival(fact) ? { ...fact, value } : fact));
   const vouchers = checks.map(({ denom }) => denom);
-  return { terms: { ...terms, facts, vouchers, warning: joinWarnings(warning, terms.warning) }, waits };
+  return {
+    terms: { ...terms, facts, vouchers, unchecked, warning: joinWarnings(warning, terms.warning) },
+    waits,
+  };
 }

@@ -4,7 +4,7 @@ import { isCovered } from "../../actions/requote";
 import { t } from "../../i18n";
 
 type Props = {
-  of: Pick<Outcome, "warning">;
+  of: Pick<Outcome, "warning" | "unchecked">;
   verb: string;
   agreed: boolean;
   agree: (agreed: boolean) => void;
@@ -17,12 +17,12 @@ export function useConsent(warning: Outcome["warning"], given = false): [boolean
 }
 
 /** The warning of an outcome, with a box to confirm a severe one. */
-export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
-  if (warning === undefined) return null;
+export function Warning({ of: { warning, unchecked }, verb, agreed, agree }: Props) {
+  if (warning === undefined && unchecked === undefined) return null;
   return (
-    <div className={warning.severe ? "note bad" : "note warn"}>
-      {warning.text}
-      {warning.severe && (
+    <div className={warning?.severe ? "note bad" : "note warn"}>
+      {[unchecked, warning?.text].filter(Boolean).join(" ")}
+      {warning?.severe && (
         <label className="tick">
           <input type="checkbox" checked={agreed} onChange={(event) => agree(event.currentTarget.checked)} />{" "}
           {t("{verb} anyway", { verb })}

@@ -67,10 +67,10 @@ const source = { chainId: "noble-1", denom: "uusdc" };
 const figures = (shortfall: bigint) => ({ source, node: "node", time: 0, supply: 2n, escrow: 2n, shortfall });
 
 test.each([
-  [{ freeze: { source, frozen: true } }, FROZEN],
-  [{ freeze: { source, frozen: true }, escrow: figures(0n) }, FROZEN],
-  [{ freeze: { source, frozen: true }, escrow: figures(1_500_000n) }, `${FROZEN} ${SHORT}`],
-  [{ freeze: { source, frozen: false }, escrow: figures(1_500_000n) }, SHORT],
+  [{ freeze: { source, transfer: "frozen" } }, FROZEN],
+  [{ freeze: { source, transfer: "frozen" }, escrow: figures(0n) }, FROZEN],
+  [{ freeze: { source, transfer: "frozen" }, escrow: figures(1_500_000n) }, `${FROZEN} ${SHORT}`],
+  [{ freeze: { source, transfer: "allowed" }, escrow: figures(1_500_000n) }, SHORT],
 ])("a freeze shows like a shortfall, and neither check hides the other: %#", (loads, text) => {
   const held = [{ asset: { native: "ibc/AB" }, listed: true }] as Parameters<typeof Escrows>[0]["held"];
   const page = (part: ReactNode) => textOf(<AtHome>{part}</AtHome>, { answers: {}, now: 0, loads });

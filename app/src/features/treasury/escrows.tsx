@@ -77,7 +77,12 @@ function Escrow({ asset, figures, freeze, trouble }: EscrowChecks): ReactNode {
       <NotChecked of={figures}>{t("Not checked.")}</NotChecked>
       {!verdict && error === undefined && <p className="dim">{t("Checking…")}</p>}
       {freeze.error !== error && <NotChecked of={freeze}>{t("Not checked for a freeze.")}</NotChecked>}
-      {freeze.error === undefined && freeze.value?.frozen === false && (
+      {freeze.error === undefined && freeze.value?.transfer === "failed" && (
+        <div className="note">
+          <b>{t("Not checked for a freeze.")}</b> {t("A simulated transfer failed for another reason.")}
+        </div>
+      )}
+      {freeze.error === undefined && freeze.value?.transfer === "allowed" && (
         <p className="dim">{t("A simulated transfer shows no freeze by the issuer.")}</p>
       )}
     </section>

@@ -52,7 +52,7 @@ function troubleOf(
   if (chainId === undefined) return undefined;
   const chain = chainName(network, chainId);
   const text = [
-    freeze?.frozen &&
+    freeze?.transfer === "frozen" &&
       t("A node of {chain} reports that the issuer has frozen the {symbol} in escrow there.", {
         chain,
         symbol: asset.symbol,
