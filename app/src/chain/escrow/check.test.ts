@@ -92,10 +92,8 @@ test.each(vectors.cases)("$name", async (each) => {
 });
 
 test.each(vectors.probes)("the probe for a freeze: $name", async (each) => {
-  // The vectors have no verdict of their own for a failed transfer: there, a working node overrules it.
-  const failed = each.there.every((node) => "refusal" in node) ? "unchecked" : "none";
   const found = await checkFreeze(...scene(each)).then(
-    ({ transfer }) => ({ allowed: "none", failed, frozen: "frozen" })[transfer],
+    ({ transfer }) => ({ allowed: "none", failed: "unchecked", frozen: "frozen" })[transfer],
     (error: Error) => error.name.toLowerCase(),
   );
   expect(found).toBe(each.freeze);

@@ -56,11 +56,13 @@ impl fmt::Display for Freeze {
     }
 }
 
-/// Fails if no listed node gives a verdict.
+/// Fails if no listed node gives a verdict, or if none refuses the transfer but it fails on one.
 pub async fn probe(chain: &Chain, network: &Network, voucher: &str) -> Result<Probe, Unchecked> {
     let issuer = Issuer::of(chain, network, voucher).await?;
     let Answers { found, failures } = issuer.ask(|there| is_frozen(chain, there, &issuer)).await;
-    if found.is_empty() {
+    // Another node's success does not hide a transfer that fails.
+    let has_failed = failures.iter().any(|(_, why)| matches!(why, Unchecked::Transfer(_)));
+    if found.iter().all(|answer| !answer.value) && (found.is_empty() || has_failed) {
         return Err(Unchecked::Nodes(failures));
     }
     let refusals = found.iter().map(|answer| (answer.place, answer.value)).collect();
