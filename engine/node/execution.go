@@ -3,7 +3,9 @@ package main
 import (
 	"bytes"
 	"errors"
+	"sync"
 
+	storetypes "cosmossdk.io/store/types"
 	abci "github.com/cometbft/cometbft/abci/types"
 	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
@@ -76,7 +78,8 @@ func (n *node) isUpgradeDue(ctx sdk.Context, height int64) bool {
 
 // finalize returns the result of the decided block, and executes it unless that has happened during the votes.
 func (n *node) finalize(request *abci.RequestFinalizeBlock) (*abci.ResponseFinalizeBlock, error) {
-	if bytes.Equal(request.Hash, n.proposalHash) {
+	isProposal := bytes.Equal(request.Hash, n.proposalHash)
+	if isProposal {
 		n.awaitExecution()
 	} else {
 		n.abortExecution()
@@ -84,7 +87,28 @@ func (n *node) finalize(request *abci.RequestFinalizeBlock) (*abci.ResponseFinal
 	defer n.execution.Reset()
 	n.simulations.close()
 	defer n.simulations.open()
+	// These are the SDK's own conditions for keeping the execution. Nothing could undo the writes of any other.
+	if isProposal && n.execution.Initialized() && !n.execution.AbortIfNeeded(request.Hash) {
+		if result, _ := n.execution.WaitResult(); result != nil {
+			n.writeStores()
+		}
+	}
 	return n.App.FinalizeBlock(request)
+}
+
+// writeStores puts the decided block's changes into the stores' trees, which the SDK would do for one store after another.
+// On a large state, each change reads many nodes from the database. The trees share nothing else, and each gets its
+// changes in the SDK's order, so their hashes are the same.
+func (n *node) writeStores() {
+	state := n.GetContextForFinalizeBlock(nil).MultiStore()
+	if state.TracingEnabled() {
+		return // all stores would write to one trace
+	}
+	var writers sync.WaitGroup
+	for _, key := range n.GetStoreKeys() {
+		writers.Go(state.GetKVStore(key).(storetypes.CacheWrap).Write)
+	}
+	writers.Wait()
 }
 
 func (n *node) awaitExecution() {
