@@ -116,6 +116,8 @@ impl Job {
             Self::Guard => max_daily_spend.saturating_mul(Uint128::new(3)),
             // Anyone can trigger these jobs, so they must not exhaust the fee budget.
             Self::Reclaim | Self::Refund | Self::Burn => max_daily_spend / Uint128::new(2),
+            // Races that rivals win cost fees too, and must leave some for the peg and redemptions.
+            Self::Liquidate => max_daily_spend.saturating_sub(max_daily_spend / Uint128::new(4)),
             _ => max_daily_spend,
         }
     }

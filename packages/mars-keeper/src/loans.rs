@@ -55,8 +55,13 @@ impl Debt {
 
 impl Troubled {
     /// Sorts the loans on which lenders could lose most first, and then the largest debts.
-    pub fn rank(&self) -> Reverse<(u128, Uint128)> {
+    fn rank(&self) -> Reverse<(u128, Uint128)> {
         Reverse((self.exposure, self.loan.due))
+    }
+
+    /// Like `rank`, but only to within a factor of two.
+    pub fn rough_rank(&self) -> Reverse<[Option<u32>; 2]> {
+        Reverse([self.exposure, self.loan.due.u128()].map(u128::checked_ilog2))
     }
 }
 
@@ -66,7 +71,7 @@ pub async fn liquidatable(chain: &Chain, network: &Network, now: u64) -> Result<
     Ok(found.into_iter().map(|troubled| (troubled.date, troubled.loan)).collect())
 }
 
-/// In the order of [`Troubled::rank`].
+/// Those on which lenders could lose most come first.
 pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
     let prices = prices(view).await?;
     if prices.is_empty() {
@@ -164,7 +169,7 @@ async fn collateral_in_use(view: View<'_>) -> Result<Vec<CollateralEntry>> {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use cosmwasm_std::Addr;
     use mars_types::Asset;
     use mars_types::fixed_income::Loan;
@@ -172,7 +177,7 @@ mod tests {
 
     use super::*;
 
-    fn btc(usd: Option<u128>) -> Priced {
+    pub fn btc(usd: Option<u128>) -> Priced {
         let entry = CollateralEntry {
             asset: Asset::Native("sats".into()),
             level: Level::Gold,
@@ -187,7 +192,7 @@ mod tests {
     }
 
     /// A loan of `usdm` against 0.1 BTC, late from second 1,000 on.
-    fn loan(usdm: u128) -> LoanResponse {
+    pub fn loan(usdm: u128) -> LoanResponse {
         let debt = Uint128::new(usdm * 1_000_000);
         LoanResponse {
             asset: Asset::Native("sats".into()),

@@ -5,10 +5,14 @@ use mars_client::{Error, Refused, Result};
 use mars_types::RefusalCode;
 
 use crate::account::Account;
+use crate::config::Config;
 use crate::jobs::liquidate::{Series, Step};
 use crate::jobs::{Call, Job, View};
 use crate::shared::{Planned, Shared};
 use crate::turns::Turns;
+
+/// Calls or loans in a transaction of at most 3 million gas, which fits into an urgent payer's share of a block.
+const URGENT_BATCH: usize = 5;
 
 pub enum Mode<'a> {
     /// Estimates the first calls, and sends nothing.
@@ -26,6 +30,8 @@ pub struct Run<'a> {
     mode: Mode<'a>,
     results: Vec<Result<Planned>>,
     is_waiting: bool,
+    /// Whether one of its transactions has found no room in a block.
+    has_expired: bool,
 }
 
 enum Outcome {
@@ -38,7 +44,7 @@ enum Outcome {
 
 impl<'a> Run<'a> {
     pub fn new(shared: &'a Shared, account: &'a mut Account, job: Job, mode: Mode<'a>) -> Self {
-        Self { shared, account, job, mode, results: vec![], is_waiting: false }
+        Self { shared, account, job, mode, results: vec![], is_waiting: false, has_expired: false }
     }
 
     /// Does what is due, and returns the result of each call. None while other keepers have their turn.
@@ -69,11 +75,20 @@ impl<'a> Run<'a> {
     /// Liquidates batch after batch. Returns the error that ends the series early.
     async fn liquidate(&mut self, view: View<'a>, max_usdm: Uint128) -> Result<()> {
         let (shared, fee_denom) = (self.shared, &self.shared.config.chain.max_gas_price.denom);
-        let series = Series::read(view, self.account.address.as_ref(), max_usdm, fee_denom).await?;
-        let Some(mut series) = series else { return Ok(()) };
+        let (account, pace) = (self.account.address.as_ref(), shared.pace.get());
+        let Some(mut series) = Series::read(view, account, max_usdm, fee_denom, pace).await? else {
+            return Ok(());
+        };
+        let result = self.batches(&mut series).await;
+        shared.pace.set(series.pace);
+        result
+    }
+
+    async fn batches(&mut self, series: &mut Series) -> Result<()> {
+        let shared = self.shared;
         loop {
             let view = shared.view().await?;
-            let step = series.next(view).await;
+            let step = series.next(view, self.max_batch(view).await).await;
             for failure in series.failures.drain(..) {
                 // A transaction that was sent has been counted.
                 if matches!(failure, Error::Rejected(_)) {
@@ -144,7 +159,14 @@ impl<'a> Run<'a> {
     /// together are made one by one.
     async fn make(&mut self, view: View<'_>, calls: &[Call]) -> Vec<(Call, Refused)> {
         let mut rejected = vec![];
-        for group in calls.chunks(self.job.calls_per_transaction()) {
+        let mut rest = calls;
+        while !rest.is_empty() {
+            let mut size = self.job.calls_per_transaction().min(rest.len());
+            if size > URGENT_BATCH {
+                size = size.min(self.max_batch(view).await);
+            }
+            let group;
+            (group, rest) = rest.split_at(size);
             if group.len() > 1
                 && let Outcome::Done(done) = self.attempt(view, &Call::join(group)).await
             {
@@ -185,7 +207,23 @@ impl<'a> Run<'a> {
             return Outcome::Done(Planned { job, why, fee, reward, txhash: None });
         }
         let sent = shared.send_estimated(self.account, job, call, estimate, view.now).await;
+        self.has_expired |= matches!(sent, Err(Error::NotIncluded { .. }));
         sent.map_or_else(Outcome::Failed, Outcome::Done)
+    }
+
+    /// A key's transactions execute in order, so a batch that waits for room would hold up its reports and pauses.
+    async fn max_batch(&self, view: View<'_>) -> usize {
+        let Config { chain, feed, guard, .. } = &self.shared.config;
+        let mut urgent = feed.iter().flat_map(|feed| &feed.keys).chain(guard.iter().map(|guard| &guard.key));
+        let is_crowded = async || -> Result<bool> {
+            let [listed, max] = self.shared.gas_prices()?;
+            let quote = view.chain.quoted_gas_price(&listed.denom).await?;
+            Ok(quote.is_some_and(|quote| quote > listed.amount.min(max.amount)))
+        };
+        if urgent.any(|key| *key == chain.key) && (self.has_expired || is_crowded().await.unwrap_or(true)) {
+            return URGENT_BATCH;
+        }
+        usize::MAX
     }
 
     /// For a job that has a call to make.

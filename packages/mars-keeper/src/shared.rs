@@ -1,6 +1,6 @@
 //! State shared by the loops of a keeper.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::sync::{Mutex, PoisonError};
 
 use cosmwasm_std::{Decimal, Uint128};
@@ -13,6 +13,7 @@ use crate::account::{Account, Budget, Estimate};
 use crate::config::Config;
 use crate::guard::Guard;
 use crate::health::Health;
+use crate::jobs::liquidate::Pace;
 use crate::jobs::{Call, Job, View, is_worth, peg};
 use crate::markets::Markets;
 use crate::node::BlockClock;
@@ -31,6 +32,8 @@ pub struct Shared {
     pub max_daily_spend: Uint128,
     /// The most that one transaction pays for loans, uusdm; none: no loans are liquidated.
     pub max_usdm: Option<Uint128>,
+    /// Where the last series of liquidations left off.
+    pub pace: Cell<Pace>,
     /// None: the keeper does not trade.
     pub peg: Option<peg::Limits>,
     fee_decimals: u32,
@@ -86,6 +89,7 @@ impl Shared {
             guard: RefCell::default(),
             max_daily_spend,
             max_usdm,
+            pace: Cell::default(),
             peg,
             fee_decimals,
             clock: Mutex::new(BlockClock::new()),

@@ -5,26 +5,31 @@
 //! prices, pools and balance of that moment, so the queries grow in proportion to the loans.
 
 mod market;
+mod pace;
 mod payment;
+#[cfg(test)]
+mod tests;
 
 use cosmwasm_std::{Addr, Uint128};
 use futures_util::{StreamExt, stream};
 use mars_client::coins::Coins;
-use mars_client::{Error, Kind, Refused, Result};
+use mars_client::{Error, Kind, Result};
 use mars_types::{Asset, RefusalCode};
+use sha2::{Digest, Sha256};
 
 use self::market::{Market, Sale};
+use self::pace::MAX_BATCH;
+pub use self::pace::Pace;
 use self::payment::{Payment, Quote};
 use super::{Call, View};
-use crate::loans::{self, Debt, Troubled};
+use crate::loans::{self, Debt, Priced, Troubled};
 
-/// Loans in one transaction. Their gas limit of about 20 million leaves half of the Mars chain's block to prices and
-/// trades.
-const MAX_BATCH: usize = 40;
 /// Queries that wait for the node at the same time.
 const PARALLEL_QUERIES: usize = 8;
 /// The loans that were passed over get another look after this many payments for each of them.
 const PAYMENTS_PER_RETRY: usize = 4;
+/// So many of the worst of them get one before each batch, or as many as the batch has loans.
+const MIN_RETRIES: usize = 4;
 /// The balance reserved for fees if the keeper pays them in USDM, in uusdm.
 const FEE_RESERVE: Uint128 = Uint128::new(10_000_000);
 
@@ -37,20 +42,35 @@ pub struct Series {
     /// The part of the balance that is not for the next batch, in uusdm.
     reserved: Uint128,
     entries: Vec<Entry>,
-    /// How many loans the next batch may have. Failures halve it, until the loan that causes them is alone.
-    size: usize,
-    /// Lower than [`MAX_BATCH`] if the node has too little gas for a simulation.
-    max_size: usize,
+    /// Where this keeper begins among loans of about equal rank. Keepers go round them in the same order, each from
+    /// its own random start, so that their batches rarely overlap.
+    start: u64,
+    /// How many loans the next step quotes.
+    window: usize,
+    /// Whether the worst loans that were passed over have had a look since the last payment.
+    has_retried: bool,
     /// Payments since the loans that were passed over last got a look.
     payments: usize,
+    /// The caller keeps this for the next series.
+    pub pace: Pace,
     /// Why loans could not be liquidated. The caller takes these.
     pub failures: Vec<Error>,
 }
 
 struct Entry {
     debt: Debt,
+    /// Its place in the order that all keepers share.
+    place: u64,
     state: State,
     has_failed: bool,
+}
+
+impl Entry {
+    fn new(debt: Debt) -> Self {
+        let digest = Sha256::digest(format!("{} {}", debt.loan.borrower, debt.date));
+        let place = digest.first_chunk().copied().map_or(0, u64::from_be_bytes);
+        Self { debt, place, state: State::Open, has_failed: false }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -86,37 +106,43 @@ impl Series {
         account: &str,
         max_usdm: Uint128,
         fee_denom: &str,
+        pace: Pace,
     ) -> Result<Option<Self>> {
         if loans::securing_debt(view).await?.is_empty() {
             return Ok(None);
         }
         let usdm = Asset::Cw20(Addr::unchecked(view.address("usdm")?));
         let pays_fees = Coins::of(view.network).denom(&usdm.clone().into()).as_deref() == Some(fee_denom);
-        let entry = |debt| Entry { debt, state: State::Open, has_failed: false };
-        Ok(Some(Self {
+        let reserved = if pays_fees { FEE_RESERVE } else { Uint128::zero() };
+        let entries = loans::debts(view).await?.into_iter().map(Entry::new).collect();
+        Ok(Some(Self { entries, ..Self::new(account, usdm, max_usdm, reserved, pace) }))
+    }
+
+    fn new(account: &str, usdm: Asset, max_usdm: Uint128, reserved: Uint128, pace: Pace) -> Self {
+        Self {
             account: account.into(),
             usdm,
             max_usdm,
-            reserved: if pays_fees { FEE_RESERVE } else { Uint128::zero() },
-            entries: loans::debts(view).await?.into_iter().map(entry).collect(),
-            size: MAX_BATCH,
-            max_size: MAX_BATCH,
+            reserved,
+            entries: vec![],
+            start: rand::random(),
+            window: MAX_BATCH,
+            has_retried: false,
             payments: 0,
+            pace: pace.resumed(),
             failures: vec![],
-        }))
+        }
     }
 
-    /// Plans a batch for the loan on which lenders could lose most, and the next ones with the same collateral.
-    pub async fn next(&mut self, view: View<'_>) -> Result<Step> {
-        let prices = loans::prices(view).await?;
-        let known = self.entries.iter().enumerate().filter(|(_, entry)| entry.state != State::Gone);
-        let mut troubled: Vec<(usize, Troubled)> =
-            known.filter_map(|(id, entry)| Some((id, entry.debt.troubled(&prices, view.now)?))).collect();
+    /// Plans a batch of at most `max_loans` for the loan on which lenders could lose most, and the next ones with the
+    /// same collateral.
+    pub async fn next(&mut self, view: View<'_>, max_loans: usize) -> Result<Step> {
+        let troubled = self.queue(&loans::prices(view).await?, view.now);
         let total = troubled.iter().fold(Uint128::zero(), |sum, (_, it)| sum.saturating_add(it.loan.due));
         let min = troubled.iter().map(|(_, it)| it.min_part.min(it.loan.due)).min().unwrap_or_default();
-        troubled.retain(|(id, _)| self.entries.get(*id).is_some_and(|entry| entry.state == State::Open));
-        troubled.sort_by_key(|(_, it)| it.rank());
-        let Some(asset) = troubled.first().map(|(_, it)| it.loan.asset.clone()) else { return Ok(Step::End) };
+        let mut open = troubled.iter().filter(|(id, _)| self.is(*id, State::Open)).peekable();
+        let Some(asset) = open.peek().map(|(_, it)| it.loan.asset.clone()) else { return Ok(Step::End) };
+        let next = open.filter(|(_, it)| it.loan.asset == asset).take(self.window).cloned().collect();
 
         let left = Uint128::new(view.balance(&self.account, &self.usdm).await?).saturating_sub(self.reserved);
         if left < min {
@@ -125,11 +151,13 @@ impl Series {
                 self.account
             )));
         }
-        let funds = Funds { left, max: left.min(self.max_usdm), total };
-        let next = troubled.into_iter().filter(|(_, it)| it.loan.asset == asset).take(self.size).collect();
+        let funds =
+            Funds { left, max: left.min(self.max_usdm), total, loans: self.pace.size().min(max_loans) };
+        self.window = MAX_BATCH;
         let payments = self.quote(view, next, funds.max).await?;
         match self.batch(view, &asset, payments, funds).await {
-            Ok(batch) => Ok(batch.map_or(Step::Skip, Step::Batch)),
+            Ok(Some(batch)) if !self.retry_before(&batch, &troubled) => Ok(Step::Batch(batch)),
+            Ok(_) => Ok(Step::Skip),
             Err(error) if error.kind() == Kind::Unreachable => Err(error),
             Err(error) => {
                 self.drop_all(&asset);
@@ -137,6 +165,28 @@ impl Series {
                 Ok(Step::Skip)
             }
         }
+    }
+
+    /// The loans that can be liquidated, with their ids, in the order in which this keeper takes them.
+    fn queue(&self, prices: &[Priced], now: u64) -> Vec<(usize, Troubled)> {
+        let known = self.entries.iter().enumerate().filter(|(_, entry)| entry.state != State::Gone);
+        let mut queue: Vec<_> =
+            known.filter_map(|(id, entry)| Some((id, entry.debt.troubled(prices, now)?))).collect();
+        let turn = |id: usize| self.entries.get(id).map(|entry| entry.place.wrapping_sub(self.start));
+        queue.sort_by_cached_key(|(id, it)| (it.rough_rank(), turn(*id)));
+        queue
+    }
+
+    /// Reopens the worst loans that were passed over, if the batch would take lesser ones first: what has made it
+    /// pay may have made them pay too. Returns whether there were any.
+    fn retry_before(&mut self, batch: &Batch, queue: &[(usize, Troubled)]) -> bool {
+        let Some(last) = batch.payments.last().filter(|_| !self.has_retried) else { return false };
+        let worse = queue.iter().take_while(|(_, it)| it.rough_rank() < last.troubled.rough_rank());
+        let passed_over = worse.map(|(id, _)| *id).filter(|id| self.is(*id, State::PassedOver));
+        let ids: Vec<_> = passed_over.take(batch.payments.len().max(MIN_RETRIES)).collect();
+        self.has_retried = !ids.is_empty();
+        ids.into_iter().for_each(|id| self.set(id, State::Open));
+        self.has_retried
     }
 
     /// The payments that would buy collateral for less than its value.
@@ -155,8 +205,8 @@ impl Series {
                 Ok(Quote::Waits) => self.set(id, State::PassedOver),
                 Ok(Quote::Gone) => {
                     self.set(id, State::Gone);
-                    // A lost race explains a failure. Otherwise rivals would shrink each other's batches.
-                    self.resize(self.size.saturating_add(1));
+                    // Going on from here would catch up with the rival.
+                    self.start = rand::random();
                 }
                 Err(error) if error.kind() == Kind::Unreachable => return Err(error),
                 Err(error) => {
@@ -177,7 +227,6 @@ impl Series {
         funds: Funds,
     ) -> Result<Option<Batch>> {
         if payments.is_empty() {
-            self.resize(self.max_size);
             return Ok(None);
         }
         let market = Market::query(view, asset, &self.usdm).await?;
@@ -215,7 +264,6 @@ impl Series {
             }
             part = part.split_at(part.len() / 2).0;
         }
-        self.resize(self.size.saturating_mul(2));
         Ok(None)
     }
 
@@ -229,7 +277,7 @@ impl Series {
         sale: Option<Sale>,
     ) -> Result<Batch> {
         if payments.len() < quoted {
-            self.resize(payments.len());
+            self.window = payments.len().saturating_mul(2).min(MAX_BATCH);
         }
         let amount = sum(payments, |it| it.amount);
         let is_sold = sale.is_some();
@@ -262,7 +310,8 @@ impl Series {
                 (loan.loan, *has_failed) = (receipt.loan, false);
             }
         }
-        self.resize(self.size.saturating_mul(2));
+        self.pace.succeeded(batch.payments.len());
+        self.has_retried = false;
         self.payments = self.payments.saturating_add(batch.payments.len());
         let passed_over: Vec<_> =
             self.entries.iter_mut().filter(|it| it.state == State::PassedOver).collect();
@@ -278,14 +327,14 @@ impl Series {
             self.reserved = self.reserved.saturating_add(sum(&batch.payments, |it| it.amount));
         }
         self.drop_all(&batch.asset);
-        self.resize(self.max_size);
+        self.window = MAX_BATCH;
     }
 
     /// The batch is not worth its fee, though a part of it may be.
     pub fn not_worth(&mut self, batch: &Batch) {
         match batch.payments.as_slice() {
             [only] => self.set(only.id, State::PassedOver),
-            all => self.resize(all.len() / 2),
+            all => self.pace.halve(all.len()),
         }
     }
 
@@ -295,16 +344,13 @@ impl Series {
         if !matches!(error.kind(), Kind::Rejected | Kind::Failed) {
             return Err(error);
         }
-        let refused = error.refused();
-        let [only] = batch.payments.as_slice() else {
-            let count = batch.payments.len();
-            if refused.is_some_and(Refused::is_out_of_gas) {
-                self.max_size = count.saturating_mul(2) / 3;
-            }
-            self.resize(count / 2);
-            return Ok(());
-        };
-        let Some(refused) = refused.filter(|it| it.is_of_a_message() || it.is_out_of_gas()) else {
+        self.pace.failed(batch.payments.len(), &error);
+        // It passed its simulation, so a rival is probably at work on the same loans.
+        if error.kind() == Kind::Failed {
+            self.start = rand::random();
+        }
+        let [only] = batch.payments.as_slice() else { return Ok(()) };
+        let Some(refused) = error.refused().filter(|it| it.is_of_a_message() || it.is_out_of_gas()) else {
             return Err(error);
         };
         let Some(entry) = self.entries.get_mut(only.id) else { return Ok(()) };
@@ -317,8 +363,8 @@ impl Series {
         Ok(())
     }
 
-    fn resize(&mut self, size: usize) {
-        self.size = size.min(self.max_size).max(1);
+    fn is(&self, id: usize, state: State) -> bool {
+        self.entries.get(id).is_some_and(|entry| entry.state == state)
     }
 
     fn set(&mut self, id: usize, state: State) {
@@ -333,7 +379,7 @@ impl Series {
     }
 }
 
-/// Amounts in uusdm.
+/// What a batch has to work with. Amounts are in uusdm.
 #[derive(Clone, Copy)]
 struct Funds {
     /// The keeper's balance.
@@ -342,12 +388,14 @@ struct Funds {
     max: Uint128,
     /// The debt of all loans that can be liquidated.
     total: Uint128,
+    /// The most loans that a batch may have.
+    loans: usize,
 }
 
 impl Funds {
     /// As many of the first payments as fit into one batch.
     fn affordable(self, payments: &[Payment]) -> &[Payment] {
-        let rests = payments.iter().scan(self.max, |rest, payment| {
+        let rests = payments.iter().take(self.loans).scan(self.max, |rest, payment| {
             *rest = rest.checked_sub(payment.amount).ok()?;
             Some(())
         });

@@ -152,7 +152,7 @@ const SOUND: u128 = 500 + 2 * 105;
 fn a_crash_is_cleared_in_batches() {
     let crash = Crash::new();
     crash.borrow(1..WORST, SMALL);
-    crash.borrow(WORST..LARGE, (105, "sats", 251_000));
+    crash.borrow(WORST..LARGE, (150, "sats", 359_000));
     // Its LTV of 81% leaves lenders less exposed than any small loan does.
     crash.borrow(LARGE..LARGE + 1, (1_000, "sats", 2_760_000));
     crash.borrow(43..45, (105, "uusdc", 200_000_000));
@@ -163,6 +163,7 @@ fn a_crash_is_cleared_in_batches() {
         loans_that_always_fail_do_not_block_the_others,
         a_race_that_is_lost_in_the_block_is_no_failure,
         prices_and_the_peg_do_not_wait_for_a_batch_of_their_key,
+        a_feeder_sends_small_batches_into_crowded_blocks,
         batches_shrink_to_the_gas_that_the_chain_allows,
         a_key_that_holds_the_collateral_stops_when_it_is_empty,
         each_collateral_has_its_own_batch,
@@ -215,12 +216,12 @@ fn loans_that_always_fail_do_not_block_the_others(crash: &Crash) {
             let bytes = BASE64_STANDARD.decode(response["value"].as_str().unwrap()).unwrap();
             let data = QuerySmartContractStateResponse::decode(&bytes[..]).unwrap().data;
             let mut quote: Value = serde_json::from_slice(&data).unwrap();
-            quote["receipt"]["taken"] = json!("260000");
+            quote["receipt"]["taken"] = json!("370000");
             let edited = QuerySmartContractStateResponse { data: quote.to_string().into() };
             response["value"] = json!(BASE64_STANDARD.encode(edited.encode_to_vec()));
         }
     });
-    assert_eq!((code, crash.debt()), (6, SOUND + 2 * 105), "{log}");
+    assert_eq!((code, crash.debt()), (6, SOUND + 105 + 150), "{log}");
     assert!(log.contains("liquidate: a broken loan") && log.contains("liquidate: min_out"), "{log}");
 }
 
@@ -265,6 +266,26 @@ fn prices_and_the_peg_do_not_wait_for_a_batch_of_their_key(crash: &Crash) {
     keeper.until("the liquidations", || (crash.debt() == SOUND).then_some(()));
 }
 
+fn a_feeder_sends_small_batches_into_crowded_blocks(crash: &Crash) {
+    let sections = "feed.keys = ['feeder1']\n\
+                    asset = [{ name = 'BTC', min_sources = 1, sources = [{ command = ['echo', '45000'] }] }]";
+    crash.keeper("feeder1", 5_000, 5_000, sections);
+    let crowded = proxy::start(&crash.chain.rpc, |call, mut reply| {
+        if call["params"]["path"] == "/feemarket.feemarket.v1.Query/GasPrice" {
+            let price = Coin { denom: "umars".into(), amount: "200000000000000000".into() };
+            // The response has the price as its first field.
+            let value = BASE64_STANDARD.encode([vec![0x0a], price.encode_length_delimited_to_vec()].concat());
+            let response = &mut reply["result"]["response"];
+            *response = json!({"code": 0, "value": value, "height": response["height"]});
+        }
+        Some(reply)
+    });
+    for (node, loans) in [(&crash.chain.rpc, "40 loans"), (&crowded, "5 loans")] {
+        let planned = crash.calls(&format!("plan --node {node}"));
+        assert!(planned[0].starts_with(loans), "{planned:?}");
+    }
+}
+
 fn batches_shrink_to_the_gas_that_the_chain_allows(crash: &Crash) {
     crash.keeper("keeper", 10_000, 5_000, "");
     crash.mars.run(r#"dev set-params {"max_block_gas":6000000}"#);
@@ -276,13 +297,13 @@ fn batches_shrink_to_the_gas_that_the_chain_allows(crash: &Crash) {
 }
 
 fn a_key_that_holds_the_collateral_stops_when_it_is_empty(crash: &Crash) {
-    crash.keeper("keeper", 1_100, 5_000, "");
+    crash.keeper("keeper", 1_150, 5_000, "");
     // The pool would pay more than the oracle's price.
     crash.mars.run("tx swap sell 3BTC USDC --max-impact 50 --from minter");
     as_dao(&crash.mars, "treasury", &json!({"update_asset": {"asset": {"native": "sats"}, "cap": "0"}}));
     let before = crash.debt();
     let (code, log) = crash.liquidate_through(|_, _| {});
-    assert_eq!((code, before - crash.debt()), (3, 10 * 105), "{log}");
+    assert_eq!((code, before - crash.debt()), (3, 150 + 9 * 105), "{log}");
     assert!(log.contains("10 loans") && log.contains("is kept") && log.contains("needs at least"), "{log}");
 }
 
