@@ -98,7 +98,8 @@ func (n *node) finalize(request *abci.RequestFinalizeBlock) (*abci.ResponseFinal
 
 // writeStores puts the decided block's changes into the stores' trees, which the SDK would do for one store after another.
 // On a large state, each change reads many nodes from the database. The trees share nothing else, and each gets its
-// changes in the SDK's order, so their hashes are the same.
+// changes in the SDK's order, so their hashes are the same. If the database fails, a writer's panic ends the process,
+// and the node executes the block again after a restart.
 func (n *node) writeStores() {
 	state := n.GetContextForFinalizeBlock(nil).MultiStore()
 	if state.TracingEnabled() {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/big"
 	"math/rand"
+	"strings"
 	"testing"
 	"time"
 
@@ -211,6 +212,33 @@ func TestNoGasLimitIsTooLowOnlyInTheBlock(t *testing.T) {
 		expected := m.afterFullTrialRun()
 		requirePaid(t, m.proposes(expected...))
 	}
+}
+
+// Admission deletes Bob's balance. After a top-up, the checks write it under a long key instead.
+func TestABidWhoseChecksHaveBecomeDearerStillGetsIn(t *testing.T) {
+	voucher := "ibc/" + strings.Repeat("A", 64)
+	m := newMarket(t)
+	checksOfChain := m.node().queue.ante
+	m.node().queue.ante = func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {
+		return checksOfChain(ctx.WithMinGasPrices(nil), tx, simulate) // so that the voucher can pay
+	}
+	give := func(amount int64) {
+		m.onBoth(func(c *chain) {
+			gift := sdk.NewCoins(sdk.NewInt64Coin(voucher, amount))
+			require.NoError(t, c.BankKeeper.MintCoins(c.state(), "mint", gift))
+			require.NoError(t, c.BankKeeper.SendCoinsFromModuleToAccount(c.state(), "mint", bob.address(), gift))
+		})
+	}
+	m.proposes(m.send(offer{from: bob})) // stores his key
+	give(4_000)
+	measuring := m.send(offer{from: bob, sequence: 1, fee: "4000" + voucher})
+	checks := fullBlock/10 - m.node().queue.waiting[0].gasForMessages
+	m.proposes(measuring)
+
+	give(4_000)
+	tight := m.send(offer{from: bob, sequence: 2, fee: "4000" + voucher, gas: checks + 2*spareGas + 100})
+	give(1_000_000_000_000)
+	requirePaid(t, m.proposes(tight))
 }
 
 // afterFullTrialRun returns the block that executing every bid would give.
