@@ -43,6 +43,8 @@ export type Losses = {
   stale?: bigint;
   forfeit?: bigint;
   stranded?: bigint;
+  /** Beside `stranded`, so that consent to a small shortfall does not cover a freeze. */
+  frozen?: bigint;
 };
 
 /** What somebody agrees to by signing. */

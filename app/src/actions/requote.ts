@@ -37,13 +37,16 @@ export function isRequoted(shown: Terms, current: Terms): boolean {
 export const isArrival = ({ name }: { name: string }): boolean => name === t("Arrives");
 export const mayStrand = ({ warning }: Terms): boolean => warning?.losses?.stranded !== undefined;
 
+/** How bad the news of an escrow is: none, not checked, a doubt about it, or a freeze. */
+const gravity = (terms: Terms): number =>
+  [terms.unchecked, mayStrand(terms), terms.warning?.losses?.frozen].findLastIndex(Boolean);
+
 /**
  * Adds to a review what the checks of an escrow have found since, and leaves its figures alone. It takes only worse
- * news, so that a node that keeps changing its answer interrupts the review at most once.
+ * news, so that a node that keeps changing its answer interrupts the review at most twice.
  */
 export function withEscrowNews<T extends Terms>(shown: T, current: Terms): T {
-  const isWorse = mayStrand(current) || (current.unchecked !== undefined && shown.unchecked === undefined);
-  if (mayStrand(shown) || !isWorse) return shown;
+  if (gravity(current) <= gravity(shown)) return shown;
   return {
     ...shown,
     facts: shown.facts.map((fact) => (isArrival(fact) && current.facts.find(isArrival)) || fact),

@@ -77,10 +77,10 @@ test.each([
   expect([needsConsent(exit.terms), exit.waits]).toEqual([severe, false]);
 });
 
-test("a flaky node interrupts a review once, and never as a new quote", () => {
+test("a flaky node interrupts a review only with worse news, and never as a new quote", () => {
   const [fine, down] = [{ freeze: { source, transfer: "allowed" } }, { freeze: new Unchecked("unanswered") }];
   let shown: Terms = sale;
-  const seen = [fine, down, fine, FAILED, down, FAILED, fine, FROZEN].map((loads) => {
+  const seen = [fine, down, fine, FAILED, down, FAILED, fine, FROZEN, FAILED, FROZEN].map((loads) => {
     const { terms = expect.unreachable() } = checked(sale, loads);
     const before = shown;
     shown = withEscrowNews(shown, terms);
@@ -91,7 +91,7 @@ test("a flaky node interrupts a review once, and never as a new quote", () => {
     [UNKNOWN, false],
     ["Maybe not: see the warning", true],
   ];
-  expect(seen).toEqual(["same", noted, "same", warned, "same", "same", "same", "same"]);
+  expect(seen).toEqual(["same", noted, "same", warned, "same", "same", "same", warned, "same", "same"]);
 });
 
 test("news of an escrow does not slip other figures into a review", () => {
@@ -105,6 +105,11 @@ test("news of an escrow does not slip other figures into a review", () => {
 
 test("an exit on this chain never waits for the other one", () => {
   expect(checked(trade([usdm], [voucher]), {}).waits).toBe(false);
+});
+
+test("consent to a small shortfall does not cover a freeze", () => {
+  const short = checked(sale, { escrow: { source, shortfall: 1n } }).terms;
+  expect(isCovered(checked(sale, FROZEN).terms?.warning, short?.warning)).toBe(false);
 });
 
 test("consent to a poor price does not cover a freeze that is found later", () => {

@@ -21,7 +21,8 @@ function atStake({ pays, gets, returns }: Terms): Asset[] {
 
 /** The warning if there is a sign that the voucher cannot return. */
 function warningOf({ asset: { symbol }, figures, freeze, trouble }: EscrowChecks): Terms["warning"] {
-  const severe = (text: string) => ({ text, severe: true, losses: { stranded: 10_000n } });
+  const losses = { stranded: 10_000n, ...(freeze.value?.transfer === "frozen" && { frozen: 10_000n }) };
+  const severe = (text: string) => ({ text, severe: true, losses });
   if (trouble) {
     const { chain, text } = trouble;
     return severe(

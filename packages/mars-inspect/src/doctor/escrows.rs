@@ -1,7 +1,7 @@
 //! Checks that other chains still hold the coins behind the protocol's vouchers, and would release them.
 
 use mars_client::chain::Chain;
-use mars_client::interchain::escrow;
+use mars_client::interchain::escrow::{self, Probe};
 use mars_client::network::Network;
 
 use super::{Checkup, NOT_CHECKED};
@@ -11,11 +11,10 @@ impl Checkup {
     pub(super) async fn escrows(&mut self, chain: &Chain, network: &Network) {
         // Other checks report a contract that does not answer.
         for voucher in escrow::vouchers(chain, network).await.unwrap_or_default() {
-            let (verdict, probe) = tokio::join!(
+            let (verdict, Probe { freeze, .. }) = tokio::join!(
                 escrow::check(chain, network, &voucher.base),
                 escrow::probe(chain, network, &voucher.base)
             );
-            let freeze = probe.map(|probe| probe.freeze);
             let is_short = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.shortfall().is_zero());
             let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());
             let figures = verdict

@@ -80,6 +80,7 @@ impl Escrows {
         let lists_nodes = network.mars.chains.iter().any(|other| other.rpc().is_some());
         let (earlier, mut alerts, mut shortfalls) = (std::mem::take(&mut self.figures), vec![], vec![]);
         for (voucher, (verdict, probe)) in vouchers.iter().zip(verdicts) {
+            let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());
             let witnesses = self.shortfall_witnesses.entry(voucher.base.clone()).or_default();
             let verdict = verdict.and_then(|verdict| {
                 witnesses.hear(verdict.shortfalls.iter().map(|(place, short)| (*place, !short.is_zero())))?;
@@ -93,7 +94,6 @@ impl Escrows {
                 metrics.set(gauges::ESCROW_VERDICT_TIME, &[symbol], now);
                 shortfalls.push((symbol, verdict.figures.shortfall()));
             }
-            let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());
             let (standing, text) = match verdict {
                 Ok(verdict) if verdict.figures.shortfall().is_zero() => (Standing::Sound, "covered".into()),
                 Ok(verdict) => {
@@ -139,20 +139,20 @@ impl Probes {
     fn alert(
         &mut self,
         symbol: &str,
-        found: Result<Probe, Unchecked>,
+        Probe { freeze, refusals, .. }: Probe,
         holds_coins: bool,
         now: u64,
         log: &dyn Fn(&str),
     ) -> Option<Alert> {
-        self.have_worked |= found.is_ok();
-        let found = found.and_then(|probe| {
-            self.witnesses.hear(probe.refusals.into_iter())?;
-            Ok(probe.freeze)
-        });
+        self.have_worked |= freeze.is_ok();
+        let heard = self.witnesses.hear(refusals.clone().into_iter());
+        let found = freeze.and_then(|freeze| heard.map(|()| freeze));
         let (standing, text, alert) = match found {
             Ok(None) => (Standing::Sound, "not frozen".into(), None),
             Ok(Some(freeze)) => {
-                let alert = Alert::new("escrow_frozen", symbol, freeze.to_string());
+                // Each node's first refusal is news, so that one node's false alarm does not delay another's true one.
+                let sizes = refusals.into_iter().map(|(place, refuses)| (place, u8::from(refuses).into()));
+                let alert = Alert::new("escrow_frozen", symbol, freeze.to_string()).sized(sizes.collect());
                 // It does not end without a verdict.
                 (
                     Standing::Unsound,

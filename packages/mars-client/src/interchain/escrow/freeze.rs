@@ -16,11 +16,12 @@ use crate::tx::{message, simulate_unsigned};
 use crate::{Error, Refused};
 
 /// What the listed nodes say about a transfer from the escrow.
-#[derive(Debug, Clone)]
+#[derive(Debug)]
 #[non_exhaustive]
 pub struct Probe {
-    /// None if the coins can move. One node's refusal counts, so that no node can hide a freeze.
-    pub freeze: Option<Freeze>,
+    /// None if the coins can move. One node's refusal counts, so that no node can hide a freeze. Without a refusal, there
+    /// is no verdict if the transfer fails on any node, or succeeds on none.
+    pub freeze: Result<Option<Freeze>, Unchecked>,
     /// Whether each node that gave a verdict refuses it, by its place among the listed nodes.
     pub refusals: BTreeMap<usize, bool>,
 }
@@ -56,26 +57,29 @@ impl fmt::Display for Freeze {
     }
 }
 
-/// Fails if no listed node gives a verdict, or if none refuses the transfer but it fails on one.
-pub async fn probe(chain: &Chain, network: &Network, voucher: &str) -> Result<Probe, Unchecked> {
-    let issuer = Issuer::of(chain, network, voucher).await?;
+/// Asks every listed node of the voucher's source chain.
+pub async fn probe(chain: &Chain, network: &Network, voucher: &str) -> Probe {
+    let issuer = match Issuer::of(chain, network, voucher).await {
+        Ok(issuer) => issuer,
+        Err(why) => return Probe { freeze: Err(why), refusals: BTreeMap::new() },
+    };
     let Answers { found, failures } = issuer.ask(|there| is_frozen(chain, there, &issuer)).await;
-    // Another node's success does not hide a transfer that fails.
     let has_failed = failures.iter().any(|(_, why)| matches!(why, Unchecked::Transfer(_)));
-    if found.iter().all(|answer| !answer.value) && (found.is_empty() || has_failed) {
-        return Err(Unchecked::Nodes(failures));
-    }
     let refusals = found.iter().map(|answer| (answer.place, answer.value)).collect();
     let (refusing, allowing): (Vec<_>, Vec<_>) = found.into_iter().partition(|answer| answer.value);
-    let freeze = refusing.first().map(|first| Freeze {
-        node: first.node.clone(),
-        chain_id: issuer.source.chain_id,
-        account: issuer.account,
-        refusing_nodes: refusing.len(),
-        allowing_nodes: allowing.len(),
-        failed_nodes: failures.len(),
-    });
-    Ok(Probe { freeze, refusals })
+    let freeze = match refusing.first() {
+        None if has_failed || allowing.is_empty() => Err(Unchecked::Nodes(failures)),
+        None => Ok(None),
+        Some(first) => Ok(Some(Freeze {
+            node: first.node.clone(),
+            chain_id: issuer.source.chain_id,
+            account: issuer.account,
+            refusing_nodes: refusing.len(),
+            allowing_nodes: allowing.len(),
+            failed_nodes: failures.len(),
+        })),
+    };
+    Probe { freeze, refusals }
 }
 
 async fn is_frozen(here: &Chain, there: Chain, issuer: &Issuer) -> Result<bool, Unchecked> {

@@ -34,7 +34,7 @@ async fn probes_match_the_vectors() {
         let network = mock::network(case).await;
         let found = escrow::probe(&Chain::new(network.rpc().unwrap()).unwrap(), &network, "ibc/AB").await;
         let verdict =
-            found.as_ref().map_or("unchecked", |probe| probe.freeze.as_ref().map_or("none", |_| "frozen"));
+            found.freeze.as_ref().map_or("unchecked", |freeze| freeze.as_ref().map_or("none", |_| "frozen"));
         assert_eq!(case["freeze"], verdict, "{case}: {found:?}");
     }
 }
@@ -229,6 +229,31 @@ async fn only_the_node_that_found_a_problem_can_end_it() {
         assert!(rounds.after(60, retracted()).await.is_empty());
         assert_eq!(rounds.after(600, retracted()).await, [format!("resolved: {kind} USDC")]);
     }
+}
+
+#[tokio::test]
+async fn one_nodes_false_freeze_does_not_delay_what_another_finds() {
+    let (mut rounds, paused, down) =
+        (Rounds::new(), json!({"refusal": "paused"}), json!({"fault": "garbage"}));
+    let mut notices = vec![];
+    for nodes in [json!([paused, {}]), json!([down, {}]), json!([down, paused]), json!([paused, paused])] {
+        notices.push(rounds.after(60, json!({"there": nodes})).await.len());
+    }
+    assert_eq!(notices, [1, 0, 1, 0]);
+}
+
+#[tokio::test]
+async fn a_node_can_withdraw_a_freeze_while_the_transfer_fails_on_another() {
+    let mut rounds = Rounds::new();
+    for nodes in [
+        json!([{"refusal": "paused"}, {}]),
+        json!([{}, {"refusal": "out_of_gas"}]),
+        json!([{"fault": "garbage"}, {}]),
+    ] {
+        rounds.after(60, json!({"there": nodes})).await;
+    }
+    let ends = rounds.after(600, json!({"there": [{"fault": "garbage"}, {}]})).await;
+    assert_eq!(ends, ["resolved: escrow_frozen USDC"]);
 }
 
 #[tokio::test]
