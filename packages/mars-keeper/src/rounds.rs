@@ -1,12 +1,15 @@
 //! Makes the calls of a job.
 
+use std::cell::Cell;
+
 use cosmwasm_std::Uint128;
+use futures_util::future::join_all;
 use mars_client::{Error, Refused, Result};
 use mars_types::RefusalCode;
 
 use crate::account::Account;
 use crate::config::Config;
-use crate::jobs::liquidate::{Series, Step};
+use crate::jobs::liquidate::{Batch, Series, Step};
 use crate::jobs::{Call, Job, View};
 use crate::shared::{Planned, Shared};
 use crate::turns::Turns;
@@ -31,7 +34,7 @@ pub struct Run<'a> {
     results: Vec<Result<Planned>>,
     is_waiting: bool,
     /// Whether one of its transactions has found no room in a block.
-    has_expired: bool,
+    has_expired: Cell<bool>,
 }
 
 enum Outcome {
@@ -44,7 +47,7 @@ enum Outcome {
 
 impl<'a> Run<'a> {
     pub fn new(shared: &'a Shared, account: &'a mut Account, job: Job, mode: Mode<'a>) -> Self {
-        Self { shared, account, job, mode, results: vec![], is_waiting: false, has_expired: false }
+        Self { shared, account, job, mode, results: vec![], is_waiting: false, has_expired: Cell::new(false) }
     }
 
     /// Does what is due, and returns the result of each call. None while other keepers have their turn.
@@ -88,7 +91,8 @@ impl<'a> Run<'a> {
         let shared = self.shared;
         loop {
             let view = shared.view().await?;
-            let step = series.next(view, self.max_batch(view).await).await;
+            let max_loans = self.max_batch(view).await;
+            let step = series.next(view, max_loans).await;
             for failure in series.failures.drain(..) {
                 // A transaction that was sent has been counted.
                 if matches!(failure, Error::Rejected(_)) {
@@ -101,23 +105,34 @@ impl<'a> Run<'a> {
                 Step::Skip => continue,
                 Step::Batch(_) | Step::End => return Ok(()),
             };
-            match self.attempt(view, &batch.call).await {
-                Outcome::Done(done) => {
-                    if done.txhash.is_some() {
-                        series.paid(&batch)
-                    } else {
-                        series.only_planned(&batch)
-                    }
-                    self.report(Ok(done));
+            let batches = series.spread(view, batch, max_loans).await;
+            let outcomes = self.attempt_all(view, batches.iter().map(|batch| &batch.call).collect()).await;
+            // Every outcome counts, even after one that ends the series.
+            let ends: Vec<_> =
+                batches.iter().zip(outcomes).map(|(batch, it)| self.settle(series, batch, it)).collect();
+            ends.into_iter().collect::<Result<()>>()?;
+        }
+    }
+
+    /// Tells the series how a batch went.
+    fn settle(&mut self, series: &mut Series, batch: &Batch, outcome: Outcome) -> Result<()> {
+        match outcome {
+            Outcome::Done(done) => {
+                if done.txhash.is_some() {
+                    series.paid(batch)
+                } else {
+                    series.only_planned(batch)
                 }
-                Outcome::NotWorthItsFee => series.not_worth(&batch),
-                Outcome::Refused(refused) => series.failed(&batch, Error::Rejected(refused))?,
-                Outcome::Failed(error) => {
-                    shared.watcher.log(&format!("{}: {}: {error}", self.job, batch.call.why));
-                    series.failed(&batch, error)?;
-                }
+                self.report(Ok(done));
+            }
+            Outcome::NotWorthItsFee => series.not_worth(batch),
+            Outcome::Refused(refused) => series.failed(batch, Error::Rejected(refused))?,
+            Outcome::Failed(error) => {
+                self.shared.watcher.log(&format!("{}: {}: {error}", self.job, batch.call.why));
+                series.failed(batch, error)?;
             }
         }
+        Ok(())
     }
 
     /// Makes the calls that are due, and again while some succeed. A rejection is a failure only if its call is still
@@ -189,9 +204,29 @@ impl<'a> Run<'a> {
         rejected
     }
 
+    /// Sends each call in a transaction of its own, without waiting for the others' blocks.
+    async fn attempt_all(&mut self, view: View<'_>, calls: Vec<&Call>) -> Vec<Outcome> {
+        let mut accounts = vec![self.account.clone(); calls.len()];
+        let attempts =
+            accounts.iter_mut().zip(calls).map(|(account, call)| self.attempt_as(account, view, call));
+        let outcomes = join_all(attempts).await;
+        // It remembers a raised gas price.
+        if let Some(account) = accounts.pop() {
+            *self.account = account;
+        }
+        outcomes
+    }
+
     async fn attempt(&mut self, view: View<'_>, call: &Call) -> Outcome {
+        let mut account = self.account.clone();
+        let outcome = self.attempt_as(&mut account, view, call).await;
+        *self.account = account;
+        outcome
+    }
+
+    async fn attempt_as(&self, account: &mut Account, view: View<'_>, call: &Call) -> Outcome {
         let (shared, job) = (self.shared, self.job);
-        let estimate = match shared.estimate(self.account, call, view.now).await {
+        let estimate = match shared.estimate(account, call, view.now).await {
             Ok(estimate) => estimate,
             Err(Error::Rejected(refused)) => {
                 shared.watcher.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
@@ -206,21 +241,25 @@ impl<'a> Run<'a> {
         if matches!(self.mode, Mode::Plan) {
             return Outcome::Done(Planned { job, why, fee, reward, txhash: None });
         }
-        let sent = shared.send_estimated(self.account, job, call, estimate, view.now).await;
-        self.has_expired |= matches!(sent, Err(Error::NotIncluded { .. }));
+        let sent = shared.send_estimated(account, job, call, estimate, view.now).await;
+        if matches!(sent, Err(Error::NotIncluded { .. })) {
+            self.has_expired.set(true);
+        }
         sent.map_or_else(Outcome::Failed, Outcome::Done)
     }
 
-    /// A key's transactions execute in order, so a batch that waits for room would hold up its reports and pauses.
+    /// A key's transactions execute in order, so a batch that waits for room would hold up its other jobs. A small one
+    /// fits into what a crowded block has left. Reports and pauses must not wait even for a higher bid.
     async fn max_batch(&self, view: View<'_>) -> usize {
         let Config { chain, feed, guard, .. } = &self.shared.config;
         let mut urgent = feed.iter().flat_map(|feed| &feed.keys).chain(guard.iter().map(|guard| &guard.key));
+        let is_urgent = urgent.any(|key| *key == chain.key);
         let is_crowded = async || -> Result<bool> {
             let [listed, max] = self.shared.gas_prices()?;
             let quote = view.chain.quoted_gas_price(&listed.denom).await?;
-            Ok(quote.is_some_and(|quote| quote > listed.amount.min(max.amount)))
+            Ok(quote.is_some_and(|quote| quote > max.amount || (is_urgent && quote > listed.amount)))
         };
-        if urgent.any(|key| *key == chain.key) && (self.has_expired || is_crowded().await.unwrap_or(true)) {
+        if self.has_expired.get() || is_crowded().await.unwrap_or(true) {
             return URGENT_BATCH;
         }
         usize::MAX

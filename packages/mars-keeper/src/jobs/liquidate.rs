@@ -30,6 +30,8 @@ const PARALLEL_QUERIES: usize = 8;
 const PAYMENTS_PER_RETRY: usize = 4;
 /// So many of the worst of them get one before each batch, or as many as the batch has loans.
 const MIN_RETRIES: usize = 4;
+/// Transactions that wait for a block at the same time, if a rival contests every one.
+const PARALLEL_LOANS: usize = 20;
 /// The balance reserved for fees if the keeper pays them in USDM, in uusdm.
 const FEE_RESERVE: Uint128 = Uint128::new(10_000_000);
 
@@ -39,6 +41,8 @@ pub struct Series {
     usdm: Asset,
     /// The most that one transaction pays, in uusdm.
     max_usdm: Uint128,
+    /// That, or the balance at the last step if it was less.
+    last_max: Uint128,
     /// The part of the balance that is not for the next batch, in uusdm.
     reserved: Uint128,
     entries: Vec<Entry>,
@@ -76,6 +80,8 @@ impl Entry {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Open,
+    /// In another of the batches that are being planned together.
+    Planned,
     /// Not worth liquidating for now.
     PassedOver,
     /// Left to the next series.
@@ -123,6 +129,7 @@ impl Series {
             account: account.into(),
             usdm,
             max_usdm,
+            last_max: max_usdm,
             reserved,
             entries: vec![],
             start: rand::random(),
@@ -153,7 +160,7 @@ impl Series {
         }
         let funds =
             Funds { left, max: left.min(self.max_usdm), total, loans: self.pace.size().min(max_loans) };
-        self.window = MAX_BATCH;
+        (self.window, self.last_max) = (MAX_BATCH, funds.max);
         let payments = self.quote(view, next, funds.max).await?;
         match self.batch(view, &asset, payments, funds).await {
             Ok(Some(batch)) if !self.retry_before(&batch, &troubled) => Ok(Step::Batch(batch)),
@@ -165,6 +172,39 @@ impl Series {
                 Ok(Step::Skip)
             }
         }
+    }
+
+    /// Returns the batches to send together with `first`, which is among them.
+    ///
+    /// A rival who reads the mempool can fail any transaction by taking one of its loans, and so slow a crash to one loan
+    /// a block. Against several transactions, it must take a loan of each, which serves the lenders just as well. Together
+    /// they pay no more than one batch may.
+    pub async fn spread(&mut self, view: View<'_>, first: Batch, max_loans: usize) -> Vec<Batch> {
+        let count = if self.pace.is_contested() { PARALLEL_LOANS.min(max_loans) } else { 1 };
+        let (mut batches, mut total, mut step) = (vec![], Uint128::zero(), Ok(Step::Batch(first)));
+        loop {
+            match step {
+                Ok(Step::Skip) => {}
+                Ok(Step::Batch(batch)) => {
+                    total = total.saturating_add(sum(&batch.payments, |it| it.amount));
+                    if !batches.is_empty() && (total > self.last_max || !batch.is_sold) {
+                        break;
+                    }
+                    batch.payments.iter().for_each(|it| self.set(it.id, State::Planned));
+                    batches.push(batch);
+                }
+                // The next step meets the error again.
+                Ok(Step::End) | Err(_) => break,
+            }
+            if batches.len() >= count {
+                break;
+            }
+            step = self.next(view, 1).await;
+        }
+        let planned = self.entries.iter_mut().filter(|entry| entry.state == State::Planned);
+        planned.for_each(|entry| entry.state = State::Open);
+        self.pace.end_contest();
+        batches
     }
 
     /// The loans that can be liquidated, with their ids, in the order in which this keeper takes them.
@@ -229,7 +269,7 @@ impl Series {
         if payments.is_empty() {
             return Ok(None);
         }
-        let market = Market::query(view, asset, &self.usdm).await?;
+        let market = Market::query(view, asset, &self.usdm, self.pace.is_contested()).await?;
         let affordable = funds.affordable(&payments);
         if let Some(sale) = market.sale(affordable).await? {
             return self.cut(view, asset, affordable, payments.len(), Some(sale)).map(Some);
@@ -341,10 +381,11 @@ impl Series {
     /// The batch was rejected, or has failed in a block. A loan is given up once it has failed twice on its own,
     /// because only the quote in between tells a lost race from a fault. Returns an error that no loan causes.
     pub fn failed(&mut self, batch: &Batch, error: Error) -> Result<()> {
-        if !matches!(error.kind(), Kind::Rejected | Kind::Failed) {
+        self.pace.failed(batch.payments.len(), &error);
+        // The day's budget may still pay for fewer loans.
+        if !matches!(error.kind(), Kind::Rejected | Kind::Failed | Kind::Usage) {
             return Err(error);
         }
-        self.pace.failed(batch.payments.len(), &error);
         // It passed its simulation, so a rival is probably at work on the same loans.
         if error.kind() == Kind::Failed {
             self.start = rand::random();

@@ -20,23 +20,25 @@ pub struct Market<'a> {
     pools: Vec<PoolResponse>,
     /// What the asset's backing cap leaves for mints. None if the treasury has paused or delisted the asset.
     room: Option<Uint128>,
+    /// Whether other sales are sent at the same time, and move the price. A sale then only has to recover its payment.
+    has_company: bool,
 }
 
 pub struct Sale {
     pub message: Message,
-    /// uusdm.
+    /// At today's price, less slippage, in uusdm.
     pub min_out: Uint128,
 }
 
 impl<'a> Market<'a> {
-    pub async fn query(view: View<'a>, asset: &Asset, usdm: &Asset) -> Result<Self> {
+    pub async fn query(view: View<'a>, asset: &Asset, usdm: &Asset, has_company: bool) -> Result<Self> {
         let pools = pools::known(view.chain, view.network, &[asset.clone().into()]).await?;
         let pools = route::unpaused(&pools, &pools::pauses(view.chain, view.address("swap")?, &pools).await?);
         let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
         let is_paused = pauses::is_asset_paused(view.chain, view.network, asset.clone().into()).await?;
         let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset && !is_paused);
         let room = entry.map(|entry| entry.cap.saturating_sub(entry.held));
-        Ok(Self { view, asset: asset.clone(), usdm: usdm.clone(), pools, room })
+        Ok(Self { view, asset: asset.clone(), usdm: usdm.clone(), pools, room, has_company })
     }
 
     /// Whether to keep collateral that cannot be sold now. A balance that does not cover the debt is saved for
@@ -54,18 +56,20 @@ impl<'a> Market<'a> {
                 .checked_multiply_ratio(it.min_taken, amount)
                 .is_ok_and(|part| part >= it.receipt.paid)
         };
-        Ok(self.best_sale(amount).await?.filter(|sale| payments.iter().all(|it| recovers(sale, it))))
+        let enough = if self.has_company { sum(payments, |it| it.receipt.paid) } else { Uint128::MAX };
+        Ok(self.best_sale(amount, enough).await?.filter(|sale| payments.iter().all(|it| recovers(sale, it))))
     }
 
-    /// Minting with the asset or swapping it, whichever pays more USDM.
-    async fn best_sale(&self, amount: Uint128) -> Result<Option<Sale>> {
+    /// Minting with the asset or swapping it, whichever pays more USDM. The message demands no more than `enough`.
+    async fn best_sale(&self, amount: Uint128, enough: Uint128) -> Result<Option<Sale>> {
         let Self { view, asset, usdm, pools, .. } = self;
         let (offer, deadline) = (|| asset.clone().into(), view.now.saturating_add(DEADLINE));
         let mut sales = vec![];
         let mint = treasury::QueryMsg::SimulateMint { asset: offer(), amount, min_out: None, deadline: None };
         if let Some(minted) = view.simulate::<MintReceipt>("treasury", &mint).await? {
             let min_out = less_slippage(minted.usdm);
-            let hook = treasury::Cw20HookMsg::Mint { min_out, deadline, recipient: None };
+            let hook =
+                treasury::Cw20HookMsg::Mint { min_out: min_out.min(enough), deadline, recipient: None };
             sales.push(Sale {
                 message: Message::new("treasury", &hook)?.paying(asset, amount.u128()),
                 min_out,
@@ -82,7 +86,13 @@ impl<'a> Market<'a> {
             };
             if let Some(sold) = view.simulate::<SwapReceipt>("swap", &sell).await? {
                 let min_out = less_slippage(sold.ask.amount);
-                let hook = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient: None, miner: None };
+                let hook = swap::Cw20HookMsg::Swap {
+                    route,
+                    min_out: min_out.min(enough),
+                    deadline,
+                    recipient: None,
+                    miner: None,
+                };
                 sales.push(Sale {
                     message: Message::new("swap", &hook)?.paying(asset, amount.u128()),
                     min_out,

@@ -1,6 +1,6 @@
 //! How many loans a batch may have.
 
-use mars_client::{Error, Refused};
+use mars_client::{Error, Kind, Refused};
 
 /// Loans in one transaction. Their gas limit of about 20 million leaves half of the Mars chain's block to prices and
 /// trades.
@@ -13,11 +13,13 @@ pub struct Pace {
     size: usize,
     /// Lower than [`MAX_BATCH`] if the node has too little gas for a simulation.
     max: usize,
+    /// Whether even a single loan was lost in a block, as it is to a rival who reads the mempool.
+    is_contested: bool,
 }
 
 impl Default for Pace {
     fn default() -> Self {
-        Self { size: MAX_BATCH, max: MAX_BATCH }
+        Self { size: MAX_BATCH, max: MAX_BATCH, is_contested: false }
     }
 }
 
@@ -28,7 +30,16 @@ impl Pace {
     }
 
     pub fn size(self) -> usize {
-        self.size.min(self.max).max(1)
+        if self.is_contested { 1 } else { self.size.min(self.max).max(1) }
+    }
+
+    pub fn is_contested(self) -> bool {
+        self.is_contested
+    }
+
+    /// Only another lost loan continues the contest.
+    pub fn end_contest(&mut self) {
+        self.is_contested = false;
     }
 
     pub fn succeeded(&mut self, loans: usize) {
@@ -43,6 +54,7 @@ impl Pace {
         if loans > 1 && error.refused().is_some_and(Refused::is_out_of_gas) {
             self.max = loans.saturating_mul(2) / 3;
         }
+        self.is_contested |= loans == 1 && error.kind() == Kind::Failed;
         self.halve(loans);
     }
 }

@@ -161,9 +161,10 @@ fn a_crash_is_cleared_in_batches() {
         the_loans_are_read_once,
         the_worst_loan_is_first_and_a_small_balance_is_enough,
         loans_that_always_fail_do_not_block_the_others,
-        a_race_that_is_lost_in_the_block_is_no_failure,
+        a_rival_must_take_a_loan_of_each_transaction,
         prices_and_the_peg_do_not_wait_for_a_batch_of_their_key,
-        a_feeder_sends_small_batches_into_crowded_blocks,
+        small_batches_go_into_crowded_blocks,
+        the_last_of_the_budget_buys_a_smaller_batch,
         batches_shrink_to_the_gas_that_the_chain_allows,
         a_key_that_holds_the_collateral_stops_when_it_is_empty,
         each_collateral_has_its_own_batch,
@@ -225,26 +226,33 @@ fn loans_that_always_fail_do_not_block_the_others(crash: &Crash) {
     assert!(log.contains("liquidate: a broken loan") && log.contains("liquidate: min_out"), "{log}");
 }
 
-fn a_race_that_is_lost_in_the_block_is_no_failure(crash: &Crash) {
+/// The rival takes a loan of each of six transactions, just before it is sent. That shrinks the batches to one loan.
+fn a_rival_must_take_a_loan_of_each_transaction(crash: &Crash) {
     crash.keeper("keeper", 10_000, 5_000, "");
-    crash.mars.run("tx token send staker 200USDM --from minter");
-    let hook = json!({"liquidate": {
-        "date": crash.date_of(WORST), "asset": {"native": "sats"}, "borrower": borrower(WORST).to_string(),
-        "min_taken": "1", "deadline": u32::MAX,
-    }});
-    let mut rival = Some(Sender::new(&crash.mars, "staker"));
+    crash.mars.run("tx token send staker 1200USDM --from minter");
+    let (rival, mut races, mut hook) = (Sender::new(&crash.mars, "staker"), 0..6, None);
+    let (most_at_once, mut at_once) = (Arc::new(AtomicUsize::new(0)), 0);
+    let most = most_at_once.clone();
     let (code, log) = crash.liquidate_through(move |query, _| {
+        if query.contains("simulate_liquidate") {
+            at_once = 0;
+        } else if let Some((_, rest)) = query.split_once(r#""msg":""#) {
+            hook = rest.split('"').next().map(String::from);
         // A signer's last query before it broadcasts is a simulated payment of this denom.
-        if let Some(rival) = rival.take_if(|_| query.contains("nothing")) {
-            let usdm = rival.network.mars.other["coins"]["usdm"].as_str().unwrap();
-            let coins = vec![Coin { denom: usdm.into(), amount: "200000000".into() }];
-            let msg = BASE64_STANDARD.encode(hook.to_string());
-            let send = json!({"send": {"contract": rival.contract("fixed-income"), "amount": "200000000", "msg": msg}});
-            rival.send(&[message::execute(&rival.address, rival.contract("usdm"), &send, coins).unwrap()]);
+        } else if query.contains("nothing") {
+            at_once += 1;
+            most.fetch_max(at_once, Ordering::Relaxed);
+            if let Some(msg) = hook.take().filter(|_| races.next().is_some()) {
+                let usdm = rival.network.mars.other["coins"]["usdm"].as_str().unwrap();
+                let coins = vec![Coin { denom: usdm.into(), amount: "200000000".into() }];
+                let send = json!({"send": {"contract": rival.contract("fixed-income"), "amount": "200000000", "msg": msg}});
+                rival.send(&[message::execute(&rival.address, rival.contract("usdm"), &send, coins).unwrap()]);
+            }
         }
     });
     assert_eq!((code, crash.debt()), (0, SOUND), "{log}");
-    assert_eq!(log.matches("failed in block").count(), 1, "{log}");
+    assert_eq!(log.matches("failed in block").count(), 6, "{log}");
+    assert!(most_at_once.load(Ordering::Relaxed) >= 20, "{log}");
 }
 
 fn prices_and_the_peg_do_not_wait_for_a_batch_of_their_key(crash: &Crash) {
@@ -266,24 +274,46 @@ fn prices_and_the_peg_do_not_wait_for_a_batch_of_their_key(crash: &Crash) {
     keeper.until("the liquidations", || (crash.debt() == SOUND).then_some(()));
 }
 
-fn a_feeder_sends_small_batches_into_crowded_blocks(crash: &Crash) {
-    let sections = "feed.keys = ['feeder1']\n\
+fn small_batches_go_into_crowded_blocks(crash: &Crash) {
+    let feeding = "feed.keys = ['feeder1']\n\
                     asset = [{ name = 'BTC', min_sources = 1, sources = [{ command = ['echo', '45000'] }] }]";
-    crash.keeper("feeder1", 5_000, 5_000, sections);
-    let crowded = proxy::start(&crash.chain.rpc, |call, mut reply| {
-        if call["params"]["path"] == "/feemarket.feemarket.v1.Query/GasPrice" {
-            let price = Coin { denom: "umars".into(), amount: "200000000000000000".into() };
-            // The response has the price as its first field.
-            let value = BASE64_STANDARD.encode([vec![0x0a], price.encode_length_delimited_to_vec()].concat());
-            let response = &mut reply["result"]["response"];
-            *response = json!({"code": 0, "value": value, "height": response["height"]});
-        }
-        Some(reply)
-    });
-    for (node, loans) in [(&crash.chain.rpc, "40 loans"), (&crowded, "5 loans")] {
-        let planned = crash.calls(&format!("plan --node {node}"));
-        assert!(planned[0].starts_with(loans), "{planned:?}");
+    // In thousandths of a umars. The keeper may bid 100.
+    let asking = |price: u64| {
+        proxy::start(&crash.chain.rpc, move |call, mut reply| {
+            if call["params"]["path"] == "/feemarket.feemarket.v1.Query/GasPrice" {
+                let price = Coin { denom: "umars".into(), amount: format!("{price}000000000000000") };
+                // The response has the price as its first field.
+                let value =
+                    BASE64_STANDARD.encode([vec![0x0a], price.encode_length_delimited_to_vec()].concat());
+                let response = &mut reply["result"]["response"];
+                *response = json!({"code": 0, "value": value, "height": response["height"]});
+            }
+            Some(reply)
+        })
+    };
+    for (key, sections, price, loans) in [
+        ("feeder1", feeding, 25, "40 loans"),
+        ("feeder1", feeding, 90, "5 loans"),
+        ("keeper", "", 90, "40 loans"),
+        ("keeper", "", 200, "5 loans"),
+    ] {
+        crash.keeper(key, 5_000, 5_000, sections);
+        let planned = crash.calls(&format!("plan --node {}", asking(price)));
+        assert!(planned[0].starts_with(loans), "{key} at {price}: {planned:?}");
     }
+}
+
+fn the_last_of_the_budget_buys_a_smaller_batch(crash: &Crash) {
+    crash.keeper("keeper", 10_000, 5_000, "");
+    let file = crash.mars.path("keeper.toml");
+    let settings = fs::read_to_string(&file).unwrap();
+    // Each key has its own record of fees, and this one has spent nothing.
+    crash.mars.run("tx token send voter 10000USDM --from minter");
+    fs::write(file, settings.replace("'keeper'", "'voter'").replace("200MARS", "0.2MARS")).unwrap();
+    let before = crash.debt();
+    let (code, log) = crash.liquidate_through(|_, _| {});
+    assert!(code != 0 && log.contains("max_daily_spend stops this job"), "{log}");
+    assert!((SOUND + 1..before).contains(&crash.debt()), "{log}");
 }
 
 fn batches_shrink_to_the_gas_that_the_chain_allows(crash: &Crash) {
