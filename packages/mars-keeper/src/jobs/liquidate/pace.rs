@@ -24,9 +24,9 @@ impl Default for Pace {
 }
 
 impl Pace {
-    /// The pace of the next series, which may have another node.
+    /// The pace of the next series, which may have another node, and come days later.
     pub fn resumed(self) -> Self {
-        Self { max: MAX_BATCH, ..self }
+        Self { max: MAX_BATCH, is_contested: false, ..self }
     }
 
     pub fn size(self) -> usize {
