@@ -64,7 +64,7 @@ const account = (name: string): string =>
 
 /** Leaves a stopped chain with the contracts in the home. */
 async function deploy(): Promise<void> {
-  cpSync(join(root, "scripts/network.json"), join(home, "network.json"));
+  cpSync(join(root, "scripts/network.json"), join(home, "network.json"), { dereference: true });
   const chain = await start();
   await run(join(root, "scripts/store-keys"));
   cpSync(join(root, "deploy"), join(home, "deploy"), { recursive: true, dereference: true });
