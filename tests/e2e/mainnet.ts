@@ -3,7 +3,16 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
@@ -64,7 +73,7 @@ const account = (name: string): string =>
 
 /** Leaves a stopped chain with the contracts in the home. */
 async function deploy(): Promise<void> {
-  cpSync(join(root, "scripts/network.json"), join(home, "network.json"), { dereference: true });
+  copyFileSync(join(root, "scripts/network.json"), join(home, "network.json"));
   const chain = await start();
   await run(join(root, "scripts/store-keys"));
   cpSync(join(root, "deploy"), join(home, "deploy"), { recursive: true, dereference: true });
