@@ -1,7 +1,9 @@
-// A preprocessor for mdBook. It fills the manual's page of commands from the help of the marsd that MARSD names.
+// A preprocessor for mdBook. It fills the manual's page of commands from the help of the marsd that MARSD names,
+// and replaces each link that leaves the manual with the file's path.
 // scripts/site runs it, through book.toml.
 
 import { execFileSync } from "node:child_process";
+import { dirname, join } from "node:path/posix";
 import { text } from "node:stream/consumers";
 
 /** Groups of options that hundreds of commands share. The page shows them once, with this command. */
@@ -64,14 +66,25 @@ function commands() {
   return ["## Shared options", block(groups.join("\n\n")), ...describe([], shared)].join("\n\n");
 }
 
-/** @type {Record<string, () => string>} */
-const PAGES = { "reference/commands.md": commands };
+/**
+ * The site has only `docs/`, so `[its README](../../sdk/README.md#a)` becomes "its README (`sdk/README.md`)".
+ * @param {string} page
+ * @param {string} content
+ */
+const withPaths = (page, content) =>
+  content.replace(/\[([^[\]]+)\]\((\.\.\/[^)#]+)[^)]*\)/g, (link, label, target) => {
+    const path = join("docs", dirname(page), target);
+    if (path.startsWith("docs/")) return link;
+    return label.includes(path) ? label : `${label} (\`${path}\`)`;
+  });
 
 // mdBook first asks whether this supports its renderer, and takes success for a yes.
 if (process.argv[2] !== "supports") {
   const [, book] = JSON.parse(await text(process.stdin), (_, value) => {
-    const generate = PAGES[value?.source_path];
-    return generate ? { ...value, content: `${value.content}\n${generate()}\n` } : value;
+    const page = value?.source_path;
+    if (!page) return value;
+    const generated = page === "reference/commands.md" ? `\n${commands()}\n` : "";
+    return { ...value, content: withPaths(page, value.content) + generated };
   });
   console.log(JSON.stringify(book));
 }

@@ -6,7 +6,7 @@ import { ManualPage } from "./manual";
 const html = (text: string) =>
   renderToStaticMarkup(
     <Router ssrPath="/manual">
-      <ManualPage path="/protocol/exit.md" text={text} />
+      <ManualPage path="/protocol/treasury.md" text={text} />
     </Router>,
   );
 
@@ -15,8 +15,8 @@ test("comments, anchors and pictures are left out", () => {
 });
 
 test("links lead to pages and sections that the app includes", () => {
-  for (const page of ["reference/glossary", "reference/parameters", "guides/holder", "index"])
+  for (const page of ["reference/glossary", "reference/parameters", "guides/tutorial", "index"])
     expect(html(`[a](../${page}.md#b)`)).toContain(`href="/manual/${page}#b"`);
-  expect(html("[a](../contribute/testing.md)")).toContain("<p>a</p>");
+  expect(html("[a](../../sdk/README.md)")).toContain("<p>a</p>");
   expect(html("## The DAO's `patch_params`")).toContain('id="the-daos-patch_params"');
 });

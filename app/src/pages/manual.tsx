@@ -12,7 +12,7 @@ const PAGES = import.meta.glob<string>(
   [
     "../../../docs/index.md",
     "../../../docs/{guides,operate,protocol}/*.md",
-    "../../../docs/reference/{glossary,parameters,transactions}.md",
+    "../../../docs/reference/{glossary,parameters}.md",
   ],
   {
     import: "default",

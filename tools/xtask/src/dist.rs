@@ -8,9 +8,9 @@ use clap::Args;
 use crate::checksums::{self, Files, read_folder};
 use crate::process::Run;
 use crate::workspace::{Workspace, read, write};
-use crate::{archive, glibc, prebuilt};
+use crate::{archive, glibc, manual, prebuilt};
 
-/// Shells, and where each looks for the completions of a program that is installed under a prefix.
+/// Shells, and where each looks for the completions of a binary that is installed under a prefix.
 const COMPLETIONS: [(&str, &str); 3] = [
     ("bash", "share/bash-completion/completions/marsd"),
     ("fish", "share/fish/vendor_completions.d/marsd.fish"),
@@ -20,8 +20,8 @@ const COMPLETIONS: [(&str, &str); 3] = [
 /// Write the release archive of marsd for this machine's system, and print its path
 ///
 /// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the
-/// keeper's service file, alert rules and dashboard, the manual, shell completions, manual pages, the licenses
-/// and the checksums of all of them.
+/// keeper's service file, alert rules and dashboard, the manual with all runbooks, shell completions, man pages,
+/// the licenses and the checksums of all of them.
 #[derive(Args)]
 pub struct Dist {
     #[command(flatten)]
@@ -42,21 +42,11 @@ impl Dist {
         files.insert("bin/marsd".into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
-        for folder in ["deploy", "docs", "examples", "schema", "sdk/dist", "sdk/shop"] {
+        files.extend(manual::files(&workspace.root)?);
+        for folder in ["deploy", "examples", "schema", "sdk/dist", "sdk/shop"] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
-        for name in [
-            "CHANGELOG.md",
-            "LICENSE",
-            "LICENSE.singlepass",
-            "README.md",
-            "SECURITY.md",
-            "contracts/RULES.md",
-            "contracts/bridge/README.md",
-            "packages/mars-lab/README.md",
-            "sdk/package.json",
-            "sdk/README.md",
-        ] {
+        for name in ["LICENSE", "LICENSE.singlepass", "sdk/package.json"] {
             files.insert(name.into(), read(workspace.root.join(name))?);
         }
 
@@ -92,7 +82,7 @@ impl Out {
     }
 }
 
-/// The manual pages and shell completions.
+/// The man pages and shell completions.
 fn generated_by(workspace: &Workspace, marsd: &Path) -> Result<Files> {
     let pages = tempfile::tempdir()?;
     workspace.command(marsd).arg("man").arg(pages.path()).bytes()?;

@@ -3,19 +3,18 @@
 use anyhow::Result;
 use clap::Args;
 
-use crate::checksums::Files;
 use crate::dist::Out;
-use crate::glibc;
 use crate::process::Run;
 use crate::workspace::{Workspace, read};
+use crate::{glibc, manual};
 
 /// Write the release archive of the Mars chain's node for this machine's system, and print its path
 ///
-/// It has the node and its library in bin/, as Cosmovisor expects them, the service file, the licenses and the
-/// checksums of all of them.
+/// It has the node and its library in bin/, as Cosmovisor expects them, the service file, the manual with all
+/// runbooks, the licenses and the checksums of all of them.
 #[derive(Args)]
 pub struct DistNode {
-    /// Address prefix of the chain; the program is named PREFIXchaind
+    /// Address prefix of the chain; the binary is named PREFIXchaind
     #[arg(long, default_value = "mars")]
     prefix: String,
     #[command(flatten)]
@@ -26,7 +25,7 @@ impl DistNode {
     pub fn run(self, workspace: &Workspace) -> Result<()> {
         workspace.script("engine/build").args(["--node", &self.prefix]).run()?;
         let node = format!("{}chaind", self.prefix);
-        let mut files = Files::new();
+        let mut files = manual::files(&workspace.root)?;
         for name in [node.as_str(), "libwasmvm.so"] {
             let file = workspace.root.join("engine/bin").join(name);
             glibc::require_supported(&file)?;

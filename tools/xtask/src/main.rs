@@ -8,6 +8,7 @@ mod dist_node;
 mod figures;
 mod generate;
 mod glibc;
+mod manual;
 mod prebuilt;
 mod process;
 mod wasm;
