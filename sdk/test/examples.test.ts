@@ -2,6 +2,7 @@
 
 import { spawnSync } from "node:child_process";
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -11,7 +12,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
@@ -98,7 +99,10 @@ test("the examples in doc comments compile", () => {
 });
 
 test("the examples in the user manual compile", () => {
-  const pages = filesIn("../docs", ".md").filter((path) => !path.startsWith(`contribute${sep}`));
-  const paths = ["README.md", ...pages.map((path) => join("../docs", path))];
+  const pages = filesIn("../docs", ".md").map((path) => join("../docs", path));
+  const readmes = readdirSync(join(sdk, "../packages"))
+    .map((name) => join("../packages", name, "README.md"))
+    .filter((path) => existsSync(join(sdk, path)));
+  const paths = ["README.md", ...pages, ...readmes];
   compile(paths.flatMap(examplesOnPage), `${GIVEN}\n${INTRODUCED}`);
 });
