@@ -1,10 +1,10 @@
-//! Extracts the manual's Rust example for `tests/all/manual.rs`.
+//! Extracts the Rust example of `mars-node`'s README for `tests/all/manual.rs`.
 
 use std::error::Error;
 use std::path::Path;
 use std::{env, fs};
 
-const PAGE: &str = "../../docs/reference/embedded-chain.md";
+const PAGE: &str = "../../packages/mars-node/README.md";
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={PAGE}");

@@ -1,5 +1,5 @@
 //! Metrics for Prometheus. They have the names of CometBFT and wasmd if there is an equivalent, or else begin
-//! with `chain_`. See docs/operate/local-chains.md.
+//! with `chain_`. The crate's README lists them.
 
 use std::path::PathBuf;
 use std::time::Duration;

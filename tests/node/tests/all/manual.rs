@@ -1,4 +1,4 @@
-//! Runs the Rust example of `docs/reference/embedded-chain.md`, which `build.rs` takes from the page.
+//! Runs the Rust example of `packages/mars-node/README.md`, which `build.rs` takes from the page.
 
 use std::time::Duration;
 

@@ -121,10 +121,10 @@ async fn blocks_transactions_and_requests_are_counted() {
         assert_eq!(after.get(name), Some(&value), "{name} in {after:#?}");
     }
 
-    // The table in docs/operate/local-chains.md has exactly these metrics.
+    // The table in packages/mars-node/README.md has exactly these metrics.
     let text = http::get(&url).await.unwrap().text().await.unwrap();
     let names = text.lines().filter_map(|line| line.strip_prefix("# HELP ")?.split(' ').next());
-    let page = include_str!("../../../../docs/operate/local-chains.md");
+    let page = include_str!("../../../../packages/mars-node/README.md");
     let table = page.lines().filter_map(|line| Some(line.strip_prefix("| `")?.split_once(['`', '{'])?.0));
     let of_metrics =
         |name: &&str| ["cometbft_", "chain_", "wasmvm_"].iter().any(|start| name.starts_with(start));

@@ -1,7 +1,7 @@
 //! The developer controls as JSON-RPC methods, in addition to those of CometBFT.
 //!
 //! Each control is declared once, below. The list of methods, the parsing of arguments, the dispatch and the
-//! table in `docs/reference/embedded-chain.md` are derived from these declarations.
+//! table in the crate's README are derived from these declarations.
 
 mod arguments;
 mod files;
@@ -225,7 +225,8 @@ mod tests {
     /// `UPDATE_SNAPSHOTS=1` updates the table.
     #[test]
     fn the_reference_lists_every_control() {
-        let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/embedded-chain.md");
+        const PAGE: &str = "packages/mars-node/README.md";
+        let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(PAGE);
         let text = std::fs::read_to_string(&page).unwrap();
         let is_row = |line: &&str| line.starts_with("| `dev_");
         let shown: String = text.split_inclusive('\n').filter(is_row).collect();
@@ -235,7 +236,7 @@ mod tests {
         }
         assert!(
             std::env::var_os("UPDATE_SNAPSHOTS").is_some(),
-            "the table in docs/reference/embedded-chain.md is outdated; update it with UPDATE_SNAPSHOTS=1"
+            "the table in {PAGE} is outdated; update it with UPDATE_SNAPSHOTS=1"
         );
         let (before, after) = text.split_once("| `dev_").unwrap();
         let after: String = after.split_inclusive('\n').skip(1).skip_while(|line| is_row(line)).collect();
