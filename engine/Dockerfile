@@ -37,6 +37,7 @@ RUN --mount=type=cache,id=mars,target=/cache,sharing=locked engine/compile engin
 FROM node:22.22.3-bookworm-slim AS app
 WORKDIR /src
 COPY --from=build-scripts / ./
+COPY packages/mars-lab/results packages/mars-lab/results
 COPY packages/mars-types/meanings packages/mars-types/meanings
 COPY packages/marsd/assets/accounts packages/marsd/assets/
 COPY schema schema

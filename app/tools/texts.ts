@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 
 import { type ESTree, parseSync, Visitor } from "vite";
 
-import scenarios from "../../docs/protocol/stability/results.json";
+import scenarios from "../../packages/mars-lab/results/results.json";
 import errors from "../../packages/mars-types/meanings/errors.json";
 import omitted from "../../packages/mars-types/meanings/omitted.json";
 import parameters from "../../packages/mars-types/meanings/parameters.json";

@@ -14,9 +14,9 @@ run_js() { node --enable-source-maps "$root/tests/e2e/build/network/$1.js" "${@:
 
 machine() { echo "$(sed --quiet 's/^model name.*: //p' /proc/cpuinfo | head --lines 1), $(nproc) cores"; }
 
-# update_page BENCHMARK FILE: replaces a benchmark's tables in the manual.
+# update_page BENCHMARK FILE: replaces a benchmark's tables in README.md.
 update_page() {
-    local page=$root/docs/reference/speed.md marker text
+    local page=$root/tools/bench/README.md marker text
     local begin="<!-- begin of what scripts/bench $1 --update writes -->" end="<!-- end of the $1 table -->"
     for marker in "$begin" "$end"; do
         grep --quiet --line-regexp "$marker" "$page" || die "$page has no line $marker"

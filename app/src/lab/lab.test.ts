@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 
-import results from "../../../docs/protocol/stability/results.json";
+import results from "../../../packages/mars-lab/results/results.json";
 import { scenarios, worst } from "./scenarios";
 import { takeTable } from "./table";
 

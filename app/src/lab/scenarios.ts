@@ -1,10 +1,10 @@
 // The results of the stability laboratory, as `scripts/lab --update` writes them.
 
-import results from "../../../docs/protocol/stability/results.json";
+import results from "../../../packages/mars-lab/results/results.json";
 import { t, translate } from "../i18n";
 import { formatDollars, formatFloat, inDollars } from "../money/amount";
 
-const PLOTS = import.meta.glob<string>("../../../docs/protocol/stability/*.svg", {
+const PLOTS = import.meta.glob<string>("../../../packages/mars-lab/results/*.svg", {
   eager: true,
   import: "default",
   query: "?url",
@@ -29,7 +29,7 @@ export const dollars = (price: number) => inDollars(formatFloat(price, 4));
 export const scenarios: Scenario[] = results.map(
   ({ name, title, stage, unlimited, usual, keeper, rivals }) => {
     const coins = [{ coin: "USDM", ...usual }, { coin: t("USDM + keeper"), ...keeper }, ...rivals];
-    const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
+    const plot = PLOTS[`../../../packages/mars-lab/results/${name}.svg`];
     const got: number | null = usual.sellers_got;
     return {
       title: unlimited

@@ -22,7 +22,7 @@ macro_rules! scenarios {
     };
 }
 
-/// In the order of the tables in docs/protocol/stability.md.
+/// In the order of the tables in packages/mars-lab/RESULTS.md.
 #[rustfmt::skip]
 const SCENARIOS: [(&str, &str); 30] = scenarios![
     "month", "sold-30", "2022-05-luna", "2020-03",
@@ -78,7 +78,7 @@ impl NamedScenario {
         Ok(scenarios)
     }
 
-    /// The seeds of its results in docs/protocol/stability.md.
+    /// The seeds of its results in packages/mars-lab/RESULTS.md.
     pub fn published_seeds(&self) -> Vec<u64> {
         let runs = if HEADLINES.contains(&self.name.as_str()) { HEADLINE_RUNS } else { OTHER_RUNS };
         (1..=runs).collect()

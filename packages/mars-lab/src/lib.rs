@@ -1,7 +1,7 @@
 //! A stability laboratory. Agents act on the real contracts, and on small models of other stablecoins, to show what
 //! happens when many holders cash out at once.
 //!
-//! docs/protocol/stability.md has the results, and packages/mars-lab/README.md explains how to run it.
+//! packages/mars-lab/RESULTS.md has the results, and README.md beside it explains how to run the lab.
 #![allow(
     clippy::float_arithmetic,
     clippy::as_conversions,

@@ -1,4 +1,4 @@
-//! `scripts/lab` builds and runs it. docs/protocol/stability.md explains the results.
+//! `scripts/lab` builds and runs it. packages/mars-lab/RESULTS.md explains the results.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -21,10 +21,10 @@ struct Cli {
     command: Option<Command>,
     #[command(flatten)]
     options: Options,
-    /// Fail if the figures in docs/protocol/stability.md are outdated
+    /// Fail if the figures in packages/mars-lab/RESULTS.md are outdated
     #[arg(long, conflicts_with = "update")]
     check: bool,
-    /// Write the figures in docs/protocol/stability.md
+    /// Write the figures in packages/mars-lab/RESULTS.md
     #[arg(long)]
     update: bool,
     /// Run only these built-in scenarios, such as month,sold-30 [default: all]

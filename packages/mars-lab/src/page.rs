@@ -1,4 +1,4 @@
-//! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, and all
+//! Writes or checks the published results: the tables of packages/mars-lab/RESULTS.md, its plots, and all
 //! figures as JSON, which the web app reads.
 
 use std::fs;
@@ -10,8 +10,8 @@ use crate::error::Error;
 use crate::results::Results;
 use crate::{plot, report};
 
-const PAGE: &str = "docs/protocol/stability.md";
-const FOLDER: &str = "docs/protocol/stability";
+const PAGE: &str = "packages/mars-lab/RESULTS.md";
+const FOLDER: &str = "packages/mars-lab/results";
 /// Scenarios whose plots are on the page.
 const PLOTS: [&str; 3] = ["sold-30", "2022-05-luna", "iron"];
 /// Scenarios in the page's tables of backing and of rivals. Its table of prices has all of them.

@@ -1,4 +1,4 @@
-//! The README's figures, which are cells of the manual's generated tables.
+//! The headline figures in the README and the manual, which are cells of generated tables.
 
 use std::fmt::Write;
 
@@ -11,33 +11,40 @@ const END: &str = "<!-- end -->\n";
 
 struct Figure {
     label: &'static str,
+    /// The file that it comes from.
     page: &'static str,
     /// The start of its row.
     row: &'static str,
-    /// What the README shows. A column's heading in braces stands for its number.
+    /// What its table shows. A column's heading in braces stands for its number.
     result: &'static str,
 }
 
-const STABILITY: &str = "docs/protocol/stability.md";
+const LAB: &str = "packages/mars-lab/RESULTS.md";
+const BENCH: &str = "tools/bench/README.md";
 const RUN: &str = "| At the launch's sizes, 30 % want to leave at once, and their orders share a block | 1 |";
+const DEPEG: &str = "| 10 to 14 March 2023: USDC falls to $0.88 and recovers | 1 |";
+const PAYMENTS: &str = "| 1000000 | payment | per second |";
+const LOWEST: &str = "${lowest}, or ${lowest + keeper} with a keeper";
 
-const FIGURES: [Figure; 5] = [
+/// The file, the heading and the rows of each table.
+const TABLES: [(&str, &str, &[Figure]); 3] = [
+    ("README.md", "Measurement | Result", README),
+    ("docs/protocol/stability.md", "Scenario | USDM's lowest price in its pool", STABILITY),
+    ("docs/reference/speed.md", "Measurement | Result", SPEED),
+];
+
+const README: &[Figure] = &[
     Figure {
         label: "What `trade` got per USDM when holders of 30% want to leave at once, simulated at the launch's sizes",
-        page: STABILITY,
+        page: LAB,
         row: RUN,
         result: "${`trade` got}",
     },
-    Figure {
-        label: "The pool's lowest price in that run",
-        page: STABILITY,
-        row: RUN,
-        result: "${lowest}, or ${lowest + keeper} with a keeper",
-    },
+    Figure { label: "The pool's lowest price in that run", page: LAB, row: RUN, result: LOWEST },
     Figure {
         label: "USDM's lowest price when USDC falls as in March 2023, simulated",
-        page: STABILITY,
-        row: "| 10 to 14 March 2023: USDC falls to $0.88 and recovers | 1 |",
+        page: LAB,
+        row: DEPEG,
         result: "${lowest}",
     },
     Figure {
@@ -48,27 +55,115 @@ const FIGURES: [Figure; 5] = [
     },
     Figure {
         label: "Payments on the Mars chain with a million accounts, on one validator with two cores",
-        page: "docs/reference/speed.md",
-        row: "| 1000000 | payment | per second |",
+        page: BENCH,
+        row: PAYMENTS,
         result: "{marschaind} a second",
+    },
+];
+
+const STABILITY: &[Figure] = &[
+    Figure {
+        label: "An ordinary month",
+        page: LAB,
+        row: "| A month of ordinary markets: XMS moves by 8 % a day | 1 |",
+        result: LOWEST,
+    },
+    Figure {
+        label: "XMS follows LUNA to zero, and holders run as they did on UST",
+        page: LAB,
+        row: "| 7 to 14 May 2022: XMS follows LUNA, and holders run as they did on UST | 1 |",
+        result: LOWEST,
+    },
+    Figure {
+        label: "At the launch's sizes, holders of 30% want to leave at once, and each minute's orders share a block",
+        page: LAB,
+        row: RUN,
+        result: "${lowest}, or ${lowest + keeper} with a keeper; `trade` got ${`trade` got}",
+    },
+    Figure {
+        label: "The same, with the orders ten seconds apart",
+        page: LAB,
+        row: "| At the launch's sizes, 30 % want to leave at once, and their orders are ten seconds apart | 1 |",
+        result: LOWEST,
+    },
+    Figure {
+        label: "Holders of 30% want to leave at once, with four times the launch's pool",
+        page: LAB,
+        row: "| 30 % want to leave at once | 1 |",
+        result: LOWEST,
+    },
+    Figure { label: "USDC falls to $0.88, as in March 2023", page: LAB, row: DEPEG, result: LOWEST },
+    Figure {
+        label: "Stage 2: the crash of March 2020, with a quarter of the assets in BTC and ETH",
+        page: LAB,
+        row: "| 11 to 15 March 2020: ",
+        result: LOWEST,
+    },
+];
+
+const SPEED: &[Figure] = &[
+    Figure {
+        label: "Payments with a million accounts, as the only validator",
+        page: BENCH,
+        row: PAYMENTS,
+        result: "{marschaind} a second, {speedup} wasmd's",
+    },
+    Figure {
+        label: "Mints, likewise",
+        page: BENCH,
+        row: "| 1000000 | mint | per second |",
+        result: "{marschaind} a second, {speedup} wasmd's",
+    },
+    Figure {
+        label: "Payments with 80 accounts, likewise",
+        page: BENCH,
+        row: "| 80 | payment | per second |",
+        result: "{marschaind} a second, {speedup} wasmd's",
+    },
+    Figure {
+        label: "CPU time per payment with a million accounts, on a node that does not propose",
+        page: BENCH,
+        row: "| 1000000 | payment | processor ms |",
+        result: "{marschaind} ms, against wasmd's {wasmd}",
+    },
+    Figure {
+        label: "Median latency with four validators, at 50 transactions a second",
+        page: BENCH,
+        row: "| 4 | 50 |",
+        result: "{p50, s} s",
+    },
+    Figure { label: "The same at 100", page: BENCH, row: "| 4 | 100 |", result: "{p50, s} s" },
+    Figure {
+        label: "Token transfers on the embedded chain, which has no consensus",
+        page: BENCH,
+        row: "| cw20 transfers vs. wasmd |",
+        result: "{result} wasmd's",
     },
 ];
 
 pub fn generate(workspace: &Workspace, check: bool) -> Result<()> {
     let text_of = |page: &str| anyhow::Ok(String::from_utf8(read(workspace.root.join(page))?)?);
-    let mut table = String::from("| Measurement | Result |\n|---|---|\n");
-    for Figure { label, page, row, result } in FIGURES {
-        let result = fill(result, &text_of(page)?, row).with_context(|| format!("in {page}"))?;
-        writeln!(table, "| [{label}]({page}) | {result} |")?;
+    for (file, heading, figures) in TABLES {
+        let mut table = format!("| {heading} |\n|---|---|\n");
+        for &Figure { label, page, row, result } in figures {
+            let result = fill(result, &text_of(page)?, row).with_context(|| format!("in {page}"))?;
+            // A page of the manual has one source, and links to it in its text.
+            if file == "README.md" {
+                writeln!(table, "| [{label}]({page}) | {result} |")?;
+            } else {
+                writeln!(table, "| {label} | {result} |")?;
+            }
+        }
+        let text = text_of(file)?;
+        let (head, rest) = text.split_once(BEGIN).with_context(|| format!("{file} lacks {BEGIN}"))?;
+        let (old, tail) = rest.split_once(END).with_context(|| format!("{file} lacks {END}"))?;
+        if check {
+            ensure!(old == table, "the figures in {file} are outdated");
+        } else {
+            write(workspace.root.join(file), [head, BEGIN, &table, END, tail].concat().as_bytes())?;
+        }
     }
-    let readme = text_of("README.md")?;
-    let (head, rest) = readme.split_once(BEGIN).with_context(|| format!("README.md lacks {BEGIN}"))?;
-    let (old, tail) = rest.split_once(END).with_context(|| format!("README.md lacks {END}"))?;
-    if check {
-        ensure!(old == table, "the figures in README.md are outdated");
-        return Ok(());
-    }
-    write(workspace.root.join("README.md"), [head, BEGIN, &table, END, tail].concat().as_bytes())
+    Ok(())
 }
 
 /// Replaces each `{column}` with its number in `row`.

@@ -35,7 +35,7 @@ enum Part {
     Trace,
     /// docs/reference/gas/actions.md, and our side of peers.md
     Gas,
-    /// The figures in README.md, from the tables of the manual
+    /// The headline figures in README.md and the manual, from the results of the benchmarks and the lab
     Figures,
     /// docs/reference/checksums.txt and prebuilt/
     Checksums,

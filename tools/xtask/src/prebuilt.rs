@@ -1,4 +1,4 @@
-//! The built contracts in `prebuilt/` (docs/contribute/architecture.md#decision-18).
+//! The built contracts in `prebuilt/` (ARCHITECTURE.md#decision-18).
 
 use std::io::Read;
 use std::path::{Path, PathBuf};

@@ -93,9 +93,9 @@ fn contracts() -> Vec<String> {
     folders.map(|entry| entry.file_name().into_string().unwrap()).collect()
 }
 
-/// The dependencies in the diagram of docs/contribute/architecture.md, including indirect ones.
+/// The dependencies in the diagram of ARCHITECTURE.md, including indirect ones.
 fn drawn_dependencies() -> BTreeMap<String, BTreeSet<String>> {
-    let text = read("docs/contribute/architecture.md");
+    let text = read("ARCHITECTURE.md");
     let diagram = text.split("flowchart TD\n").nth(1).unwrap().split("```").next().unwrap();
     let mut drawn: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for line in diagram.lines().filter(|line| line.contains(" --> ")) {
@@ -179,7 +179,7 @@ fn dependencies_match_the_architecture() {
         for name in &dependencies(&format!("{folder}/{package}")) {
             if packages.iter().any(|package| package == name) && names.contains(&node(name)) {
                 let known = drawn.get(&node(package)).is_some_and(|used| used.contains(&node(name)));
-                assert!(known, "docs/contribute/architecture.md has no arrow from {package} to {name}");
+                assert!(known, "ARCHITECTURE.md has no arrow from {package} to {name}");
             }
         }
     }

@@ -241,7 +241,8 @@ pub fn table(growth: &Growth) -> String {
     let mut text = format!(
         "# How gas grows\n\nWritten by `scripts/bench gas --part growth --most {max} --update`. \
          Each column adds that many users, paid invoices, pools, proposals and queued claims to the \
-         [base deployment](../speed.md#gas). Each user has XMS, a stake, a genesis deposit, a loan and a worn NFT.\n\n"
+         [base deployment](../../../tools/bench/README.md#gas). Each user has XMS, a stake, \
+         a genesis deposit, a loan and a worn NFT.\n\n"
     );
     table::head(&mut text, &[vec!["action"], sizes.iter().map(String::as_str).collect()].concat());
     for (at, (name, _)) in growth[0].1.iter().enumerate() {

@@ -1,5 +1,5 @@
 //! Measures the gas of every user action, how it is split between contracts, how it compares to other
-//! projects and how it grows. `scripts/bench gas` builds everything needed and runs it; docs/reference/speed.md
+//! projects and how it grows. `scripts/bench gas` builds everything needed and runs it; tools/bench/README.md
 //! explains the figures.
 #![allow(
     clippy::unwrap_used,

@@ -41,8 +41,8 @@ pub fn head(text: &mut String, cells: &[&str]) {
 /// The page that CI checks to the unit.
 pub fn actions(measured: &Measured) -> String {
     let mut text = "# Gas of every action\n\nWritten by `scripts/bench gas --part actions --update`; \
-                    [gas](../speed.md#gas) explains the columns. Without `--update`, the command also prints the \
-                    share of each contract call.\n\n"
+                    [gas](../../../tools/bench/README.md#gas) explains the columns. Without `--update`, \
+                    the command also prints the share of each contract call.\n\n"
         .to_owned();
     head(
         &mut text,
@@ -116,7 +116,8 @@ pub fn calls(measured: &Measured) -> String {
 pub fn peers(ours: &Measured, theirs: &BTreeMap<String, Totals>, pairs: &[(&str, &str, &str)]) -> String {
     let mut text =
         "# Comparison with other projects\n\nWritten by `scripts/bench gas --part actions --update`; \
-                    [gas](../speed.md#gas) explains the method and how the contracts differ.\n\n"
+                    [gas](../../../tools/bench/README.md#gas) explains the method and how the \
+                    contracts differ.\n\n"
             .to_owned();
     head(
         &mut text,

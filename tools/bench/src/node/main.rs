@@ -1,6 +1,6 @@
 //! Measures the embedded chain as a process: response times, throughput and growth, and throughput of a
 //! single wasmd node with the same client. `scripts/bench node` builds everything needed and runs it;
-//! docs/reference/speed.md explains the figures.
+//! tools/bench/README.md explains the figures.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -44,7 +44,7 @@ struct Args {
     /// Number to add to the ports of wasmd, which cannot choose free ports
     #[arg(long, default_value_t = 2_400)]
     port_offset: u16,
-    /// Write the figures to docs/reference/speed.md
+    /// Write the figures to tools/bench/README.md
     #[arg(long, conflicts_with = "parts")]
     update: bool,
     #[arg(long, value_enum, default_value = "text")]
@@ -228,7 +228,7 @@ async fn main() {
     }
     let machine = process::machine();
     if args.update {
-        figures.write(&args.root.join("docs/reference/speed.md"), &machine);
+        figures.write(&args.root.join("tools/bench/README.md"), &machine);
     }
     match args.output {
         _ if args.update => (),
