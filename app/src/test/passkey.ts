@@ -1,4 +1,4 @@
-// The vector of docs/operate/host-the-app.md. People's money depends on it: never change it.
+// The vector of ../wallet/passkey/README.md. People's money depends on it: never change it.
 
 export const SECRET = Uint8Array.from({ length: 32 }, (_, at) => at);
 export const PHRASE =

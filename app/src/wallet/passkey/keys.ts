@@ -1,4 +1,4 @@
-// From a passkey's secret to its accounts. docs/operate/host-the-app.md fixes this derivation for ever.
+// From a passkey's secret to its accounts. README.md specifies this derivation, which can never change.
 
 import { Bip39 } from "@cosmjs/crypto";
 import type { OfflineDirectSigner } from "@cosmjs/proto-signing";

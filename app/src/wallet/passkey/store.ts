@@ -1,4 +1,4 @@
-// What the browser keeps of passkeys. docs/operate/host-the-app.md describes the entries.
+// What the browser keeps of passkeys. README.md describes the entries.
 
 import type { Algo } from "@cosmjs/proto-signing";
 import { deviceStore } from "../../state/storage";
