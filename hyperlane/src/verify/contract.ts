@@ -60,7 +60,7 @@ export async function checkControl(mars: Mars, report: Report): Promise<void> {
   demandDao("first owner was", JSON.parse(new TextDecoder().decode(entries[0]?.msg)).owner);
 
   const { guardian, domain } = await mars.query(network.query("hyperlane", { config: {} }));
-  report.ask(`The domain of Mars is ${domain} for good. Does no other chain or testnet use it?`);
+  report.ask(`The domain of Mars is ${domain} permanently. Does no other chain or testnet use it?`);
   const { guardian: expected } = await mars.query(network.query("governance", { config: {} }));
   if (!guardian || guardian.sunset <= Date.now() / 1000)
     return report.ask("The contract has no guardian in office, so a pause takes a vote. Do you accept that?");

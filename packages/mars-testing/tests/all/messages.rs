@@ -494,7 +494,8 @@ fn assert_as_expected(entries: &[Entry]) {
 
 /// The guardian's table must have a command for every switch.
 fn assert_every_pause_is_listed(entries: &[Entry]) {
-    let section = EMERGENCY.split("\n## ").find(|section| section.starts_with("Pause one thing")).unwrap();
+    let heading = "Pause a single feature";
+    let section = EMERGENCY.split("\n## ").find(|section| section.starts_with(heading)).unwrap();
     let commands: String = section.lines().filter_map(|row| row.split('|').nth(2)).collect();
     // No sample can arrive over the bridge.
     let inbound = Switch { contract: Contract::Bridge, name: "home:CHANNEL" };
@@ -507,7 +508,7 @@ fn assert_every_pause_is_listed(entries: &[Entry]) {
             (_, "asset" | "asset XMS") => format!("{} pause ASSET", contract.title()),
             _ => format!("{} pause {}", contract.title(), name.replace("DOMAIN", "CHAIN")),
         };
-        assert!(commands.contains(&format!("`{command}`")), "\"Pause one thing\" lacks `{command}`");
+        assert!(commands.contains(&format!("`{command}`")), "{heading:?} lacks `{command}`");
     }
 }
 

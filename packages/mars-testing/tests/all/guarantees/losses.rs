@@ -13,9 +13,11 @@ use super::world::{BACKING, World, times, value};
 use crate::ONE;
 use crate::simulation::DAY;
 
-const AT_LAUNCH: &str = "../../docs/protocol/losses.md";
-/// Has only the rows that differ in stage 2.
-const LATER: &str = "../../docs/protocol/losses-later.md";
+const PAGE: &str = "../../docs/protocol/losses.md";
+/// The heading of the page's first table.
+const AT_LAUNCH: &str = "At launch";
+/// The heading of the table that has only the rows that differ in stage 2.
+const LATER: &str = "In stage 2";
 /// The one row for every way to take XMS from the reserve.
 pub const DRAIN: &str = "Anybody takes XMS at a false price";
 
@@ -37,9 +39,10 @@ impl World {
 
     /// The table's cell for this event in the current stage.
     pub fn cell(&self, event: &str) -> String {
-        let pages: &[&str] = if self.scene.stage == Stage::One { &[AT_LAUNCH] } else { &[LATER, AT_LAUNCH] };
-        let read = |page| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
-        let tables: String = pages.iter().map(read).collect();
+        let titles: &[&str] = if self.scene.stage == Stage::One { &[AT_LAUNCH] } else { &[LATER, AT_LAUNCH] };
+        let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(PAGE)).unwrap();
+        let section = |title: &str| page.split("\n## ").find(|text| text.starts_with(title)).unwrap();
+        let tables: String = titles.iter().copied().map(section).collect();
         let row = tables.lines().find(|line| line.starts_with(&format!("| {event}")));
         row.unwrap_or_else(|| panic!("the table of losses lacks {event:?}")).split('|').nth(3).unwrap().into()
     }
