@@ -7,12 +7,12 @@
 #
 # Scripts and data are copied with --chmod, because their modes depend on the system that cloned them.
 
-# `source` compiles the programs, and `host` copies them from engine/bin.
+# `source` compiles the binaries, and `host` copies them from engine/bin.
 ARG BINARIES=source
 # The address prefix of the image `node`.
 ARG PREFIX=mars
 
-# Each stage NAME-source leaves its programs in /src/engine/bin. The lock on the cache lets only one compile at a time,
+# Each stage NAME-source leaves its binaries in /src/engine/bin. The lock on the cache lets only one compile at a time,
 # because each may use all the memory.
 
 FROM scratch AS build-scripts

@@ -1,4 +1,4 @@
-# How Go compiles everything in engine/. With the same settings, all programs, tests and `go vet` share Go's cache.
+# How Go compiles everything in engine/. With the same settings, all binaries, tests and `go vet` share Go's cache.
 #
 # shellcheck shell=bash disable=SC2034,SC2154 # flags is for the caller, root from lib.sh
 

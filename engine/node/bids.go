@@ -31,7 +31,7 @@ type bid struct {
 	source sdk.AccAddress // of the fee: the granter, or else the payer
 	fee    sdk.Coins
 	weight uint64
-	places int // in the mempool
+	places int // mempool slots
 
 	// See light_trial.go.
 	outlay         *big.Int
@@ -39,7 +39,7 @@ type bid struct {
 
 	// Set by a ranking.
 	rank     float64
-	reserved bool // whether it has a relayer's places
+	reserved bool // whether it has a relayer's slots
 }
 
 // turn is a sequence number of an account. The chain executes at most one transaction for each.

@@ -52,7 +52,7 @@ func (n *node) endBlock(ctx sdk.Context) (sdk.EndBlock, error) {
 // ProcessProposal votes on a block, and starts to execute it if the vote is yes.
 func (n *node) ProcessProposal(request *abci.RequestProcessProposal) (*abci.ResponseProcessProposal, error) {
 	n.abortExecution()
-	// An upgrade waits for the decision. A slow migration would lose rounds, and an outdated program would tell
+	// An upgrade waits for the decision. A slow migration would lose rounds, and an outdated binary would tell
 	// Cosmovisor to stop it before it has voted.
 	if ctx := n.NewUncachedContext(false, cmtproto.Header{}); n.isUpgradeDue(ctx, request.Height) {
 		response, err := n.CheckProposal(ctx.WithConsensusParams(n.GetConsensusParams(ctx)), request)
@@ -122,7 +122,7 @@ func (n *node) awaitExecution() {
 func (n *node) abortExecution() {
 	if n.execution.Initialized() {
 		n.execution.Abort()
-		// x/upgrade checks only once in a process whether the program is outdated, and that may have been here.
+		// x/upgrade checks only once in a process whether the binary is outdated, and that may have been here.
 		n.UpgradeKeeper.SetDowngradeVerified(false)
 	}
 }

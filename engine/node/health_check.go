@@ -31,14 +31,14 @@ const (
 )
 
 // A probe may change nothing but its context's state. So none runs the blockers of x/upgrade, which writes a file and
-// its keeper's fields, or of x/gov, which executes other proposals. None moves the clock, because strangers fill the
+// its keeper's fields, or of x/gov, which executes other proposals. None moves the clock, because third parties fill the
 // queues that would then be due.
 type probe struct {
 	failure string
 	try     func(*prober, sdk.Context) error
 }
 
-// probes has those last whose cost a stranger can raise.
+// probes has those last whose cost an attacker can raise.
 var probes = append(circuitProbes(), []probe{
 	{"the upgrade would halt the chain", (*prober).plan},
 	{"blocks would be too small", (*prober).blockSize},

@@ -49,7 +49,7 @@ func (p *prober) feeList(ctx sdk.Context) error {
 	return nil
 }
 
-// frozenCoins reads the switches, because strangers can create more coins than a probe could send.
+// frozenCoins reads the switches, because third parties can create more coins than a probe could send.
 func (p *prober) frozenCoins(ctx sdk.Context) error {
 	bank := p.BankKeeper
 	if bank.GetParams(p.before).DefaultSendEnabled && !bank.GetParams(ctx).DefaultSendEnabled {
@@ -63,7 +63,7 @@ func (p *prober) frozenCoins(ctx sdk.Context) error {
 	return nil
 }
 
-// transfers let the backing come and go home.
+// transfers let the backing arrive, and return to its issuer.
 func (p *prober) transfers(ctx sdk.Context) error {
 	allowsClients := func(ctx sdk.Context) bool {
 		return p.IBCKeeper.ClientKeeper.GetParams(ctx).IsAllowedClient(ibcexported.Tendermint)

@@ -45,7 +45,7 @@ var vitalMessages = []string{
 	"/cosmos.gov.v1.MsgVote",
 	"/cosmos.slashing.v1beta1.MsgUnjail",
 	"/cosmwasm.wasm.v1.MsgExecuteContract",
-	// To let the guard pause, and the backing go home.
+	// To let the guard pause, and the backing return to its issuer.
 	"/cosmos.authz.v1beta1.MsgExec",
 	"/ibc.applications.transfer.v1.MsgTransfer",
 	"/ibc.core.channel.v1.MsgAcknowledgement",

@@ -30,7 +30,7 @@ import (
 // of the fee collector to 78 digits, and each digit costs 30 gas to write and 3 for every read.
 const spareGas = 7_500
 
-// spareGasOnAdmission also allows for checks that have become dearer since: they may have deleted a balance, and now
+// spareGasOnAdmission also allows for checks that have become costlier since: they may have deleted a balance, and now
 // write one. A bid with less is executed, so that it is not left out for lack of spareGas.
 const spareGasOnAdmission = 3 * spareGas
 

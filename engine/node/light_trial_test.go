@@ -183,7 +183,7 @@ func TestNoBidIsUnpaidAfterATransactionThatChangesTheChecks(t *testing.T) {
 	})
 }
 
-// A stranger's payment makes the checks of Bob's bid dearer, so a gas limit that was enough on admission may not be.
+// A third party's payment makes the checks of Bob's bid costlier, so a gas limit that was enough on admission may not be.
 func TestNoGasLimitIsTooLowOnlyInTheBlock(t *testing.T) {
 	fortune := sdk.NewCoins(sdk.NewCoin("uxms", math.NewIntFromBigInt(new(big.Int).Lsh(big.NewInt(1), 255))))
 	m := newMarket(t)

@@ -2,7 +2,7 @@
 //
 // It runs wasmd's app with the rules of the package consensus. This package has what each node may decide for itself:
 // its mempool, how it fills and when it executes a block, the gas price and estimates. engine/build sets the address
-// prefix, the home folder and the version when it links the program.
+// prefix, the home folder and the version when it links the binary.
 //
 //   - app.go: building the app, and the order of a transaction's checks, which is consensus
 //   - queue.go, bids.go, replacement.go, relayers.go: which transactions wait in the mempool, and in which order

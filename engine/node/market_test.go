@@ -52,7 +52,7 @@ func (u user) burns(gas int) []sdk.Msg {
 	return slices.Repeat([]sdk.Msg{u.pays(1)}, gas/10_000)
 }
 
-// market is a chain with small blocks, and a mempool of 100 places that it keeps as CometBFT does. Stock wasmd executes
+// market is a chain with small blocks, and a mempool of 100 slots that it keeps as CometBFT does. Stock wasmd executes
 // each of its blocks too, and must get the same results.
 type market struct {
 	*chain

@@ -32,7 +32,7 @@ func TestThePreviousReleaseAgreesWithRandomBlocks(t *testing.T) {
 	})
 }
 
-// startOnCopy starts a node's program on a copy of the chain's state, without CometBFT.
+// startOnCopy starts a node's binary on a copy of the chain's state, without CometBFT.
 func (c *chain) startOnCopy(program string) abciclient.Client {
 	home := c.t.TempDir()
 	write := func(content []byte, path ...string) {

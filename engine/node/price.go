@@ -22,7 +22,7 @@ const (
 	gasPricesQuery = "/feemarket.feemarket.v1.Query/GasPrices"
 )
 
-// gasPrice is the price that the node recommends: the fees of the dearest recent block that left somebody out,
+// gasPrice is the price that the node recommends: the fees of the costliest recent block that left somebody out,
 // spread over a full block's gas. Keeping out a higher bid costs more than that block did. The fees of waiting bids do
 // not count, because they cost nothing.
 type gasPrice struct {

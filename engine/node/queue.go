@@ -18,7 +18,7 @@ import (
 // maxWait is how many blocks a transaction may wait. Until it is gone, it holds up its signers' later ones.
 const maxWait = 10
 
-// placeWeight is the weight of decoding for which a transaction takes another place, as it does for its bytes.
+// placeWeight is the weight of decoding for which a transaction takes another slot, as it does for its bytes.
 const placeWeight = 40_000
 
 // queue decides which transactions stay in CometBFT's mempool, and in which order. CometBFT itself would show a
@@ -34,7 +34,7 @@ type queue struct {
 	byKey   map[cmttypes.TxKey]*bid
 	byTurn  map[turn]*bid // by that of the first signer
 	ranking *ranking      // nil until the first bid or block, because the state has the block gas
-	taken   int           // places in CometBFT's mempool, which keeps replaced bids until the next block
+	taken   int           // slots in CometBFT's mempool, which keeps replaced bids until the next block
 }
 
 func newQueue(settings queueSettings, app *consensus.App, ante sdk.AnteHandler) *queue {

@@ -85,7 +85,7 @@ func TestARelayerKeepsItsPlacesInAClosedMempool(t *testing.T) {
 
 func TestAFullMempoolTakesLittleMoreMemoryThanItsBytes(t *testing.T) {
 	m := newMarket(t)
-	// The default size, and a minimum so low that these bids may fill all that strangers can.
+	// The default size, and a minimum so low that these bids may fill all unreserved slots.
 	m.node().queue.queueSettings = must(readQueueSettings(sims.AppOptionsMap{"minimum-gas-prices": "0.00001uxms"}))
 	heap := func() int {
 		var stats runtime.MemStats

@@ -8,7 +8,7 @@ import (
 	channeltypes "github.com/cosmos/ibc-go/v10/modules/core/04-channel/types"
 )
 
-// trustingRelayers admits a listed relayer's packets although a copy of them is waiting. A stranger could otherwise hold
+// trustingRelayers admits a listed relayer's packets although a copy of them is waiting. An attacker could otherwise hold
 // them up with a copy that is never paid. ibc-go makes that check last, and only for the mempool.
 func trustingRelayers(relayers []string, next sdk.AnteHandler) sdk.AnteHandler {
 	return func(ctx sdk.Context, tx sdk.Tx, simulate bool) (sdk.Context, error) {

@@ -111,7 +111,7 @@ func (n *node) RegisterAPIRoutes(server *api.Server, settings serverconfig.APICo
 	n.App.RegisterAPIRoutes(server, settings)
 }
 
-// RegisterTxService protects the query that decodes a stranger's transaction.
+// RegisterTxService protects the query that decodes an untrusted transaction.
 func (n *node) RegisterTxService(context client.Context) {
 	n.App.RegisterTxService(context.WithTxConfig(n.WeighingFirst(context.TxConfig)))
 }

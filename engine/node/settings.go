@@ -101,8 +101,8 @@ type queueSettings struct {
 	minPrices    sdk.DecCoins
 	urgentPayers []string // the bytes of their addresses
 	relayers     []string
-	places       int // in CometBFT's mempool
-	placeBytes   int // a longer transaction takes several places
+	places       int // slots in CometBFT's mempool
+	placeBytes   int // a longer transaction takes several slots
 	maxTxBytes   int
 
 	timeLimit time.Duration // for a trial run or a recheck: half of what other validators wait for a proposal

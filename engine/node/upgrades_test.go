@@ -32,7 +32,7 @@ func (c *chain) takeOver(listed ...string) {
 	c.upgrade(consensus.LastPlan, listed...)
 }
 
-// upgrade does what the proposal does, and changes the program when stock wasmd stops.
+// upgrade does what the proposal does, and changes the binary when stock wasmd stops.
 func (c *chain) upgrade(name string, listed ...string) {
 	for _, denom := range listed {
 		c.BankKeeper.SetSendEnabled(c.state(), denom, true)

@@ -36,7 +36,7 @@ func takeOver(ctx sdk.Context, app *wasmd.WasmApp) error {
 	return dropForeignRewards(ctx, app)
 }
 
-// dropValidatorHistory stops x/staking from copying all validators in every block, with descriptions that a stranger
+// dropValidatorHistory stops x/staking from copying all validators in every block, with descriptions that an attacker
 // can fill. Nothing reads the copies, and with the parameter at 0, nothing would prune them.
 func dropValidatorHistory(ctx sdk.Context, app *wasmd.WasmApp) error {
 	params, err := app.StakingKeeper.GetParams(ctx)

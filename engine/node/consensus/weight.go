@@ -116,7 +116,7 @@ func (w *Weight) addAny(typeURL string, encoded []byte, depth int) error {
 	}
 	outside := w.shape
 	w.shape += anyWeight
-	// The SDK refuses other types without decoding them. Which of those the program contains depends on its libraries.
+	// The SDK refuses other types without decoding them. Which of those the binary contains depends on its libraries.
 	var err error
 	if _, unknown := w.types.Resolve(typeURL); unknown == nil {
 		name := protoreflect.FullName(strings.TrimPrefix(typeURL, "/"))

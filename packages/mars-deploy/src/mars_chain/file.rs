@@ -57,7 +57,7 @@ pub struct ChainFile {
     /// Feeders and guards, for whom nodes reserve room in crowded blocks. Loading adds the guardian.
     #[serde(default)]
     pub urgent_payers: Vec<String>,
-    /// For whom nodes reserve places in the mempool, but no room in blocks.
+    /// For whom nodes reserve mempool slots, but no room in blocks.
     #[serde(default)]
     pub relayers: Vec<String>,
     /// Who gives the test coins to newcomers.

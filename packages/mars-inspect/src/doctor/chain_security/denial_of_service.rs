@@ -1,4 +1,4 @@
-//! The defenses against a stranger who grows what a block or somebody else's transaction must process whole.
+//! The defenses against an attacker who grows what a block or somebody else's transaction must process whole.
 
 use mars_deploy::mars_chain::NODE;
 use mars_deploy::mars_chain::rules::DISABLED_MESSAGES;

@@ -1,5 +1,5 @@
 //! Checks the attack paths to the treasury that bypass the MarsDAO: counterfeit coins, the chain's
-//! governance, and its consensus. Also checks that no stranger can jam the Mars chain.
+//! governance, and its consensus. Also checks that no attacker can jam the Mars chain.
 
 pub mod coins;
 mod consensus;
