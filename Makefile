@@ -1,5 +1,5 @@
 # The checks of this repository. `make help` lists them, and `make -n TARGET` prints the commands of one.
-# docs/contribute/testing.md says when each runs.
+# tests/README.md says when each runs.
 #
 # A target with several `::` rules runs them in order. With `make -k`, it goes on after one has failed.
 
@@ -150,7 +150,7 @@ test-node:: require-go build ## marschaind and wasmd as programs: install, start
 test-node:: require-go build
 	tests/engine
 test-node:: require-go build
-	tests/manual/run --separate docs/operate/validator.md docs/operate/chain-governance.md
+	tests/manual/run --separate docs/operate/validator.md docs/operate/node.md
 test-node:: require-go build
 	tests/start marschaind
 # The linter of the workflows is a Go program.
@@ -212,7 +212,7 @@ test-interop:: require-go build
 	$(node) hyperlane/tools/pin.ts --check
 	$(node_test) hyperlane/test/chains/all.test.ts
 	$(node_test) hyperlane/test/chains/solana.test.ts
-	tests/manual/run --separate docs/operate/hyperlane.md
+	tests/manual/run --separate hyperlane/OPERATING.md
 	tests/app hyperlane
 
 # Each rule first installs or builds its programs, so that they do not count against the page's time limit.

@@ -1,4 +1,4 @@
-# What the steps of a release share (docs/contribute/releasing.md). It must work on macOS.
+# What the steps of a release share (RELEASING.md). It must work on macOS.
 #
 # shellcheck shell=bash disable=SC2034 # the variables are for those steps
 set -euo pipefail

@@ -1,4 +1,4 @@
-# USDM on Solana, for local chains only. docs/operate/hyperlane.md says why.
+# USDM on Solana, for local chains only. hyperlane/OPERATING.md says why.
 #
 # The limit must name the token, whose address exists only after the deployment. So run `hyperlane warp deploy` with the
 # deployer as OWNER and any 32 bytes as ROUTER, and then `hyperlane warp apply` with the real values.

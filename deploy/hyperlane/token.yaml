@@ -1,4 +1,4 @@
-# USDM on one EVM chain, for `hyperlane warp deploy`. docs/operate/hyperlane.md explains the variables.
+# USDM on one EVM chain, for `hyperlane warp deploy`. hyperlane/OPERATING.md explains the variables.
 # Give each chain a file of its own: the tokens of one file would trust each other.
 ${CHAIN}:
   type: synthetic

@@ -53,7 +53,7 @@ func TestTheRulesAreThoseOfTheLastPlan(t *testing.T) {
 		t.Fatalf("wrote %s: compare it with the previous plan's, and commit it", file)
 	}
 	require.NoError(t, err)
-	require.Equal(t, string(frozen), rules, "consensus has changed, which needs a new plan (docs/operate/chain-governance.md)")
+	require.Equal(t, string(frozen), rules, "consensus has changed, which needs a new plan (engine/README.md#add-an-upgrade-plan)")
 }
 
 // figures reads the rules' constants and tables from their source, so that a new one cannot be missed.

@@ -1,5 +1,5 @@
 // Everything that needs no key. It loads no dependencies; signing is in `mars-sdk/signing`.
-// docs/reference/compatibility.md says which names must stay.
+// docs/operate/upgrade.md#compatibility says which names must stay.
 
 export { type AssetAmount, formatUnits, maxIn, minOut, parseUnits, showAmount } from "./amount.js";
 export { balance, tokenBalance } from "./balance.js";

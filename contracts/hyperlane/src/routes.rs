@@ -87,7 +87,7 @@ pub fn unpause(storage: &mut dyn Storage, env: &Env, sender: &Addr, switch: Swit
 pub fn refill(storage: &mut dyn Storage, env: &Env, info: MessageInfo, domain: u32) -> Result<Response> {
     let mut ledger = state::ledger(storage, env.block.time.seconds(), domain)?;
     let amount = attached(&info.funds, &CONFIG.load(storage)?.denom)?;
-    // Otherwise, a stranger's gift would make a mistaken router permanent while its route is still closed.
+    // Otherwise, a third party's gift would make a mistaken router permanent while its route is still closed.
     if ledger.sent.is_zero() {
         return Err(InvalidInput::new("domain", domain, "a route that has been used").into());
     }

@@ -1,4 +1,4 @@
-// Opens routes as docs/operate/hyperlane.md describes, with the limits that it proposes.
+// Opens routes as hyperlane/OPERATING.md describes, with the limits that it proposes.
 
 import type { Address as SolanaAddress } from "@solana/kit";
 import { remoteRoute } from "mars-sdk/hyperlane";

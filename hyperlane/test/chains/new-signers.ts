@@ -1,4 +1,4 @@
-// The steps of "Replace the signers of Mars" in docs/operate/hyperlane.md, with OpenZeppelin's timelock.
+// The steps of "Replace the signers of Mars" in hyperlane/OPERATING.md, with OpenZeppelin's timelock.
 
 import type { TransferMessage } from "mars-sdk/hyperlane";
 import { type Address, getContract, type LocalAccount, zeroHash } from "viem";

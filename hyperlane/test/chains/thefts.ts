@@ -1,4 +1,4 @@
-// The real keeper, and the limits that docs/protocol/hyperlane.md proposes.
+// The real keeper, and the limits that contracts/hyperlane/README.md proposes.
 
 import assert from "node:assert/strict";
 import { after, before, it, type TestContext } from "node:test";

@@ -84,7 +84,7 @@ setup_none() { :; }
 # An empty embedded chain.
 setup_chain() { start_chain; }
 
-# The guides' chain of docs/guides/setup.md.
+# The guides' chain of docs/guides/tutorial.md.
 setup_local() { start_protocol local; }
 
 # The guides' chain before the launch.

@@ -62,19 +62,19 @@ unsettled() { get "$1/ibc/core/channel/v1/channels/channel-0/ports/transfer/pack
 
 # The operator of mars-3 mistypes the amount, and votes with the wrong state before rolling back. Until then mars-2 stays
 # away, so that no block is decided, and mars-3 must vote at the same height again.
-restart_with_one_wrong_mend() {
+restart_with_one_wrong_patch() {
     local number wrong=$net/mars-3
     prints "$(<signing-states)" cksum "$net"/mars-?/data/priv_validator_state.json
     for number in 1 2 3; do cp --archive --link "$node/cosmovisor" "$net/mars-$number/"; done
-    sed --in-place s/1_000_000_000/1_000_000_001/ ~/mend/engine/node/consensus/mend.go
-    ~/mend/engine/build --node
-    install ~/mend/engine/bin/marschaind "$wrong/cosmovisor/current/bin/"
+    sed --in-place s/1_000_000_000/1_000_000_001/ ~/patch/engine/node/consensus/patch.go
+    ~/patch/engine/build --node
+    install ~/patch/engine/bin/marschaind "$wrong/cosmovisor/current/bin/"
     start_nodes 0 1 3
     eventually grep 'wrong Block.Header.AppHash' "$net/logs/mars-3.log"
     eventually prints $((height + 1)) jq --raw-output .height "$wrong/data/priv_validator_state.json"
     network kill mars-3
     marschaind rollback --home "$wrong"
-    install "$mended/marschaind" "$wrong/cosmovisor/current/bin/"
+    install "$patched/marschaind" "$wrong/cosmovisor/current/bin/"
     start_nodes 2 3
 
     for number in 0 1 2 3; do eventually has_block "127.0.0.1:$((base + number))" $((height + 3)); done

@@ -50,7 +50,7 @@ check_launch() {
 # pool_price CONDITION: whether the price of USDM in its pool meets it.
 pool_price() { marsd query swap pool 2 --output json | jq --exit-status ".prices[0].low | tonumber | debug | . $1"; }
 
-# The keeper mends a large sale within a minute, with the USDC that "Go live" gives it.
+# The keeper restores the peg after a large sale within a minute, with the USDC that "Go live" gives it.
 check_peg() {
     local deadline
     by peg tx bank send "$(address deployer)" 9900000USDC --from peg --yes

@@ -64,7 +64,7 @@ mod tests {
 
     #[test]
     fn the_manual_states_the_same_version() {
-        let page = include_str!("../../../docs/guides/setup.md");
+        let page = include_str!("../../../docs/guides/tutorial.md");
         assert!(page.contains(&format!("glibc {OLDEST_SUPPORTED} or newer")));
     }
 }

@@ -20,7 +20,7 @@ pub const STANDARD_LIBRARY: &str = "scripts/tools/wasm-std";
 
 /// Build all contracts as wasm, check that a chain accepts them, and print their sizes and checksums
 ///
-/// The build is reproducible, see docs/contribute/testing.md. MARSD is a marsd binary to use for the check,
+/// The build is reproducible, see contracts/README.md. MARSD is a marsd binary to use for the check,
 /// instead of building one.
 #[derive(Args)]
 pub struct Wasm {

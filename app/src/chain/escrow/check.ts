@@ -1,4 +1,4 @@
-// Checks that the chain from which a voucher came still holds the coins. docs/operate/escrow.md explains the rule,
+// Checks that the chain from which a voucher came still holds the coins. packages/mars-keeper/README.md#the-escrow-check explains the rule,
 // and tests/vectors/escrows.json has its cases.
 
 import { type Network, NodeError, type Rpc, runQuery } from "mars-sdk";

@@ -38,7 +38,7 @@ export function LeftBehind({ address, successor }: { address: string; successor?
       ? [
           {
             text: t("Send them with Keplr and your old 24 words."),
-            href: "/manual/guides/phone#move-to-a-new-wallet",
+            href: "/manual/guides/web-app#move-to-a-new-wallet",
           },
         ]
       : [],

@@ -1,4 +1,4 @@
-//! The figures in docs/protocol/hyperlane.md, for a route at its cap.
+//! The figures in contracts/hyperlane/README.md, for a route at its cap.
 
 use mars_testing::hyperlane::ETHEREUM;
 use mars_testing::Actor::{Attacker, Minter, Stranger};

@@ -1,5 +1,5 @@
 //! Loads the stored state of earlier releases into the current code. Every query must return the same
-//! response as before, and everything must continue to work. docs/contribute/releasing.md explains when
+//! response as before, and everything must continue to work. RELEASING.md explains when
 //! the files are written.
 
 mod continuation;
@@ -71,7 +71,7 @@ fn updating() -> bool {
 
 #[track_caller]
 fn assert_same_lines(now: &str, frozen: &str, what: &str) {
-    let help = "see docs/contribute/releasing.md";
+    let help = "see RELEASING.md";
     for (number, (now, frozen)) in now.lines().zip(frozen.lines()).enumerate() {
         assert_eq!(now, frozen, "line {} of {what}; {help}", number + 1);
     }

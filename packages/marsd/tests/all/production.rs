@@ -108,7 +108,7 @@ fn approve(mars: &Protocol, id: u64) {
     mine(mars, "5100 --step 2m");
 }
 
-/// The steps of docs/operate/stage-2.md, while a trader who expects a depeg times the execution.
+/// The steps of contracts/treasury/STAGE-2.md, while a trader who expects a depeg times the execution.
 fn enter_stage_two(mars: &Protocol) {
     let refusal = |code, line: &str| mars.home.error(code, &line.split(' ').collect::<Vec<_>>()).to_string();
     let mint_btc = "tx treasury mint 0.1BTC --from trader";

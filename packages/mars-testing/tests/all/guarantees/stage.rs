@@ -1,4 +1,4 @@
-//! The two stages, and the step between them as docs/operate/stage-2.md describes it.
+//! The two stages, and the step between them as contracts/treasury/STAGE-2.md describes it.
 
 use std::path::Path;
 

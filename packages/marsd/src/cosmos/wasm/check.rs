@@ -1,5 +1,5 @@
 //! `marsd wasm check`. Apart from the embedded chain, only this command runs the compiler
-//! (docs/contribute/architecture.md#decision-5).
+//! (ARCHITECTURE.md#decision-5).
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
