@@ -43,7 +43,7 @@ impl Dist {
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
         files.extend(manual::files(&workspace.root)?);
-        for folder in ["deploy", "examples", "schema", "sdk/dist", "sdk/shop"] {
+        for folder in ["deploy", "examples", "packages/mars-lab/results", "schema", "sdk/dist", "sdk/shop"] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
         for name in ["LICENSE", "LICENSE.singlepass", "sdk/package.json"] {
