@@ -1,4 +1,4 @@
-# Checks for the programs that the scripts cannot install themselves. Source it after lib.sh.
+# Checks for the tools that the scripts cannot install themselves. Source it after lib.sh.
 # scripts/start uses it, so it must work with Bash 3.2 and without GNU tools.
 #
 # shellcheck shell=bash disable=SC2154 # root comes from lib.sh
@@ -35,7 +35,7 @@ unmet() {
 }
 
 # require PREREQUISITE...: exits with a list of all that are missing. Each is rust, node, go, cc, linux, or the name of
-# a program.
+# a command.
 require() {
     local prerequisite missing
     missing=$(for prerequisite in "$@"; do unmet "$prerequisite"; done | sed 's/^/  - /')

@@ -1,4 +1,4 @@
-//! What a newcomer should know about the practice chain, because it differs from the launch.
+//! What a new user should know about the practice chain, because it differs from the launch.
 
 use mars_client::Error;
 use mars_client::network::amount::find_asset;

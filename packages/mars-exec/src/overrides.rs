@@ -1,6 +1,9 @@
 //! Developer overrides: impersonated accounts, and parameters that otherwise come from the genesis. They are
 //! part of the state, so that snapshots, past heights and dumps include them and replays are exact.
-//! Transactions cannot read them and pay no gas for them.
+//! Transactions cannot read them and pay no gas for them, and their store is empty until one is set.
+//!
+//! As node settings they would be lost on a restart, and a trace could replay an old transaction with a
+//! different result. The cost is one extra lookup per signer, and blocks that wasmd would not produce.
 
 use std::sync::Arc;
 

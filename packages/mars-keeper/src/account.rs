@@ -15,7 +15,8 @@ use mars_client::{AccountId, Any, Error, Kind, Refused, Result};
 use crate::jobs::{Call, Job};
 use crate::spending::Spending;
 
-/// How long a transaction is valid. A report that expires can be repeated before the oracle misses it.
+/// How long a transaction is valid, unless five blocks take longer. A report that expires can be repeated
+/// before the oracle misses it.
 const LIFETIME: Duration = Duration::from_secs(15);
 /// How long to wait if the chain neither includes a transaction nor reaches its last block.
 const WAIT: Duration = Duration::from_secs(45);

@@ -148,7 +148,7 @@ fn abridged(text: String) -> String {
     kept + ELLIPSIS
 }
 
-/// A stranger's text in quotes, without anything that a chat would turn into a mention, a link or formatting.
+/// Untrusted text in quotes, without anything that a chat would turn into a mention, a link or formatting.
 pub fn quoted(text: &str) -> String {
     escape(&text::escaped(text), |this, next| match this {
         '<' | '>' | '@' | '[' | '*' | '_' | '~' | '`' => true,

@@ -18,6 +18,7 @@ use crate::node::clock;
 use crate::prices::{LastReport, Quote};
 use crate::shared::{Planned, Shared};
 
+/// How long a single run waits before the second reading that confirms a jump.
 const CONFIRMATION_DELAY: Duration = Duration::from_secs(3);
 
 /// Whether the oracle accepts prices of an asset from a feeder.

@@ -32,7 +32,7 @@ const VERDICT_PERIOD: Duration = Duration::from_secs(1);
 /// Alert if the fee balance would last fewer than this many days at `max_daily_spend`.
 const MIN_DAYS: u128 = 3;
 
-/// Opened keys by name, with a file that is locked while the key signs, so that other programs wait. The
+/// Opened keys by name, with a file that is locked while the key signs, so that other processes wait. The
 /// fees of the day are recorded beside it.
 pub type Keys = BTreeMap<String, (Key, PathBuf)>;
 

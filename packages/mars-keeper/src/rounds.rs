@@ -250,6 +250,7 @@ impl<'a> Run<'a> {
 
     /// A key's transactions execute in order, so a batch that waits for room would hold up its other jobs. A small one
     /// fits into what a crowded block has left. Reports and pauses must not wait even for a higher bid.
+    /// Sudden congestion can still hold up those jobs until one large batch has expired.
     async fn max_batch(&self, view: View<'_>) -> usize {
         let Config { chain, feed, guard, .. } = &self.shared.config;
         let mut urgent = feed.iter().flat_map(|feed| &feed.keys).chain(guard.iter().map(|guard| &guard.key));

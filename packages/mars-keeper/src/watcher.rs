@@ -94,7 +94,7 @@ impl Watcher {
         Ok(Self { scope, ..self })
     }
 
-    /// Keeps the open alerts in a folder, so that a restart loses none for the operator's program or the metrics.
+    /// Keeps the open alerts in a folder, so that a restart loses none for the alert command or the metrics.
     /// No other running watcher may use that folder.
     pub fn remember_alerts_in(&mut self, folder: PathBuf) {
         self.memory = (!self.outputs.alert.is_empty() || self.outputs.metrics.is_some()).then_some(folder);
@@ -189,7 +189,7 @@ impl Watcher {
         }
     }
 
-    /// Returns whether the operator's program took the notice.
+    /// Returns whether the alert command accepted the notice.
     async fn deliver(&self, notice: &Notice) -> bool {
         self.log(&notice.to_string());
         let sent = program::run(&self.outputs.alert, notice).await;

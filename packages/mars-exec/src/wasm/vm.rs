@@ -172,7 +172,7 @@ impl Vm {
             .map_err(|error| VmError(format!("Error clearing compiled code: {error}")))?;
         let capabilities: HashSet<String> = CAPABILITIES.iter().map(|name| (*name).to_owned()).collect();
         let options = CacheOptions::new(home, capabilities, CODE_MEMORY, INSTANCE_MEMORY);
-        // SAFETY: compiled code in the folder is executed without checks, so only this program may write
+        // SAFETY: compiled code in the folder is executed without checks, so only this process may write
         // there. The folder is in the node's home or a new temporary folder, both private to the user.
         let cache = unsafe { Cache::new(options) }?;
         Ok(Self {

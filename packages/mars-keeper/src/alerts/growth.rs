@@ -4,7 +4,8 @@ use cosmwasm_std::Uint256;
 
 use super::Sizes;
 
-/// Transfers under way hide a small loss again and again, so its return is announced at most this often, in seconds.
+/// Transfers in flight repeatedly hide a small loss. So an amount that has fallen and then doubled repeats
+/// its alert at most this often, in seconds.
 const REBOUND_PERIOD: u64 = 600;
 
 #[derive(Debug, Default)]

@@ -44,7 +44,7 @@ struct Record {
     hidden_by: Vec<String>,
 }
 
-/// What the operator's program receives.
+/// What the operator's alert command receives.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct Notice {
     pub kind: String,

@@ -1,4 +1,4 @@
-//! The operator's program, which receives the notices.
+//! The operator's alert command, which receives the notices.
 
 use std::io::ErrorKind;
 use std::process::Stdio;

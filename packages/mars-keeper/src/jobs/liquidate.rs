@@ -63,7 +63,7 @@ pub struct Series {
 
 struct Entry {
     debt: Debt,
-    /// Its place in the order that all keepers share.
+    /// Its position in the order that all keepers share.
     place: u64,
     state: State,
     has_failed: bool,

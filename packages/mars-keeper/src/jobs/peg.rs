@@ -45,7 +45,7 @@ struct Market<'a> {
     pool: u32,
     /// The keeper's balance of its stablecoin.
     balance: u128,
-    /// The assets in an exit's payout that count toward profit.
+    /// The assets in an exit's payout that count toward profit, at the oracle's low price.
     holdings: Vec<Holding>,
 }
 

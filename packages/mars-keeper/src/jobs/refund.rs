@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 use super::{Call, View};
 
 const CONTRACT: &str = "gateway";
-/// Outboxes that one round looks into. Anyone can create more, and they must not hold up the other jobs.
+/// Outboxes that one round scans. Anyone can create more, and they must not hold up the other jobs.
 const SAMPLE: u8 = 30;
 /// Refunds in one round. Each takes a block.
 const MAX_CALLS: usize = 3;

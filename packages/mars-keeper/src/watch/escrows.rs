@@ -28,7 +28,7 @@ pub struct Escrows {
     probes: BTreeMap<String, Probes>,
 }
 
-/// The places of the listed nodes whose last verdict was a problem. Another node's word does not end it.
+/// The indexes of the listed nodes whose last verdict was a problem. Another node's verdict cannot clear it.
 #[derive(Debug, Default)]
 struct Witnesses(BTreeSet<usize>);
 

@@ -1,5 +1,5 @@
 //! Remembers whether the chain could go on after each of its proposals. A node makes no block while it simulates one,
-//! and a stranger chooses how long that takes, so the keeper asks rarely, and about one at a time.
+//! and the proposer controls how long that takes, so the keeper simulates them rarely, and one at a time.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

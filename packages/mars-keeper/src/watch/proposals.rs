@@ -72,7 +72,7 @@ impl Proposals {
     }
 }
 
-/// The status is part of the subject, so that each step is announced at once. The title is a stranger's text: it
+/// The status is part of the subject, so that each step is announced at once. The title is untrusted text: it
 /// comes last and in quotes, and stays out of the subject, which becomes a label.
 fn notice(summary: &ProposalSummary, now: u64) -> Option<Alert> {
     let ProposalSummary { proposal, status, title, heavy, ends, eta, expires, .. } = summary;
@@ -95,7 +95,7 @@ fn notice(summary: &ProposalSummary, now: u64) -> Option<Alert> {
     Some(Alert::new(kind, format!("{proposal} {status}"), text))
 }
 
-/// Has none of a stranger's text, and is short enough to leave room for the list of messages.
+/// Contains no untrusted text, and is short enough to leave room for the list of messages.
 fn in_brief(health_check: &HealthCheck) -> String {
     let finding = match (warning(health_check), &health_check.gap, health_check.existing.first()) {
         (Some(warning), ..) => format!("warning: {warning}"),

@@ -1,7 +1,7 @@
-//! The search index: for each attribute of each event, the places where it occurs. A search checks only the
-//! places of its rarest condition instead of all transactions.
+//! The search index: for each attribute of each event, the positions where it occurs. A search checks only
+//! the positions of its rarest condition instead of all transactions.
 //!
-//! Terms are stored as hashes. A collision only causes additional places to be checked.
+//! Terms are stored as hashes. A collision only causes additional positions to be checked.
 
 use std::hash::Hasher;
 use std::ops::RangeInclusive;
@@ -208,7 +208,7 @@ impl Postings {
         }
     }
 
-    /// Removes runs that only contain blocks below `lowest`. A few older places may remain.
+    /// Removes runs that only contain blocks below `lowest`. A few older positions may remain.
     pub fn forget_below(&mut self, lowest: u64) {
         while let Some((height, _)) = self.runs.get_min().filter(|(height, _)| *height < lowest) {
             let height = *height;
@@ -217,7 +217,7 @@ impl Postings {
         }
     }
 
-    /// The places of the rarest of `terms` at `heights`, in order. `None` if there are no terms.
+    /// The positions of the rarest of `terms` at `heights`, in order. `None` if there are no terms.
     pub fn rarest(&self, terms: &[Term], heights: &RangeInclusive<u64>) -> Option<Vec<Place>> {
         let runs = || self.runs.range(*heights.start()..).map(|(_, run)| run.postings());
         let found = |run: &[Posting], term: Term| {
@@ -306,7 +306,7 @@ mod tests {
     }
 
     proptest! {
-        /// All transactions that match a query are among the places that are checked.
+        /// All transactions that match a query are among the positions that are checked.
         #[test]
         fn searches_miss_nothing(
             blocks in proptest::collection::vec(proptest::collection::vec((word(), word(), "[0-2]?(/[0-2])?"), 0..4), 1..6),

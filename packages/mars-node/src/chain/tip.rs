@@ -248,7 +248,7 @@ impl Tip {
         found.find(|block| block.id.hash.as_bytes() == hash)
     }
 
-    /// The places of all transactions that `search` may find, in order.
+    /// The positions of all transactions that `search` may find, in order.
     pub(super) fn places_of_txs(&self, search: &Search<'_>) -> Vec<Place> {
         let (heights, terms) = (search.heights(), search.terms());
         if heights.is_empty() {

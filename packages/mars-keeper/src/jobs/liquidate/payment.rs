@@ -14,7 +14,7 @@ pub const DEADLINE: u64 = 60;
 
 #[derive(Clone)]
 pub struct Payment {
-    /// The loan's place in its series.
+    /// The loan's index in its series.
     pub id: usize,
     pub troubled: Troubled,
     pub receipt: LiquidateReceipt,

@@ -7,7 +7,7 @@ use axum::http::{HeaderMap, HeaderValue, Uri, header};
 
 use super::origin::{Authority, Origin};
 
-/// The web pages that a server answers. Programs other than browsers need no entry.
+/// The web pages that a server answers. Clients other than browsers need no entry.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub enum Origins {
     /// Pages on loopback or on the server's own host, and browser extensions.
@@ -34,7 +34,7 @@ impl Check {
             Origins::Local => None,
             Origins::LocalAnd(listed) => Some(listed),
         };
-        // HTTP/2 has the host in the URI. Only programs leave it out.
+        // HTTP/2 has the host in the URI. Only non-browser clients omit it.
         let host = uri.authority().map(ToString::to_string).or_else(|| headers.get(header::HOST).map(text));
         let authority = host.as_deref().and_then(Authority::parse);
         // A site can point its own name to this machine (DNS rebinding), and then calls it as its own origin.

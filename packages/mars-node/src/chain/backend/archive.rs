@@ -125,7 +125,7 @@ impl Archive {
         self.branches.get_prev(&height).map(|(_, branch)| (*branch, height))
     }
 
-    /// The places of all transactions at `heights`, in order.
+    /// The positions of all transactions at `heights`, in order.
     pub fn txs(&self, heights: &RangeInclusive<u64>) -> Vec<Place> {
         let found = self.read(|transaction| {
             let table = transaction.open_table(TXS)?;
@@ -147,7 +147,7 @@ impl Archive {
         found.unwrap_or_default()
     }
 
-    /// The places of the rarest of `terms` at `heights`, in order. Some may be false positives. Empty if
+    /// The positions of the rarest of `terms` at `heights`, in order. Some may be false positives. Empty if
     /// there are no terms.
     pub fn rarest(&self, terms: &[Term], heights: &RangeInclusive<u64>) -> Vec<Place> {
         if self.branches.is_empty() || heights.is_empty() {
@@ -185,7 +185,7 @@ fn read_block<T>(
     decoded.map_err(|error| unreadable(&format!("block {height}"), error))
 }
 
-/// The places of `term` at `heights`. `None` if there are `limit` or more.
+/// The positions of `term` at `heights`. `None` if there are `limit` or more.
 fn places(
     table: &impl ReadableTable<PlacesKey, &'static [u8]>,
     term: Term,

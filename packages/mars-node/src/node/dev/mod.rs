@@ -301,7 +301,8 @@ impl Controls {
     }
 
     /// Calls the `sudo` entry point of a contract, with a transaction of the chain's authority in its own
-    /// block. Returns the transaction, which may have failed.
+    /// block, so that its events, gas and trace can be inspected as usual. Returns the transaction, which may
+    /// have failed.
     ///
     /// # Errors
     /// The contract does not exist, the message is not valid JSON, or the gas exceeds the limit of a block.
