@@ -1,4 +1,4 @@
-// Pays each withdrawal at most once, however often it is requested and wherever the program crashes.
+// Pays each withdrawal at most once, however often it is requested and wherever the process crashes.
 
 import { existsSync } from "node:fs";
 import { link, open, readFile, rm, writeFile } from "node:fs/promises";

@@ -33,7 +33,7 @@ fn find_app(root: &Path, out: &Path) -> Result<PathBuf> {
     fs::write(folder.join(APP_FILES), "&[]")?;
     if cfg!(feature = "web-app") || env::var("PROFILE")? == "release" {
         println!("cargo:rerun-if-changed={}", root.join("sdk/src").display());
-        // Cargo reads the standard output of this program.
+        // Cargo reads the standard output of this build script.
         let built =
             Command::new(root.join("app/build")).arg("--out").arg(&folder).stdout(Stdio::null()).status();
         if !built.is_ok_and(|status| status.success()) {

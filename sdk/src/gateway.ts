@@ -134,7 +134,7 @@ export function gatewayOrder(
  *
  * declare const forward: { receiver: string; channel: string }; // towards the chain that issues USDC
  *
- * // Cashes out, and sends the USDC home in the same transaction.
+ * // Cashes out, and sends the USDC to its issuing chain in the same transaction.
  * const { network } = mars;
  * const { asset: pay, amount } = network.amount("100 USDM");
  * const { best } = await quoteGateway(mars, network, { pay, amount, get: network.asset("USDC"), maxLoss: 100n });

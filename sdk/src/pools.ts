@@ -19,7 +19,8 @@ const tokensAmong = (ids: AssetId[]) => [...new Set(ids.filter((id) => "cw20" in
 
 /**
  * The stable pools, which only the MarsDAO creates, and the pools between known assets: coins, the tokens of the
- * network and of its oracle, and those that are `traded`. Unlike with `allPools`, strangers cannot make it slow.
+ * network and of its oracle, and those that are `traded`. Unlike with `allPools`, an attacker cannot make it
+ * slow.
  */
 export function knownPools(network: Network, traded: AssetId[] = []): Query<PoolsResponse> {
   const listed = [...network.assets.map(({ id }) => id), ...traded];

@@ -209,7 +209,7 @@ pub enum Error {
     #[error("transaction {txhash} was not included, and never can be: {reason}")]
     NotIncluded { txhash: String, reason: String },
     /// Another transaction has succeeded with the same sequence, messages and memo. It may be a replacement that the
-    /// sender signed elsewhere, or an equal payment of another program.
+    /// sender signed elsewhere, or an equal payment by another client.
     #[error(
         "transaction {txhash} was not included, but {other} has done the same in its place; if another program sent that one, this one's payment was not made"
     )]

@@ -99,7 +99,7 @@ pub struct TxOptions {
 /// Progress of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Progress {
-    /// Another program used the sequence. The transaction is signed again with the expected one.
+    /// Another client used the sequence. The transaction is signed again with the expected one.
     SequenceCorrected { expected: u64 },
     /// The node has accepted the transaction. It is not in a block yet.
     Broadcast { txhash: String },
@@ -207,8 +207,8 @@ impl Signer {
         }
     }
 
-    /// Coordinates with other programs that send for the same key by locking `file` from reading the sequence
-    /// until the node has accepted the transaction.
+    /// Coordinates with other processes that send for the same key by locking `file` from reading the
+    /// sequence until the node has accepted the transaction.
     pub fn with_lock_file(self, file: PathBuf) -> Self {
         Self { lock_file: Some(file), ..self }
     }

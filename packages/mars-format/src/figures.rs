@@ -21,7 +21,7 @@ pub fn utc(seconds: u64) -> String {
     format!("{} UTC", rfc3339(seconds).trim_end_matches('Z').replace('T', " "))
 }
 
-/// The same for programs: `2027-06-01T12:00:00Z`.
+/// The same in machine-readable form: `2027-06-01T12:00:00Z`.
 pub fn rfc3339(seconds: u64) -> String {
     mars_codec::time::rfc3339(i128::from(seconds) * 1_000_000_000)
 }

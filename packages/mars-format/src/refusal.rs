@@ -1,4 +1,4 @@
-//! Formats refusals of the protocol's contracts for people, and for programs, which get value and limit in
+//! Formats refusals of the protocol's contracts for people, and for scripts, which get value and limit in
 //! brackets.
 
 use std::ops::RangeInclusive;
@@ -75,7 +75,7 @@ fn mentions(message: &str, value: &str) -> bool {
     value.is_empty() || words(message).contains(&words(value))
 }
 
-/// The message for programs, with value and limit in brackets if it has them.
+/// The message for scripts, with value and limit in brackets if it has them.
 pub fn refusal_message(refusal: &Refusal) -> String {
     match refusal.value.is_empty() && refusal.limit.is_empty() {
         true => format!("{}: {}", refusal.code, refusal.message),
@@ -166,7 +166,7 @@ pub fn error_text(error: &Error, subject: &Subject) -> String {
     }
 }
 
-/// A client's error for programs, with a refusal's value and limit in brackets.
+/// A client's error for scripts, with a refusal's value and limit in brackets.
 pub fn error_message(error: &Error) -> String {
     match error.refused().and_then(Refused::refusal) {
         Some(refusal) => error.to_string().replace(&refusal.to_string(), &refusal_message(&refusal)),

@@ -101,7 +101,7 @@ async function swapWithMargin(
   return { way, route, impact, ...spending(network, pays, amountOf(get, gets), due) };
 }
 
-/** Why there is no way to pay. A swap's refusal comes before the mint's. */
+/** Why no route can pay. A swap's refusal comes before the mint's. */
 export const paymentRefusal = ({ unavailable }: Ways<unknown>): Refusal | undefined =>
   unavailable.flatMap(({ refusal }) => refusal ?? []).at(-1);
 
@@ -110,7 +110,7 @@ function unpayable(network: Network, pay: Asset, ways: Ways<unknown>): never {
   throw refusal ? new Refused(refusal) : new NoRoute(pay, network.asset("USDM"));
 }
 
-/** The ways among which `quotePayment` chooses, by their cost without a margin. */
+/** The routes among which `quotePayment` chooses, by their cost without a margin. */
 export async function paymentWays(
   chain: Querier,
   network: Network,
@@ -189,7 +189,7 @@ async function checkInvoice(
   return invoiceDetails(chain, network, signed);
 }
 
-/** The ways among which `quoteGatewayPayment` chooses for a coin other than USDM, by the amount to transfer. */
+/** The routes among which `quoteGatewayPayment` chooses for a coin other than USDM, by the amount to transfer. */
 export async function gatewayPaymentWays(
   chain: Querier,
   network: Network,

@@ -59,6 +59,12 @@ export const plainPrice = (plain: string, rate: Rate, now?: number): LocalPrice 
 const twoReadings = (plain: string, currency: string) =>
   `${plain} ${currency} is ambiguous. Write ${plain.replace(".", "")} if you mean thousands, or else ${plain}0.`;
 
+/**
+ * Whether a number from 1.000 to 999.999 probably means thousands. It can if its currency has no decimals,
+ * may be grouped with a point, or has a rate of 500 or more. It then does if it has too many decimals (1.299
+ * EUR), or is worth under 2 USDM at a rate of 10 or more (25.500 ARS). Currencies with three decimals are
+ * exempt.
+ */
 function looksGrouped(plain: string, currency: string, rate: number, { decimals, mark }: Notation): boolean {
   const group = GROUPED.exec(plain)?.[1];
   if (group === undefined || decimals === 3) return false;

@@ -24,7 +24,7 @@ export type EvmLog = { address: string; topics: readonly string[]; data: string 
 export type EvmTransaction = { from: Hex; to: Hex; data: Hex; value: Hex };
 
 type ReturnOptions = GiftOptions & {
-  /** A return of zero needs no tokens, and tests the way home. */
+  /** Allows an amount of zero, which needs no tokens and tests that transfers back to this chain arrive. */
   allowZero?: boolean;
 };
 

@@ -41,7 +41,7 @@ export class OutcomeUnknown extends Error {
   readonly pending: Pending;
   /**
    * The hash of a transaction that succeeded with the same messages, memo and sequence. It is either a later version
-   * of this one or another program's, and `follow` cannot tell which.
+   * of this one or another client's, and `follow` cannot tell which.
    */
   readonly lookalike?: string | undefined;
 

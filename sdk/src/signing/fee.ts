@@ -9,7 +9,7 @@ export type Fee = AssetAmount & { denom: string };
 
 /**
  * The fee in the first coin of which the sender can `spare` enough, and the prices on offer. If `prices` are too high
- * in every coin, it offers the listed ones, which are enough for an urgent payer or a block with room.
+ * in every coin, it offers the listed ones, which are enough for the priority lane or a block with room.
  */
 export function chooseFee(
   network: Network,

@@ -1,4 +1,4 @@
-// Enforces a limit for a program, which cannot be asked for consent.
+// Enforces a limit for an unattended script, which cannot be asked for consent.
 
 import { type AssetAmount, formatUnits, showAmount } from "../amount.js";
 import type { Calls } from "../message.js";

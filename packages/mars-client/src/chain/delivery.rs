@@ -138,7 +138,8 @@ impl Pending {
 
 impl Chain {
     /// Stops waiting for a transaction that the nodes have dropped and now refuse, as if the time were up. Its
-    /// outcome is then unknown. This suits programs with other urgent work, whose messages are safe to repeat.
+    /// outcome is then unknown. This suits services with other urgent work, whose messages are safe to
+    /// repeat.
     pub fn impatient(self) -> Self {
         Self { is_impatient: true, ..self }
     }

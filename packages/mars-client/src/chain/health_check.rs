@@ -39,11 +39,11 @@ pub struct HealthCheck {
 pub struct Obstacle {
     /// A few plain words, such as "no proposal could pass".
     pub effect: String,
-    /// May contain a stranger's text.
+    /// May contain untrusted text.
     pub cause: String,
 }
 
-/// Why not everything was tried. The texts may be a stranger's.
+/// Why not everything was tried. The texts are untrusted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Gap {
@@ -246,7 +246,7 @@ fn evident(proposal: &Proposal, untried: &[Any]) -> Vec<Obstacle> {
     found
 }
 
-/// The most seconds that the MarsDAO needs to decide how its bond votes.
+/// The most seconds that the MarsDAO needs to decide how its stake votes.
 pub fn decision_time(dao: &Params) -> u64 {
     dao.delay.saturating_add(dao.voting).saturating_add(dao.timelock.saturating_mul(2).min(MAX_TIMELOCK))
 }

@@ -2,6 +2,9 @@
 //!
 //! Such a failure does not use the sequence, so the same bytes can succeed before or after it. A proposer can list
 //! any transaction again, and the index keeps only the last result.
+//!
+//! If the sequence is used, the block that used it decides, and without that block's results the outcome is
+//! unknown. If it is unused, the transaction can still succeed until its last block.
 
 use cosmrs::proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmrs::proto::cosmos::crypto::multisig::LegacyAminoPubKey;

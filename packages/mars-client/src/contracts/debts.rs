@@ -1,5 +1,6 @@
 //! Finds the loans that have debt. Anyone can lock dust as collateral from thousands of accounts, and the contract lists
-//! those as loans too. A search is complete once its debts add up to the maturity's, so it looks in likely places first.
+//! those as loans too. A search is complete once its debts add up to the maturity's, so it tries likely
+//! borrowers first.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
@@ -21,8 +22,8 @@ const BORROWED: &str = "wasm-mars_borrowed";
 /// A loan's asset and borrower.
 type Key = (Asset, String);
 
-/// Remembers the loans that the last search found, by contract and maturity. A program that searches repeatedly keeps
-/// one.
+/// Remembers the loans that the last search found, by contract and maturity. A caller that searches
+/// repeatedly keeps one.
 #[derive(Debug, Default)]
 pub struct Debtors(Mutex<BTreeMap<(String, u64), BTreeSet<Key>>>);
 

@@ -46,7 +46,7 @@ pub struct Audit {
     pub gap: Option<Gap>,
 }
 
-/// Like [`query`], for routine checks, which strangers must not be able to prolong.
+/// Like [`query`], for routine checks, which an attacker must not be able to slow down.
 pub async fn audit(chain: &Chain, network: &Network, name: &str) -> Result<Audit> {
     let contract = Contract::from_key(name);
     let checked = match contract {

@@ -1,4 +1,4 @@
-//! The MarsDAO's bond: its contract, and the validators that get its stake.
+//! The MarsDAO's stake (`bond`): its contract, and the validators that get its stake.
 
 use std::collections::BTreeSet;
 

@@ -50,7 +50,7 @@ pub(super) async fn check_open_instantiation(chain: &Chain, name: &str) -> Resul
     }
 }
 
-/// The Go modules of the node's program.
+/// The Go modules of the node's binary.
 async fn modules(chain: &Chain) -> Result<Vec<Module>> {
     let path = "/cosmos.base.tendermint.v1beta1.Service/GetNodeInfo";
     let info: Option<GetNodeInfoResponse> =

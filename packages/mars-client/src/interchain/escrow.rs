@@ -71,7 +71,7 @@ fn cause(error: &Error) -> String {
     })
 }
 
-/// One short line, because a stranger's node may have worded the text.
+/// One short line, because the text may come from an untrusted node.
 fn line(text: &str) -> String {
     text::shortened(text).replace(char::is_control, " ")
 }

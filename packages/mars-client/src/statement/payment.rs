@@ -14,7 +14,7 @@ pub struct Payment {
     /// None if it is burned.
     pub to: Option<String>,
     pub asset: AssetUnchecked,
-    /// A stranger's coin can exceed 128 bits.
+    /// The amount of a third party's coin can exceed 128 bits.
     pub amount: Uint256,
     /// Whether it is a token's `send`, which calls the recipient.
     #[serde(skip)]
@@ -80,7 +80,7 @@ impl Reader<'_> {
     }
 
     fn receive(&mut self, mut payment: Payment) {
-        // Both lists are sorted by denom, and a stranger can make them long.
+        // Both lists are sorted by denom, and anyone can make them long.
         let source = self.spent.binary_search_by(|spent| spent.asset.cmp(&payment.asset)).ok();
         if let Some(spent) = source.and_then(|index| self.spent.get_mut(index))
             && let Ok(left) = spent.amount.checked_sub(payment.amount)

@@ -14,12 +14,12 @@ use crate::network::{self, Network};
 use crate::trade::route::Goal;
 use crate::{Error, Result};
 
-/// The most that an order gives up for the treasury's sure price.
+/// The most that an order gives up to take the treasury route, whose price is more predictable.
 const MAX_SURE_DISCOUNT: Decimal = Decimal::permille(5);
 
 /// Compares a mint of USDM with its purchase, or an exit with a sale.
-/// With `only`, it quotes that way alone. The treasury's way comes first if it forfeits nothing, and trails by at most
-/// `slippage` and 0.5%.
+/// With `only`, it quotes just that route. The treasury route comes first if it forfeits nothing, and trails
+/// by at most `slippage` and 0.5%.
 pub async fn compare_orders(
     chain: &Chain,
     network: &Network,

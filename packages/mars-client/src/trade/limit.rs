@@ -37,9 +37,9 @@ pub enum Purpose {
 #[non_exhaustive]
 pub struct Limits {
     pub purpose: Purpose,
-    /// Allows only this way.
+    /// Allows only this route.
     pub way: Option<Way>,
-    /// Replaces the default limit of every way.
+    /// Replaces the default limit of every route.
     pub max_loss: Option<i64>,
     /// Limits the price impact. Above [`MAX_LOSS`], it also replaces a swap's default limit, because profitable
     /// arbitrage has a large impact.
@@ -98,7 +98,8 @@ impl Limits {
         } else {
             MAX_LOSS
         };
-        // A large `max_impact` must not buy a poor swap in place of a better way that is over its own limit.
+        // A large `max_impact` must not buy a poor swap in place of a better route that is over its own
+        // limit.
         let is_best = quote.lead.is_some() || all.candidates(self.way).next() == Some(quote);
         self.on_loss(default, is_swap && is_best)
     }
@@ -160,7 +161,8 @@ fn output(quote: &Quote) -> Uint128 {
 }
 
 impl Comparison {
-    /// The candidates in the order in which they are tried. An order's sure way loses its place if it misses the minimum.
+    /// The candidates in the order in which they are tried. A gateway order's treasury route is no longer
+    /// preferred if it pays less than the minimum.
     pub fn preferred(&self, limits: &Limits) -> Vec<&Quote> {
         let mut quotes: Vec<_> = self.candidates(limits.way).collect();
         if quotes.first().zip(limits.min_out).is_some_and(|(first, least)| output(first) < least) {
@@ -199,7 +201,7 @@ impl Comparison {
         exits.any(|exit| !(exit.stale.is_empty() && exit.held.is_empty() && exit.unpriced.is_empty()))
     }
 
-    /// The treasury's way that would normally take this trade, if it refuses for now.
+    /// The treasury route that would normally take this trade, if it refuses for now.
     pub fn treasury_refusal(&self) -> Option<&Unavailable> {
         let is_temporary = |it: &Refusal| !matches!(it.code, RefusalCode::NotListed | RefusalCode::TooSmall);
         self.unavailable

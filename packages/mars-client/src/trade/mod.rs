@@ -37,7 +37,7 @@ use crate::network::amount::Amount;
 use crate::network::{self, Network};
 use crate::{Error, Result};
 
-/// A way to turn one asset into another.
+/// A route that turns one asset into another. Output and options call it a way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Way {
@@ -59,7 +59,7 @@ impl fmt::Display for Way {
     }
 }
 
-/// A way that cannot take the trade.
+/// A route that cannot take the trade.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct Unavailable {
@@ -79,10 +79,10 @@ impl Unavailable {
     }
 }
 
-/// What one way pays, or why it cannot.
+/// What one route pays, or why it cannot.
 type Attempt = Result<Offer, Box<Unavailable>>;
 
-/// Every way that applies to a pair of assets.
+/// Every route that applies to a pair of assets.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct Comparison {
@@ -99,7 +99,7 @@ impl Comparison {
         Self { quotes, unavailable, direct: None }
     }
 
-    /// The ways to make the same trade without the gateway.
+    /// The routes that make the same trade without the gateway.
     pub fn on_this_chain(&self) -> &Self {
         self.direct.as_deref().unwrap_or(self)
     }
@@ -111,7 +111,7 @@ impl From<Quote> for Comparison {
     }
 }
 
-/// Quotes every way to sell `pays` for `wanted`: a swap, a mint, an exit or a redemption. Needs no key.
+/// Quotes every route that sells `pays` for `wanted`: a swap, a mint, an exit or a redemption. Needs no key.
 pub async fn trade(
     chain: &Chain,
     network: &Network,

@@ -10,7 +10,7 @@ use super::{Shortfall, Way, token};
 use crate::Result;
 use crate::network::Network;
 
-/// What one way pays.
+/// What one route pays.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Offer {

@@ -18,7 +18,7 @@ const NEVER: u64 = 253_402_300_799;
 const FIT_ATTEMPTS: usize = 6;
 const FIT_DIGITS: u32 = 6;
 
-/// Simulates each way that applies to the pair of assets.
+/// Simulates each route that applies to the pair of assets.
 pub async fn offers(
     chain: &Chain,
     network: &Network,
@@ -60,7 +60,7 @@ pub async fn coverage(chain: &Chain, network: &Network) -> Result<Option<Coverag
     Ok(if unpriced.is_empty() { coverage.map(Coverage::Known) } else { Some(Coverage::Unknown(unpriced)) })
 }
 
-/// The part of `pays` that a refusing way still takes, confirmed by a simulation.
+/// The part of `pays` that a route still accepts after refusing the whole amount, confirmed by a simulation.
 pub async fn fit(
     chain: &Chain,
     network: &Network,

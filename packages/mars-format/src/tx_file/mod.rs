@@ -113,7 +113,7 @@ pub fn to_json(name: &str, bytes: &[u8]) -> Result<String, String> {
     Codec::new(interface.pool().clone()).write(&kind, bytes)
 }
 
-/// Rejects the fields that the codec would skip, because another program might sign them.
+/// Rejects the fields that the codec would skip, because another signer might sign them.
 fn from_json<M: Message + Default>(name: &str, json: &str) -> Result<M, String> {
     let interface = Interface::recorded().map_err(reason)?;
     let kind = interface.message(name).ok_or_else(|| format!("unknown type {name}"))?;

@@ -60,7 +60,7 @@ groups:
         annotations:
           summary: The node {{ $labels.instance }} has fewer than two peers.
 
-      # The minimum gas price may fill 2,000 places or 27 MB.
+      # Transactions at the minimum gas price may fill 2,000 mempool slots or 27 MB.
       - alert: MarsMempoolCrowded
         expr: >-
           avg_over_time(cometbft_mempool_size{job="mars-node"}[5m]) > 1000

@@ -125,7 +125,7 @@ fn tables(context: &Context, statement: &account::Statement) -> String {
 fn lines(context: &Context, rows: &[Row]) -> String {
     const HEADER: [&str; 8] =
         ["time", "kind", "amount", "balance", "asset", "counterparty", "txhash", "memo"];
-    /// Fits a contract's address and a hash. A stranger's longer text shifts only its own line.
+    /// Fits a contract's address and a hash. A third party's longer text shifts only its own line.
     const MAX_WIDTH: usize = 64;
     if rows.is_empty() {
         return "no balance changed".into();

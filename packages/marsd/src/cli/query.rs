@@ -40,8 +40,8 @@ pub enum Noun {
     },
     /// List every change of an account's balances in a period
     ///
-    /// The rows always lead from the opening to the closing balance. If the node cannot show that, nothing is
-    /// printed, and the command exits with 5.
+    /// The opening balance plus the rows equals the closing balance. If the node's history does not confirm
+    /// that, nothing is printed, and the command exits with 5.
     Statement(account::statement::Statement),
     /// Bank balances and supply
     #[command(subcommand)]

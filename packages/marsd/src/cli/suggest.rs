@@ -5,7 +5,7 @@ use clap::error::{ContextKind, ContextValue, Error};
 
 use super::STYLES;
 
-/// Commands of other Cosmos programs, and what to use instead. `marschaind` has the chain's own modules.
+/// Commands of other Cosmos binaries, and what to use instead. `marschaind` has the chain's own modules.
 const FROM_COSMOS: &[(&str, &[&str])] = &[
     ("marsd init", &["marsd up", "marschaind init"]),
     ("marsd config", &["marsd network --help"]),

@@ -28,7 +28,7 @@ pub struct Trade {
     amount: String,
     /// Asset to receive: symbol, denom, native:DENOM or cw20:ADDRESS
     asset: String,
-    /// Take this way instead of the best
+    /// Use this route instead of the best one
     #[arg(long)]
     way: Option<WayArg>,
     #[command(flatten)]

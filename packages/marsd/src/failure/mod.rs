@@ -171,7 +171,7 @@ impl Failure {
         }
     }
 
-    /// The message for programs, with a refusal's value and limit in brackets.
+    /// The message for scripts, with a refusal's value and limit in brackets.
     pub fn message(&self) -> String {
         match self {
             Self::Client(error) => error_message(error),

@@ -76,7 +76,7 @@ pub struct Watch {
     /// Serve /metrics for Prometheus at this address, like 127.0.0.1:26661
     #[arg(long, value_name = "ADDRESS")]
     metrics: Option<String>,
-    /// Raise an alert if the latest block is older
+    /// Raise an alert if the latest block is older than this
     #[arg(long, value_name = "DURATION", default_value = "2m", value_parser = moment::seconds)]
     max_block_age: Duration,
 }

@@ -1,4 +1,4 @@
-//! Output of commands: as text for people or as JSON for programs.
+//! Output of commands: as text for people or as JSON for scripts.
 
 pub mod columns;
 pub mod table;

@@ -94,8 +94,8 @@ pub struct Fees<'a> {
 }
 
 impl Fees<'_> {
-    /// Takes the first coin that pays the market's price, or else the listed one, which is enough for an urgent payer
-    /// or a block with room. If none does, the chain says what is missing.
+    /// Takes the first coin that pays the market's price, or else the listed one, which is enough for the
+    /// priority lane or a block with room. If none does, the chain says what is missing.
     pub async fn choose(&self) -> Result<Choice, Failure> {
         let (given, coins) = (self.flags.options(self.context)?, self.context.coins()?);
         let is_offline = self.flags.lookup() == Lookup::Nothing;

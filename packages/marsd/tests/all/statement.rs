@@ -229,7 +229,7 @@ fn crowded_blocks_and_relisted_transactions_are_read_whole() {
     });
     assert_eq!(mars.run(&format!("{command} --node {node}")), statement);
 
-    // As if a stranger's transactions made every page of more than seven too large to arrive.
+    // As if an attacker's transactions made every page of more than seven too large to arrive.
     let node = proxy::start(&chain.rpc, |_, reply| match reply["result"]["txs"].as_array() {
         Some(txs) if txs.len() > 7 => Some(json!("cut off")),
         _ => Some(reply),
@@ -281,7 +281,7 @@ fn an_executed_proposal_shows_its_transaction_and_payments() {
     let wrong = mars.home.exits(2, &["query", "gov", "proposals", "--status", "done"]);
     assert!(text(&wrong.get_output().stderr).contains("expected one of pending, active"));
 
-    // As if a stranger's contract had made a payment of its own after executing the proposal.
+    // As if a third party's contract had made a payment of its own after executing the proposal.
     let node = proxy::start(&chain.rpc, |_, mut reply| {
         if let Some(events) =
             reply.pointer_mut("/result/txs/0/tx_result/events").and_then(Value::as_array_mut)

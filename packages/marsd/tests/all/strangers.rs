@@ -1,4 +1,4 @@
-//! Lists that strangers have filled: the clients still find what matters, with about as many requests.
+//! Lists that attackers have filled: the clients still find what matters, with about as many requests.
 
 mod faulty_node;
 mod holders;
@@ -103,7 +103,7 @@ fn pools_of_unknown_tokens_neither_cost_nor_hide_anything() {
     let costs = || lines.map(|line| requests(&mars, &chain, line));
     add_pools(&mars);
     let (before, token, after) = (costs(), add_pools(&mars), costs());
-    // Known tokens have random places in the index, so a page can reach the next one by chance.
+    // Known tokens have random positions in the index, so a page can reach the next one by chance.
     assert!(
         before.iter().zip(after).all(|(before, after)| (1..=before + 6).contains(&after)),
         "{before:?}, {after:?}"

@@ -1,5 +1,5 @@
-//! A token's `invariants` reads every holder, and the treasury's every claim, so strangers can make both run out of
-//! gas. These are their checks of money that need no such list, under the same names.
+//! A token's `invariants` reads every holder, and the treasury's every claim, so anyone can make both run out
+//! of gas. These are their checks of money that need no such list, under the same names.
 
 use cosmwasm_std::Uint128;
 use cw20::{AllAccountsResponse, BalanceResponse, Cw20QueryMsg};

@@ -1,4 +1,4 @@
-//! The swap contract's invariants, as far as strangers can neither break them nor make them too many to check.
+//! The swap contract's invariants, without those that an attacker's pools can break or multiply.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ pub async fn check(chain: &Chain, network: &Network) -> Result<Audit> {
     if count <= MAX_PAGE {
         match chain.smart(swap, &QueryMsg::Invariants {}).await {
             Ok(InvariantsResponse { mut invariants, .. }) => {
-                // A stranger's token can report any balance.
+                // A third party's token can report any balance.
                 let ours: Vec<String> = ledger(&known).keys().map(held).collect();
                 invariants
                     .retain(|law| !law.name.starts_with("reserves_of_cw20:") || ours.contains(&law.name));

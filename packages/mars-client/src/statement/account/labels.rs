@@ -1,5 +1,5 @@
-//! Names what a row did and with whom. A stranger cannot choose its kind: only the protocol's contracts lend it the
-//! names of their messages.
+//! Names what a row did and with whom. An attacker cannot choose its kind: only the protocol's contracts lend
+//! it the names of their messages.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Events that only a real node emits, and those that a stranger can.
+//! Events that only a real node emits, and those that an attacker can forge.
 
 use cosmrs::Any;
 use cosmrs::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};

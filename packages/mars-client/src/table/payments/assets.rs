@@ -1,7 +1,8 @@
 //! Finds the asset of each payment.
 //!
 //! An option, the header, a column of assets or the amount's own cell must name it, and nothing may contradict
-//! that. There is no default, and no currency is converted.
+//! that. There is no default, and no currency is converted. The usual ways to name another currency are
+//! recognized, but not all, so the user must still check the total.
 
 use std::collections::BTreeMap;
 

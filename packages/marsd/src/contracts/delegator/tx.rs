@@ -18,7 +18,7 @@ use crate::submit::{Draft, submit};
 
 #[derive(Debug, Subcommand)]
 pub enum Delegator {
-    /// Cast the owner's decision on a proposal; without one, the bond votes no
+    /// Cast the owner's decision on a proposal; without a decision, the DAO's stake votes no
     Vote {
         #[command(flatten)]
         name: Name,

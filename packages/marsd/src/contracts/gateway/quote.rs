@@ -27,7 +27,7 @@ pub struct Quoted {
 
 #[derive(Debug, Args)]
 pub struct QuoteArgs {
-    /// Take this way instead of the best
+    /// Use this route instead of the best one
     #[arg(long)]
     way: Option<WayArg>,
     #[command(flatten)]

@@ -23,7 +23,7 @@ Edit the file before you propose it, with values like "100000XMS", "7d" and "0.5
 'template params treasury' lists all parameters of a contract, and 'marsd query gov proposal 1'
 shows what a proposal does and what comes next.
 
-The chain has its own governance, where marschaind submits proposals. To have the DAO's bond vote
+The chain has its own governance, where marschaind submits proposals. To have the DAO's stake vote
 on one, pass this file instead:
   marsd query gov chain-proposals
   marsd tx gov template delegator-vote ID > proposal.toml"#;
@@ -39,7 +39,7 @@ pub enum Gov {
         /// successor. For hyperlane: this network's permanent domain. For hyperlane-route: the chain whose route changes.
         /// For delegator-vote: the id of the proposal to vote on. For drop-list: allowlist files, like
         /// drop-1.json,drop-2.json. For drop-reward: drop ids, like 3,4. For payroll: a CSV file of addresses and
-        /// amounts. For sell-xms: the least that the sale must bring, like 30000USDM
+        /// amounts. For sell-xms: the minimum proceeds of the sale, like 30000USDM
         #[arg(value_name = "CONTRACT|COIN|ADDRESS")]
         about: Option<String>,
         #[command(flatten)]
@@ -146,13 +146,13 @@ pub enum Kind {
     DelegatorStake,
     /// Unstake a delegator's funds
     DelegatorUnstake,
-    /// Decide how the bond or another delegator votes
+    /// Decide how the DAO's stake or another delegator votes
     DelegatorVote,
     /// Submit a proposal to another DAO through a delegator
     DelegatorPropose,
-    /// Add XMS to the DAO's bond, or move it to other validators
+    /// Add XMS to the DAO's stake, or move it to other validators
     Bond,
-    /// Submit a chain governance proposal through the bond
+    /// Submit a chain governance proposal through the delegator of the DAO's stake
     BondPropose,
     /// Return coins that reached the gateway without an order
     GatewaySweep,
@@ -173,7 +173,7 @@ pub enum Kind {
 pub struct FundsArgs {
     #[command(flatten)]
     pub payroll: PayrollArgs,
-    /// Begin the payroll with a sale of XMS that brings all its USDM
+    /// First sell enough XMS to cover the payroll's USDM
     #[arg(long)]
     pub sell_xms: bool,
     #[command(flatten)]

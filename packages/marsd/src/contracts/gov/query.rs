@@ -58,10 +58,10 @@ pub enum Gov {
     /// Compares prices, backing, mints, exits, loans and doctor's checks with and without the proposal, at its
     /// earliest execution. Needs no key, but runs the proposal's code on this computer. Exits with 10 if it warns.
     Rehearse(Rehearse),
-    /// Show the open proposals of the chain's own governance, on which the DAO's bond votes
+    /// Show the open proposals of the chain's own governance, on which the DAO's stake votes
     ChainProposals {
         /// Check this file for 'marschaind tx gov submit-proposal' instead, before you pay its deposit. Exits
-        /// with 10 on any warning, except that something could not be tried
+        /// with 10 on any warning, unless it only says that a check could not be run
         #[arg(long, value_name = "FILE")]
         file: Option<PathBuf>,
     },

@@ -20,7 +20,7 @@ use crate::submit::{Draft, submit, submit_to_contract};
 pub enum Hyperlane {
     /// Send USDM to an address on another chain; there are no refunds
     Send(Transfer),
-    /// Donate USDM to a route's escrow, to repair a theft
+    /// Donate USDM to a route's escrow, to cover a theft
     Refill(Refill),
     /// Owner or guardian: pause one direction of a route
     Pause(Stop),

@@ -26,7 +26,7 @@ pub enum Payments {
     Invoice {
         /// Merchant id
         merchant: u32,
-        /// Invoice id, or its link, which tells it from other invoices with that id
+        /// Invoice id, or its link, which distinguishes it from other invoices with that id
         id: String,
     },
     /// List a merchant's payments

@@ -16,7 +16,8 @@ use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Output;
 
-/// Takes the best way within the limits, and prints its warnings. `goal` is for errors, like "turn 5USDM into USDC".
+/// Takes the best route within the limits, and prints its warnings. `goal` is for errors, like "turn 5USDM
+/// into USDC".
 pub fn choose<'a>(
     context: &Context,
     all: &'a Comparison,
@@ -41,7 +42,7 @@ pub fn choose<'a>(
     Ok(chosen)
 }
 
-/// Like [`choose`], for a command that has only one way.
+/// Like [`choose`], for a command that has only one route.
 pub async fn check(context: &Context, deal: Deal, mut limits: Limits) -> Result<Quote, Failure> {
     limits.way = Some(deal.offer.way);
     let quote = appraise(context, deal, &limits).await?;

@@ -79,7 +79,7 @@ pub enum Event {
     Recover(TxArgs),
     /// Owner or guardian: cancel the event; depositors can then claim a full refund
     ///
-    /// Anyone can cancel a sale that a pause of its coin holds up three days after its end.
+    /// Anyone can cancel a sale if a pause of its coin still blocks it three days after its end.
     Cancel(TxArgs),
     /// Owner: change the start time, before the first deposit
     Reschedule {

@@ -67,7 +67,7 @@ impl Token {
                 let balance =
                     context.coins()?.balance(chain, &context.address(&account)?, &(&asset).into()).await?;
                 let text = context.show_amount(&(&asset).into(), balance);
-                // Programs read this number, so it has no thousands separators.
+                // Scripts read this number, so it has no thousands separators.
                 let display = Amount { value: balance, asset }.to_string();
                 Ok(Output::new(json!({"balance": balance, "display": display}), text))
             }

@@ -78,7 +78,7 @@ impl Transfer {
         if context.coins()?.pair(&AssetUnchecked::cw20(token)).is_none() {
             return Ok(false);
         }
-        // Programs expect the bridge's `not_listed` for a channel that does not exist.
+        // Scripts expect the bridge's `not_listed` for a channel that does not exist.
         Ok(context.network()?.contract(BRIDGE).is_err()
             || context.chain()?.has_ibc_channel(TRANSFER_PORT, &self.channel).await?)
     }

@@ -1,4 +1,4 @@
-//! The announcement of a running chain: for people, for programs, and in the ready file.
+//! The announcement of a running chain: for people, for scripts, and in the ready file.
 
 use std::path::PathBuf;
 

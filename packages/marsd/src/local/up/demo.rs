@@ -95,7 +95,7 @@ impl<C: Console> Setup<'_, C> {
         delete_chain(&self.home.join(CHAIN_FOLDER))?;
         let mut network = Network::load(&draft.join(NETWORK))?;
         network.mars.other.insert(demo::NAME.into(), true.into());
-        // Another program could take the private port, and pass for a running chain.
+        // Another process could take the private port, and pass for a running chain.
         network.apis.rpc.iter_mut().for_each(|api| api.address = "http://127.0.0.1:0".into());
         network.save(&self.home.join(NETWORK))?;
         self.mark_deployment()?;

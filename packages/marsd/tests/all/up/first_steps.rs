@@ -1,4 +1,4 @@
-//! What a newcomer reads on the chain of `marsd up`.
+//! What a new user reads on the chain of `marsd up`.
 
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
