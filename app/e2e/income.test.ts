@@ -104,7 +104,7 @@ test("a stranger's shop with the key and name of a till does not capture it", as
   await payments("open", "Mars Cafe", "--till", key, "--from", "trader");
   await payments("update", "1", "--owner", "minter", "--from", "trader");
 
-  // The page knows the stranger's shop, and still waits for a choice.
+  // The page knows the third party's shop, and still waits for a choice.
   await type(till, "Number of the shop", "1");
   await sees(till, `Its payments go to ${stranger}. Continue only if you recognize this address.`);
   await type(till, "Name of a new shop", "Mars Cafe");

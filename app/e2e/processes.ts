@@ -1,4 +1,4 @@
-// Runs the programs that the tests need.
+// Runs the binaries that the tests need.
 
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,7 +14,7 @@ export type Environment = { MARSD_HOME: string; MARSD_NETWORK: string; MARSD_KEY
 
 const run = promisify(execFile);
 
-/** Runs a program and returns its output. */
+/** Runs a command and returns its output. */
 export async function call(
   program: string,
   args: string[],

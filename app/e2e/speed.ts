@@ -1,4 +1,4 @@
-// What the pages that people see first cost on a phone: `tests/app speed`. Other programs on the machine distort
+// What the pages that people see first cost on a phone: `tests/app speed`. Other processes on the machine distort
 // times, so those are only printed.
 
 import type { Page } from "playwright-core";

@@ -32,7 +32,7 @@ export async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** A temporary home folder, and the programs that run in it. */
+/** A temporary home folder, and the processes that run in it. */
 export class Home {
   readonly path: string;
   private readonly children: ChildProcess[] = [];
@@ -43,7 +43,7 @@ export class Home {
 
   static create = async (): Promise<Home> => new Home(await mkdtemp(join(tmpdir(), "mars-browser-")));
 
-  /** The program does not inherit the environment, which may name the user's display, profile or proxy. */
+  /** The process does not inherit the environment, which may name the user's display, profile or proxy. */
   async start(program: string, args: string[], env: Record<string, string> = {}): Promise<ChildProcess> {
     const child = spawn(program, args, {
       env: { PATH: process.env.PATH, HOME: this.path, LANG: "C.UTF-8", ...env },

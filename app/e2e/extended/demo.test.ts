@@ -1,4 +1,4 @@
-// A stranger's first visit to the demo.
+// A new user's first visit to the demo.
 
 import { expect, test } from "vitest";
 

@@ -1,4 +1,4 @@
-// Newcomers on the two real chains of `scripts/start --engine marschaind`: one with nothing but USDC on another chain,
+// New users on the two real chains of `scripts/start --engine marschaind`: one with nothing but USDC on another chain,
 // and others with nothing but a phone. The tests are the chapters of one story.
 
 import { type ChildProcess, spawn } from "node:child_process";
@@ -170,7 +170,7 @@ test("keeps USDM on the other chain, and exits from there", async () => {
   expect(await usdc()).toBe(before + 199_900_000n - fee);
 });
 
-/** Sends from the first page's USDC on the other chain to the newcomer, who stands in for an exchange. */
+/** Sends from the first page's USDC on the other chain to the new user, who stands in for an exchange. */
 async function sendToExchange(phone: Page): Promise<void> {
   const before = await usdc();
   const exchange = (await keplr.provider.getKey("orbit-local-1")).bech32Address;

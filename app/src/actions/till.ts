@@ -23,7 +23,7 @@ export const hasChanged = ({ seen }: Till, { details }: MerchantResponse) =>
 /** A shop that `you` are about to open. `after` is the number of the last merchant that existed before. */
 export type Opening = { you: string; name: string; publicKey: string; after: number };
 
-/** The shop once it exists. No stranger can make an account the owner of a new merchant. */
+/** The shop once it exists. No third party can make an account the owner of a new merchant. */
 export const opened = (merchants: MerchantResponse[], { you, name, publicKey, after }: Opening) =>
   merchants.find(
     ({ merchant, details }) =>

@@ -48,7 +48,7 @@ export function describeTransfers(
     if (type !== "wasm") return [];
     if (s.action === "transfer_nft" && network.contractAt(s._contract_address ?? "") === "membership")
       return say(s.sender, item(s), s.recipient);
-    // A stranger's contract can claim any transfer, in anybody's name.
+    // A third-party contract can claim any transfer, in anybody's name.
     if (!/^\d+$/.test(s.amount ?? "") || !(isToken(s._contract_address) || isSignedBy(events, s.from)))
       return [];
     const amount = sum(`cw20:${s._contract_address}`, s.amount);

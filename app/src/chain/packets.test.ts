@@ -132,7 +132,7 @@ test("an account sees only what its own outbox sent, for orders that it signed",
   const signedBy = (sender: string) => {
     const signed = event("message", { action: "/cosmwasm.wasm.v1.MsgExecuteContract", sender });
     const live = indexed({
-      // A search by owner would find only the newer orders of strangers.
+      // A search by owner would find only the newer orders of third parties.
       "wasm-mars_outbox_sent": { ...transaction(...order("you")), hash: "01" },
       "transfer.sender='you' AND transfer": transaction(signed, ...events),
     });

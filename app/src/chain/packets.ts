@@ -109,7 +109,7 @@ export async function sentPackets(
   feeds = new Map<string, Feed>(),
 ): Promise<Packet[]> {
   // The index finds only what is in one event, and that of the packet does not name the sender. These are events that
-  // strangers cannot cause, so that they cannot push the account's own transfers off the page.
+  // others cannot cause, so that they cannot push the account's own transfers off the page.
   const queries = new Set(
     channels.map(
       ({ here }): NarrowSearch =>

@@ -11,7 +11,7 @@ const keysIn = (bytes: Uint8Array, field: 1 | 2) =>
     .map((each) => toText(decodeFields(each).get(1)?.[0]))
     .filter((key) => key.startsWith(SWITCHES));
 
-/** The pools that have ever been paused. Strangers cannot add to these, but no query lists them. */
+/** The pools that have ever been paused. Third parties cannot add to these, but no query lists them. */
 export function everPaused(
   network: Network,
   from = SWITCHES,

@@ -31,7 +31,7 @@ const GOALS = { get: t("Get USDM"), sell: t("Sell USDM"), swap: t("Swap") };
 export default function Trade() {
   const app = useApp();
   const { network } = app;
-  // The form rewrites the address as people type. Only a link or the back button starts it afresh.
+  // The form rewrites the address as people type. Only a link or the back button resets it.
   const [visit, setVisit] = useState(0);
   useEffect(() => {
     const listening = new AbortController();

@@ -1,4 +1,4 @@
-// Protobuf that a stranger wrote. The decoder in mars-sdk trusts its input: it rounds large numbers, and reads the
+// Decodes untrusted protobuf. The decoder in mars-sdk trusts its input: it rounds large numbers, and reads the
 // first of two values where the chain reads the last.
 
 import { t } from "../i18n";

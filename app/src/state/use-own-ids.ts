@@ -8,7 +8,7 @@ const LISTS = {
 } as const satisfies Record<string, [ContractName, string, string]>;
 
 /**
- * The pools or shops of the account's latest 30 transactions with any. Strangers can make the contracts' lists as long
+ * The pools or shops of the account's latest 30 transactions with any. Attackers can make the contracts' lists as long
  * as they like, but cannot add to these. A node without an index knows none.
  */
 export function useOwnIds(list: keyof typeof LISTS): number[] {

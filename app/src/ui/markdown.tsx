@@ -1,4 +1,4 @@
-// Markdown from strangers, as Preact elements. It never becomes HTML, and it loads nothing.
+// Untrusted Markdown, as Preact elements. It never becomes HTML, and it loads nothing.
 
 import MarkdownIt, { type Token } from "markdown-it";
 import "./look/markdown.css";

@@ -1,4 +1,4 @@
-//! Reads the protocol from a node at one height. Strangers can add contracts, coins and pools, so it takes only what
+//! Reads the protocol from a node at one height. Anyone can add contracts, coins and pools, so it takes only what
 //! the network file, the DAO's settings and the proposal name.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,4 +1,4 @@
-//! Rehearses a proposal: lives through the same days twice on a copy of the protocol, once with it and once
+//! Rehearses a proposal: simulates the same days twice on a copy of the protocol, once with it and once
 //! without, and reports what differs. No rule here names a message of the proposal.
 
 mod candidate;

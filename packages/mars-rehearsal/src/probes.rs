@@ -1,4 +1,4 @@
-//! What a newcomer tries on the copy, with real messages. Each attempt is undone afterwards.
+//! What a new user tries on the copy, with real messages. Each attempt is undone afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -253,7 +253,7 @@ impl Probes<'_> {
         Ok(())
     }
 
-    /// Gives the newcomer an amount, who sends it to a contract.
+    /// Gives the new user an amount, and has them send it to a contract.
     fn pay(
         &mut self,
         payment: (&AssetUnchecked, u128),

@@ -1,5 +1,5 @@
 //! Sends all of a contract's queries and messages to its old and its new code, about records that it really holds.
-//! That finds new code which has lost its users' records, although it serves a newcomer.
+//! That finds new code which has lost its users' records, although it serves a new user.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! Whatever worked without a proposal must work with it. Tries every kind of message on every contract, as a newcomer
+//! Whatever worked without a proposal must work with it. Tries every kind of message on every contract, as a new user
 //! and as accounts that hold records, and repeats those that work on the copy that has the proposal.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -152,7 +152,7 @@ impl Users {
 }
 
 impl Working {
-    /// The newcomer's requests must come first. A kind for which the newcomer lacks a role is no user's message. Also
+    /// The new user's requests must come first. A kind for which the new user lacks a role is no user's message. Also
     /// returns the subjects of the users' messages that never work.
     fn among(
         mut requests: Vec<Request>,

@@ -18,7 +18,7 @@ use crate::doctor::chain_security::governance::known_plans;
 use crate::doctor::chain_security::proposed::new_problems;
 use crate::{InspectError, NetworkView};
 
-/// Each message can take queries to describe, and a stranger chooses their number.
+/// Each message can take queries to describe, and the proposer chooses their number.
 const MAX_MESSAGES: usize = 50;
 /// Block times vary, so an upgrade should leave a tenth more blocks than the vote is expected to take.
 const MARGIN_DIVISOR: u64 = 10;
