@@ -144,7 +144,7 @@ test-browser-extended:: build
 test-browser-extended:: build
 	tests/app long-history
 
-test-node:: require-go build ## marschaind and wasmd as programs: install, start and upgrade
+test-node:: require-go build ## The binaries marschaind and wasmd: install, start and upgrade
 	engine/build
 	tests/e2e/run --engine wasmd --port-offset 4000 deploy mint redeem swap gov cosmjs
 test-node:: require-go build
@@ -153,7 +153,7 @@ test-node:: require-go build
 	tests/manual/run --separate docs/operate/validator.md docs/operate/node.md
 test-node:: require-go build
 	tests/start marschaind
-# The linter of the workflows is a Go program.
+# The linter of the workflows is written in Go.
 test-node:: require-go
 	scripts/lint workflows
 
@@ -215,7 +215,7 @@ test-interop:: require-go build
 	tests/manual/run --separate hyperlane/OPERATING.md
 	tests/app hyperlane
 
-# Each rule first installs or builds its programs, so that they do not count against the page's time limit.
+# Each rule first installs or builds its binaries, so that they do not count against the page's time limit.
 test-runbooks:: require-go build ## The operators' pages, a halt, a public testnet and the alerts
 	ci/bootstrap/tools tmkms
 	tests/manual/run --long

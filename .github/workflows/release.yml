@@ -80,7 +80,7 @@ jobs:
 
   assemble:
     needs: [notes, archives, images]
-    # Also after an untried platform has timed out. The script decides which files may be missing.
+    # Also after an untested platform has timed out. The script decides which files may be missing.
     if: ${{ !cancelled() && needs.notes.result == 'success' }}
     runs-on: ubuntu-24.04
     container: debian:12

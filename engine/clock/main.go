@@ -1,6 +1,6 @@
 // Command clock signs the blocks of a local chain whose time can be moved forward.
 //
-// The time of a block is the time at which the validators voted for the previous one. So this program signs for
+// The time of a block is the time at which the validators voted for the previous one. So this command signs for
 // the only validator, and adds to the time of its votes the seconds in the file `clock` of the chain's folder.
 package main
 

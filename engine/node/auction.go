@@ -39,7 +39,8 @@ func (n *node) propose(ctx sdk.Context, request *abci.RequestPrepareProposal) (*
 // fill takes each bid that pays, and whose gas limit fits into what the earlier ones have left. The trial run has the
 // block's state, header and order, so a bid that it executes will use exactly the same gas again. Those after the first
 // `executed` are only checked (see light_trial.go), and count with their limits. A proposer that runs out of time ends its
-// block, instead of adding bids unseen.
+// block, so that it neither misses its turn nor adds bids unseen. Only gas bounds how long the bids that it has merely
+// checked will take to execute.
 func (q *queue) fill(trial sdk.Context, left room, bids []*bid, executed int) (txs [][]byte) {
 	deadline := time.Now().Add(q.timeLimit)
 	for i, b := range bids {

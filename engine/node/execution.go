@@ -20,7 +20,8 @@ var trialHash = []byte("trial run")
 var errTrialOver = errors.New("the trial run is over")
 
 // tryBlock lets the SDK begin the requested block, and calls fill where the transactions belong. It does not call fill
-// if the block cannot begin early: the first of a chain, that of an upgrade, or that of a halt.
+// if the block cannot begin early: the first of a chain, that of an upgrade, or that of a halt. Such a block is
+// proposed empty, and executes only after the decision.
 func (n *node) tryBlock(request *abci.RequestPrepareProposal, votes []abci.VoteInfo, fill func(sdk.Context)) error {
 	n.abortExecution()
 	n.fill = fill

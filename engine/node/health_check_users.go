@@ -35,7 +35,7 @@ const (
 	checksGas = 60_000
 )
 
-// newcomer sends the probes' transactions. Nobody has its key.
+// newcomer is the new account that sends the probes' transactions. Nobody has its key.
 var newcomer = authtypes.NewModuleAddress("outlook")
 
 var vitalMessages = []string{
@@ -202,7 +202,7 @@ func (p *prober) fund(ctx sdk.Context, coins ...sdk.Coin) {
 	need(p.BankKeeper.SendCoinsFromModuleToAccount(ctx, minttypes.ModuleName, newcomer, coins))
 }
 
-// transact runs a transaction of the newcomer. It has no fee, so that only payFee fails for want of one.
+// transact runs a transaction of that new account. It has no fee, so that only payFee depends on paying one.
 func (p *prober) transact(ctx sdk.Context, message sdk.Msg) error {
 	need(p.check(ctx, message))
 	_, err := p.MsgServiceRouter().Handler(message)(ctx, message)

@@ -117,7 +117,7 @@ func (q *queue) remove(txs [][]byte) {
 	q.waiting = slices.DeleteFunc(q.waiting, func(b *bid) bool { return q.byKey[b.key] == nil })
 }
 
-// hasBacklog reports, between remove and refresh, whether the block left out a bid. A newcomer does not count, because
+// hasBacklog reports, between remove and refresh, whether the block left out a bid. A new bid does not count, because
 // it may have arrived after the proposal.
 func (q *queue) hasBacklog() bool {
 	return slices.ContainsFunc(q.waiting, func(b *bid) bool { return b.age > 0 })

@@ -81,7 +81,7 @@ func cometDefaults() *cmtconfig.Config {
 	settings.Consensus.TimeoutCommit = time.Second
 	// Sixteen full blocks.
 	settings.Mempool.MaxTxsBytes = 64 << 20
-	// The size of the batches that CosmJS sends.
+	// The size of the batches that CosmJS sends. With less, its batch client hangs.
 	settings.RPC.MaxRequestBatchSize = 20
 	return settings
 }

@@ -21,7 +21,7 @@ import (
 // restFactor is how much longer the lane rests than it has held up a block. So it takes at most a fifth of the node's time.
 const restFactor = 4
 
-// lane runs few requests at a time, so that a block never waits for more than those.
+// lane runs few requests at a time, one for every two cores, so that a block never waits for more than those.
 type lane struct {
 	width  int64
 	queue  *semaphore.Weighted // requests wait here first, so that a block does not queue behind them

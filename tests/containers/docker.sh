@@ -107,7 +107,7 @@ provide_plugin() {
 }
 
 # The rest creates stand-ins for the base images of our Dockerfiles, on a Debian machine that cannot pull them. Each
-# has the toolchain that its tag names, and no program that the official image lacks.
+# has the toolchain that its tag names, and no binary that the official image lacks.
 
 debian=debian:bookworm-slim
 certificates=/etc/ssl/certs/ca-certificates.crt

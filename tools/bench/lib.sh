@@ -9,7 +9,7 @@ in_range() {
     [[ ${4-} =~ ^[1-9][0-9]{0,8}$ && $4 -ge $1 && $4 -le $2 ]] || misuse "$3 needs a number from $1 to $2, got '${4-}'"
 }
 
-# run_js NAME [ARGUMENT...]: runs a program of tests/e2e/network.
+# run_js NAME [ARGUMENT...]: runs a script of tests/e2e/network.
 run_js() { node --enable-source-maps "$root/tests/e2e/build/network/$1.js" "${@:2}"; }
 
 machine() { echo "$(sed --quiet 's/^model name.*: //p' /proc/cpuinfo | head --lines 1), $(nproc) cores"; }

@@ -5,7 +5,7 @@ import { Failure, reasonOf } from "../errors.ts";
 /** Only catches hangs: on a busy machine, any step can take minutes. */
 const WAIT_SECONDS = 600;
 
-/** How much of a program's output is kept, and how much an error quotes, in characters. */
+/** How much of a process's output is kept, and how much an error quotes, in characters. */
 const KEPT = 1_000_000;
 const QUOTED = 3_000;
 
@@ -16,7 +16,7 @@ export class Processes {
   /** Aborts when a server fails, or when `stop` is called. */
   readonly signal = this.ending.signal;
 
-  /** Runs a program to its end, and returns its standard output. */
+  /** Runs a command to its end, and returns its standard output. */
   async run(name: string, program: string, args: string[], options: SpawnOptions = {}): Promise<string> {
     this.signal.throwIfAborted();
     const child = spawn(program, args, { ...options, stdio: ["ignore", "pipe", "pipe"] });
@@ -41,7 +41,7 @@ export class Processes {
     );
   }
 
-  /** Starts a program that must run until `stop`. */
+  /** Starts a process that must run until `stop`. */
   serve(name: string, program: string, args: string[], options: SpawnOptions = {}): void {
     this.run(name, program, args, options).then(
       () => this.ending.abort(new Failure("local_chain", `${name} has stopped.`)),

@@ -86,7 +86,7 @@ async function send(amount: string, recipient: string = holder.address) {
 it("USDM goes to Solana and returns, while forgeries and replays fail", async () => {
   const sent = await send("100 USDM");
   const line = `deliver ${bare(sent.hash)} --allow-files --key-file`;
-  // A stranger's SOL at the receipt's address is no delivery.
+  // SOL that a third party sends to the receipt's address is not a delivery.
   await client
     .requestAirdrop(await ofMailbox.processed(core.mailbox, sent.leaf.id), lamports(1_000_000n))
     .send();

@@ -1,5 +1,5 @@
 // A release without a plan is installed one validator at a time, so it must agree with the last one. Two of four
-// validators switch to today's node on the same data, and every block then needs the votes of both programs.
+// validators switch to today's node on the same data, and every block then needs the votes of both binaries.
 // tests/network --mixed runs this. MIXED_SECONDS shortens it.
 
 import assert from "node:assert/strict";

@@ -1,4 +1,4 @@
-// Runs programs as an operator who has only the release: in an empty folder, with an encrypted keyring.
+// Runs commands as an operator who has only the release: in an empty folder, with an encrypted keyring.
 
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
@@ -15,7 +15,7 @@ export const setting = (name: string): string =>
   process.env[name] ?? assert.fail(`${name} is not set; run tests/rehearsal`);
 
 export const MARSD = setting("MARSD");
-/** The working folder of all programs, and the home of marsd. */
+/** The working folder of all commands, and the home of marsd. */
 export const home = mkdtempSync(join(tmpdir(), "mars-rehearsal-"));
 
 const env = { HOME: home, MARSD_HOME: home, MARSD_KEYRING_PASSPHRASE: randomUUID() };
@@ -27,7 +27,7 @@ export interface Ended {
   stderr: string;
 }
 
-/** Runs a program to its end, or kills it at the first line of standard error that `killAt` accepts. */
+/** Runs a command to its end, or kills it at the first line of standard error that `killAt` accepts. */
 export function run(
   program: string,
   args: readonly string[],
@@ -57,7 +57,7 @@ export async function output(program: string, ...args: string[]): Promise<string
 export const marsd = async <T = unknown>(...args: string[]): Promise<T> =>
   JSON.parse(await output(MARSD, ...args, "--output", "json")) as T;
 
-/** Starts a program that runs until `cleanUp`. */
+/** Starts a process that runs until `cleanUp`. */
 export function serve(program: string, ...args: string[]): void {
   void run(program, args).then(({ status, stderr }) =>
     assert.equal(status, null, `${program} ${args[0]} stopped: ${stderr}`),
@@ -76,7 +76,7 @@ export async function until(what: string, condition: () => boolean | Promise<boo
   }
 }
 
-/** Stops all programs, and returns the last lines of their logs. */
+/** Stops all processes, and returns the last lines of their logs. */
 export async function cleanUp(): Promise<string> {
   for (const child of running.keys()) child.kill("SIGKILL");
   const ended = await Promise.all(running.values());

@@ -39,7 +39,7 @@ pub struct Target {
     kind: Vec<String>,
 }
 
-/// A compiled program of integration tests.
+/// A compiled binary of integration tests.
 #[derive(Deserialize)]
 pub struct Program {
     pub target: Target,

@@ -1,4 +1,4 @@
-//! Mutation tests of the contracts (tools/mutants/README.md). `scripts/mutants` runs this program in the root of
+//! Mutation tests of the contracts (tools/mutants/README.md). `scripts/mutants` runs this binary in the root of
 //! the checkout, as `mutants FOLDER [PATH...]`, and it writes only to that folder.
 
 mod cargo;

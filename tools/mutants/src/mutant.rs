@@ -5,7 +5,7 @@ pub type Id = usize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A check never refuses.
+    /// A check's error is ignored, or one clause of a condition that rejects a call.
     Guard,
     /// A call that changes state is skipped.
     Write,

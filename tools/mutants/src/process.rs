@@ -1,4 +1,4 @@
-//! Runs other programs, one per core.
+//! Runs other commands, one per core.
 
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};

@@ -17,7 +17,7 @@ use crate::process::on_all_cores;
 const FIRST_TRIES: usize = 4;
 
 pub struct Test {
-    /// The program's name, a space, and the test's name.
+    /// The test binary's name, a space, and the test's name.
     pub name: String,
     pub time: Duration,
     pub triggers: BTreeSet<Id>,

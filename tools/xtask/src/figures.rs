@@ -109,7 +109,7 @@ const SPEED: &[Figure] = &[
         result: "{marschaind} a second, {speedup} wasmd's",
     },
     Figure {
-        label: "Mints, likewise",
+        label: "Mints with a million accounts, likewise",
         page: BENCH,
         row: "| 1000000 | mint | per second |",
         result: "{marschaind} a second, {speedup} wasmd's",
@@ -132,7 +132,7 @@ const SPEED: &[Figure] = &[
         row: "| 4 | 50 |",
         result: "{p50, s} s",
     },
-    Figure { label: "The same at 100", page: BENCH, row: "| 4 | 100 |", result: "{p50, s} s" },
+    Figure { label: "The same at 100 a second", page: BENCH, row: "| 4 | 100 |", result: "{p50, s} s" },
     Figure {
         label: "Token transfers on the embedded chain, which has no consensus",
         page: BENCH,

@@ -1,6 +1,6 @@
 //! Keeps a release from needing a newer C library than the manual states.
 //!
-//! The linker binds a program to the glibc of the machine that builds it, and older systems then refuse to start it.
+//! The linker binds a binary to the glibc of the machine that builds it, and older systems then refuse to start it.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ use crate::process::{Run, command};
 /// The glibc of Ubuntu 22.04. The workflows build on Debian 12, whose 2.36 adds nothing that we use.
 const OLDEST_SUPPORTED: &str = "2.35";
 
-/// Fails if a program or library would not load with the oldest supported glibc.
+/// Fails if a binary or library would not load with the oldest supported glibc.
 pub fn require_supported(file: &Path) -> Result<()> {
     if cfg!(all(target_os = "linux", target_env = "gnu")) { require(file, OLDEST_SUPPORTED) } else { Ok(()) }
 }

@@ -51,7 +51,7 @@ pub fn current(workspace: &Workspace) -> Result<Files> {
     let tar = decompress(workspace).with_context(unreadable)?;
     let contracts = archive::unpack(&tar).with_context(unreadable)?;
     require_listed(workspace, &contracts, Path::new(ARCHIVE))?;
-    // Otherwise another program, such as the images' `tar`, could find other contracts in it.
+    // Otherwise another tool, such as the images' `tar`, could find other contracts in it.
     ensure!(tar == to_tar(&contracts)?, "{ARCHIVE} holds more than the contracts");
     Ok(contracts)
 }

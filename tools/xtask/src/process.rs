@@ -1,11 +1,11 @@
-//! Runs other programs, and names them when they fail.
+//! Runs other commands, and names them when they fail.
 
 use std::ffi::OsStr;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-/// A command without the variables that `cargo run` sets for this program. Some build scripts watch them, so cargo
+/// A command without the variables that `cargo run` sets for this binary. Some build scripts watch them, so cargo
 /// would build those crates again.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
@@ -21,7 +21,7 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
 }
 
 pub trait Run {
-    /// Runs the command with the output of this program.
+    /// Runs the command with this process's output.
     fn run(&mut self) -> Result<()>;
     /// Runs the command and returns its standard output.
     fn bytes(&mut self) -> Result<Vec<u8>>;

@@ -71,7 +71,7 @@ impl Package {
 
 impl Workspace {
     pub fn find() -> Result<Self> {
-        // Read when the program runs, because several checkouts may share a target folder.
+        // Read at run time, because several checkouts may share a target folder.
         let own = std::env::var_os("CARGO_MANIFEST_DIR").context("run this program with cargo xtask")?;
         let metadata = command("cargo")
             .args(["metadata", "--quiet", "--locked", "--format-version=1", "--filter-platform", WASM_TARGET])

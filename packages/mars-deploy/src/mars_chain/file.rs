@@ -60,7 +60,7 @@ pub struct ChainFile {
     /// For whom nodes reserve mempool slots, but no room in blocks.
     #[serde(default)]
     pub relayers: Vec<String>,
-    /// Who gives the test coins to newcomers.
+    /// Who gives the test coins to new users.
     pub faucet: Option<String>,
     /// Each operator's initial stake.
     #[serde(deserialize_with = "xms")]

@@ -11,7 +11,7 @@ use super::{USDM, XMS};
 /// USDM and XMS are not among the assets yet: the deployment adds them.
 pub fn describe(file: &ChainFile) -> Result<Network, Error> {
     let own = [USDM, XMS].map(|coin| (coin.denom, Decimal::percent(coin.gas_price)));
-    // A newcomer has only the faucet's coins.
+    // A new user has only the faucet's coins.
     let prices = own.into_iter().chain(file.faucet_fee_coins());
     let fee_tokens = prices.map(|(denom, price)| fee_token(denom, price)).collect::<Result<Vec<_>, _>>()?;
     let keyring = (file.network_type == NetworkType::Devnet).then_some("test");

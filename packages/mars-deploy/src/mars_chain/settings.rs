@@ -34,7 +34,7 @@ pub fn node_script(file: &ChainFile) -> String {
         .replace("{{snapshot_interval}}", snapshot_interval)
 }
 
-/// The settings of the programs that run beside a node, by the name of their file.
+/// The settings of the services that run beside a node, by the name of their file.
 pub fn service_files(file: &ChainFile) -> Vec<(&'static str, String)> {
     let mut files = vec![("nginx.conf", PROXY.into()), ("node-alerts.yml", ALERTS.into())];
     files.extend(faucet::settings(file).map(|text| ("faucet.env", text)));

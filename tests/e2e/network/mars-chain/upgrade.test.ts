@@ -162,7 +162,7 @@ if (isPrevious) {
     await gov.endsAs(id, "PASSED");
     await crossHalt(plan, async (node) => {
       await network("kill", `mars-${node}`);
-      // No program knows this plan, so one that skips it takes the place of the next release.
+      // No binary knows this plan, so one that skips it stands in for the next release.
       await network("start", `mars-${node}`, `--unsafe-skip-upgrades=${plan.height}`);
     });
     await assertAgreement(t);
