@@ -52,7 +52,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, &info.sender, params),
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            // Apply a cooldown: heavy proposals need staked votes, so new stakers must not be
+            // Apply a cooldown: proposals need staked votes, so new stakers must not be
             // locked out indefinitely.
             Ok(mars_access::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_EXIT_PAUSE)?)
         }

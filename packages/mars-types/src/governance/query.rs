@@ -71,8 +71,8 @@ pub enum Status {
     /// Voting has not started.
     Pending,
     Active,
-    /// Voting ended without a quorum or with more votes against than for, or the proposal needs the heavy
-    /// quorum and did not win a majority of the votes cast with staked XMS.
+    /// Voting ended without a quorum or with more votes against than for, or the proposal did not win
+    /// a majority of the votes cast with staked XMS. Light proposals from before 0.23.0 may not need that.
     Defeated,
     /// The proposal passed, and can be queued if it has messages.
     Succeeded,
