@@ -1,7 +1,7 @@
 //! Searches a node's index for transactions and blocks, by their events.
 //!
 //! For every page, CometBFT loads and sorts all results of the search. Paging through a long history would take
-//! quadratic time, so a [`Scan`] instead asks for ranges of heights that each fit one page. Anyone can pay
+//! quadratic time, so a `Scan` instead asks for ranges of heights that each fit one page. Anyone can pay
 //! an account in transactions of megabytes, so the page shrinks whenever it does not arrive.
 
 use std::ops::RangeInclusive;
