@@ -1,5 +1,5 @@
-// Checks that the chain from which a voucher came still holds the coins. packages/mars-keeper/README.md#the-escrow-check explains the rule,
-// and tests/vectors/escrows.json has its cases.
+// Checks that the chain from which a voucher came still holds the coins.
+// packages/mars-keeper/README.md#the-escrow-check explains the rule, and tests/vectors/escrows.json has its cases.
 
 import { type Network, NodeError, type Rpc, runQuery } from "mars-sdk";
 import { issuerOf, worstOfNodes } from "./issuer";
