@@ -25,7 +25,7 @@ export const PAGES = {
   "/portfolio": "Your portfolio is worth",
   "/send": "A transfer cannot be undone.",
   "/manual": "If something fails",
-  "/manual/reference/glossary": "the terms that are our own",
+  "/manual/reference/glossary": "These terms are our own",
   "/move": "a wallet that opens with a passkey",
   "/transfer": "No other chain is connected yet",
   "/tx/00": "This node does not know the transaction",
