@@ -1,7 +1,7 @@
 //! Sets of files, and their checksums in the format of `sha256sum`.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use sha2::{Digest, Sha256};
@@ -24,8 +24,13 @@ pub fn names(list: &str) -> impl Iterator<Item = &str> {
     list.lines().filter_map(|line| Some(line.split_once("  ")?.1))
 }
 
-/// Reads all files in a folder and below it.
+/// Reads the files in a folder and below it.
 pub fn read_folder(folder: &Path) -> Result<Files> {
+    read_below(folder, &files_in(folder)?)
+}
+
+/// Reads the files, and names each by its path in the folder.
+pub fn read_below(folder: &Path, paths: &[PathBuf]) -> Result<Files> {
     let entry = |path: &Path| Ok((path.strip_prefix(folder)?.to_string_lossy().into_owned(), read(path)?));
-    files_in(folder)?.iter().map(|path| entry(path)).collect()
+    paths.iter().map(|path| entry(path)).collect()
 }

@@ -26,11 +26,23 @@ const DEPEG: &str = "| 10 to 14 March 2023: USDC falls to $0.88 and recovers | 1
 const PAYMENTS: &str = "| 1000000 | payment | per second |";
 const LOWEST: &str = "${lowest}, or ${lowest + keeper} with a keeper";
 
-/// The file, the heading and the rows of each table.
-const TABLES: [(&str, &str, &[Figure]); 3] = [
-    ("README.md", "Measurement | Result", README),
-    ("docs/protocol/stability.md", "Scenario | USDM's lowest price in its pool", STABILITY),
-    ("docs/reference/speed.md", "Measurement | Result", SPEED),
+struct Table {
+    file: &'static str,
+    heading: &'static str,
+    figures: &'static [Figure],
+    /// Whether each row links to its source. A page of the manual has one source, and links to it in its text.
+    linked: bool,
+}
+
+const TABLES: [Table; 3] = [
+    Table { file: "README.md", heading: "Measurement | Result", figures: README, linked: true },
+    Table {
+        file: "docs/protocol/stability.md",
+        heading: "Scenario | USDM's lowest price in its pool",
+        figures: STABILITY,
+        linked: false,
+    },
+    Table { file: "docs/reference/speed.md", heading: "Measurement | Result", figures: SPEED, linked: false },
 ];
 
 const README: &[Figure] = &[
@@ -143,12 +155,11 @@ const SPEED: &[Figure] = &[
 
 pub fn generate(workspace: &Workspace, check: bool) -> Result<()> {
     let text_of = |page: &str| anyhow::Ok(String::from_utf8(read(workspace.root.join(page))?)?);
-    for (file, heading, figures) in TABLES {
+    for Table { file, heading, figures, linked } in TABLES {
         let mut table = format!("| {heading} |\n|---|---|\n");
         for &Figure { label, page, row, result } in figures {
             let result = fill(result, &text_of(page)?, row).with_context(|| format!("in {page}"))?;
-            // A page of the manual has one source, and links to it in its text.
-            if file == "README.md" {
+            if linked {
                 writeln!(table, "| [{label}]({page}) | {result} |")?;
             } else {
                 writeln!(table, "| {label} | {result} |")?;

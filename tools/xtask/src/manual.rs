@@ -1,33 +1,35 @@
 //! The documentation that every release archive carries.
 
-use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
-use crate::checksums::Files;
-use crate::workspace::read;
-
-/// Folders of other people's packages, and of builds.
-const SKIPPED: [&str; 2] = ["node_modules", "target"];
+use crate::checksums::{Files, read_below};
+use crate::workspace::files_in;
 
 /// All of `docs/`, and every other Markdown file, because the manual links to READMEs and runbooks beside the code.
 pub fn files(root: &Path) -> Result<Files> {
-    let mut files = Files::new();
-    let mut folders = vec![root.to_owned()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).with_context(|| format!("cannot list {}", folder.display()))? {
-            let entry = entry?;
-            let path = entry.path();
-            let name = path.strip_prefix(root)?.to_string_lossy().into_owned();
-            if entry.file_type()?.is_dir() {
-                if !name.starts_with('.') && !SKIPPED.iter().any(|skipped| path.ends_with(skipped)) {
-                    folders.push(path);
-                }
-            } else if name.starts_with("docs/") || path.extension().is_some_and(|it| it == "md") {
-                files.insert(name, read(path)?);
-            }
+    let docs = root.join("docs");
+    let mut paths = files_in(root)?;
+    paths.retain(|path| {
+        path.starts_with(&docs) || path.extension().is_some_and(|extension| extension == "md")
+    });
+    read_below(root, &paths)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::workspace::write;
+
+    #[test]
+    fn the_manual_has_the_docs_and_our_own_markdown_files() {
+        let root = tempfile::tempdir().unwrap();
+        let packed = ["README.md", "docs/flow.svg", "docs/target.md", "sdk/shop/README.md"];
+        let left_out =
+            [".git/notes.md", "app/docs/flow.svg", "sdk/node_modules/a/README.md", "examples/a/target/b.md"];
+        for name in packed.iter().chain(&left_out) {
+            write(root.path().join(name), b"text").unwrap();
         }
+        assert_eq!(super::files(root.path()).unwrap().into_keys().collect::<Vec<_>>(), packed);
     }
-    Ok(files)
 }

@@ -146,15 +146,17 @@ pub fn write(path: impl AsRef<Path>, content: &[u8]) -> Result<()> {
     folder.and_then(|()| fs::write(path, content)).with_context(|| format!("cannot write {}", path.display()))
 }
 
-/// All files in a folder and below it, sorted.
+/// The files in a folder and below it, sorted. It skips hidden folders, installed packages and builds, such as those
+/// that trying an example leaves behind.
 pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))? {
         let path = entry?.path();
-        if path.is_dir() {
-            files.extend(files_in(&path)?);
-        } else {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        if !path.is_dir() {
             files.push(path);
+        } else if !(name.starts_with('.') || name == "node_modules" || name == "target") {
+            files.extend(files_in(&path)?);
         }
     }
     files.sort();
