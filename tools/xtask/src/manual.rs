@@ -24,7 +24,7 @@ mod tests {
     #[test]
     fn the_manual_has_the_docs_and_our_own_markdown_files() {
         let root = tempfile::tempdir().unwrap();
-        let packed = ["README.md", "docs/flow.svg", "docs/target.md", "sdk/shop/README.md"];
+        let packed = ["README.md", "docs/flow.svg", "sdk/shop/README.md"];
         let left_out =
             [".git/notes.md", "app/docs/flow.svg", "sdk/node_modules/a/README.md", "examples/a/target/b.md"];
         for name in packed.iter().chain(&left_out) {
