@@ -51,11 +51,12 @@ remove_docker() {
     return $code
 }
 
-# apt_get ARG...: runs apt-get with its own lists and archives in $cache, without changing the system.
+# apt_get ARG...: runs apt-get with its own lists and archives in $cache. It does not change the system, so it need
+# not take dpkg's lock, which an installation may be holding.
 apt_get() {
     mkdir -p "$cache/apt/lists/partial" "$cache/apt/archives/partial"
     apt-get --quiet --quiet --option Dir::State::lists="$cache/apt/lists" --option Dir::Cache="$cache/apt" \
-        --option APT::Sandbox::User=root "$@"
+        --option APT::Sandbox::User=root --option Debug::NoLocking=true "$@"
 }
 
 # unpack PACKAGE: unpacks PACKAGE and its missing dependencies into $cache/PACKAGE.
