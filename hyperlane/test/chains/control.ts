@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { before, it } from "node:test";
-import { contractVersion, Mars } from "mars-sdk";
+import { Mars } from "mars-sdk";
 import { inCheckout } from "../../src/dev/checkout.ts";
 import { checkControl } from "../../src/verify/contract.ts";
 import { Report } from "../../src/verify/report.ts";
@@ -20,7 +20,10 @@ export function control(world: World): void {
 
   /** Stores our code with another version, without which it refuses a migration. */
   async function store(edit: (version: string) => string): Promise<number> {
-    const version = await world.mars.client.query(contractVersion(network.address("hyperlane")));
+    const info = await world.marsd(
+      `query wasm contract-state raw ${network.address("hyperlane")} contract_info --ascii --output json`,
+    );
+    const { version } = JSON.parse(atob(JSON.parse(info).data));
     const code = await readFile(inCheckout("artifacts/mars_hyperlane.wasm"), "latin1");
     const file = world.path("foreign.wasm");
     await writeFile(file, code.replaceAll(version, edit(version)), "latin1");
