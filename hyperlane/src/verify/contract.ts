@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { QueryClientImpl } from "cosmjs-types/cosmwasm/wasm/v1/query";
-import type { Mars } from "mars-sdk";
+import { type Mars, parseJson } from "mars-sdk";
 import { inCheckout } from "../dev/checkout.ts";
 import { demand, type Report } from "./report.ts";
 
@@ -13,6 +13,7 @@ export const EARLIER_RELEASES = {
   "0.20.0": "f1bf1e4cc6d0e441f134d41e64245ce4136b31cea350591d21f98663923ef9b9",
   "0.21.0": "b26ed726ff950a8163053cf8786114d883d376cc6400d115492ec2051f29b013",
   "0.22.0": "db4c3abf9a245e6cbb0d09971bfaabc6a7664ea048826fc9263c745ad595e6f3",
+  "0.23.0": "f0a9e5c82e68e33a4873ab22420454d3a68e783c4ba51363af4760690e15a7c6",
 };
 
 /** This release counts both as published and as built in this checkout. */
@@ -57,7 +58,10 @@ export async function checkControl(mars: Mars, report: Report): Promise<void> {
   const { owner, pending_owner } = await mars.query(network.query("hyperlane", { ownership: {} }));
   demandDao("owner is", owner);
   demand(!pending_owner, `The contract's ownership is on offer to ${pending_owner}.`);
-  demandDao("first owner was", JSON.parse(new TextDecoder().decode(entries[0]?.msg)).owner);
+  demandDao(
+    "first owner was",
+    parseJson<{ owner?: unknown }>(new TextDecoder().decode(entries[0]?.msg)).owner,
+  );
 
   const { guardian, domain } = await mars.query(network.query("hyperlane", { config: {} }));
   report.ask(`The domain of Mars is ${domain} permanently. Does no other chain or testnet use it?`);
