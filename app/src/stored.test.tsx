@@ -22,6 +22,7 @@ import BackupNotice from "./shell/backup-notice";
 import { Footer, Provenance } from "./shell/footer";
 import { RestoredNotice } from "./shell/restored-notice";
 import { type App, AppContext } from "./state/hooks";
+import { deviceStore } from "./state/storage";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
 import { ADDRESS } from "./test/passkey";
@@ -32,6 +33,7 @@ import addedIn19 from "./test/stored/0.19.0.json";
 import addedIn20 from "./test/stored/0.20.0.json";
 import addedIn21 from "./test/stored/0.21.0.json";
 import addedIn22 from "./test/stored/0.22.0.json";
+import addedIn23 from "./test/stored/0.23.0.json";
 import { WalletLink } from "./wallet/link";
 import { isSuccessor, relatedWallets } from "./wallet/passkey/succession";
 import { passkeyWallet } from "./wallet/passkey/wallet";
@@ -296,4 +298,26 @@ test("0.22.0: a wallet that took over from a doubted passkey is a successor, and
   expect(isSuccessor(address)).toBe(false);
   restore(addedIn22);
   expect([isSuccessor(address), relatedWallets("predecessor", address)]).toEqual([true, []]);
+});
+
+test("0.23.0: a transaction keeps its form's input, and is not dropped once another tab has seen it in a block", async () => {
+  restore(addedIn23);
+  for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
+  vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
+  sessionStorage.removeItem("mars.pending.mars-test-1");
+  const node = { tx: vi.fn() };
+  const transactions = new Transactions(network, connectTo(node), {
+    wallet: { state: "idle" },
+  } as WalletLink);
+  const step = () => transactions.progress("swap");
+  const origin = { input: "pay 9000000 native:uusdc cw20:mars1usdm ", resumed: true };
+  await expect.poll(step).toMatchObject({ late: true, ...origin });
+
+  // The other tab closes it, and this one has no time left to look for a transaction that is not noted.
+  const timeout = vi.spyOn(AbortSignal, "timeout").mockReturnValue(AbortSignal.abort());
+  deviceStore.setItem("mars.pending.mars-test-1", "[]");
+  await expect.poll(step).toEqual({ stage: "waiting", hashes: ["CC33"], ...origin });
+  node.tx.mockReturnValue({ height: "11", tx_result: { code: 0, events: [] } });
+  await expect.poll(step).toMatchObject({ stage: "done", hash: "CC33", ...origin });
+  timeout.mockRestore();
 });
