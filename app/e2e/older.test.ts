@@ -23,7 +23,7 @@ async function nextMessage(page: Page): Promise<{ send: { msg: string } }> {
   return JSON.parse(toText(MsgExecuteContract.decode(messages.at(-1)?.value ?? expect.unreachable()).msg));
 }
 
-describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
+describe.each(["0.15.0", "0.22.0"])("on the contracts of %s", (release) => {
   let stage: Stage;
   let mars: Mars;
   let snapshot: object;
@@ -119,10 +119,10 @@ describe.each(["0.15.0", "0.21.0"])("on the contracts of %s", (release) => {
   });
 });
 
-describe("on the contracts of 0.22.0", () => {
+describe("on the contracts of 0.23.0", () => {
   let stage: Stage;
   beforeAll(async () => {
-    const chain = await Chain.ofRelease("0.22.0");
+    const chain = await Chain.ofRelease("0.23.0");
     const [app, { app: url }] = await start<{ app: string }>(["app", "--port", "0"], chain.env);
     stage = await Stage.of(chain, url, app);
     await chain.feed();
@@ -130,14 +130,13 @@ describe("on the contracts of 0.22.0", () => {
   afterEach(() => expect(stage.faults.splice(0)).toEqual([]));
   afterAll(() => stage?.end());
 
-  test("an author is told what a pool's pause leaves open, and that a proposal holds ten messages", async () => {
-    const page = await stage.open("/dao/new", { wallet: null });
-    await press(page, "Other message");
-    await page.getByLabel("Message 1", { exact: true }).selectOption("pause");
-    await page.getByLabel("switch", { exact: true }).selectOption({ label: "swap 1" });
-    await sees(page, "Until the swap contract is upgraded, this does not stop deposits");
-    for (let count = 0; count < 10; count++) await press(page, "Lower limits");
-    await sees(page, "A proposal holds at most 10 messages");
-    expect(await page.locator("main").innerText()).not.toContain("older contracts");
+  test("the guarantees are shown without a notice, and a mint works", async () => {
+    const overview = await stage.open("/overview");
+    await sees(overview, "The guarantees");
+    const page = await stage.open("/mint?pay=100USDC");
+    await sign(page, /^Mint [\d.,]+ USDM/);
+    await sees(page, /You minted/);
+    // By now, the first page has long had the contracts' versions.
+    expect(await overview.locator("main").innerText()).not.toContain("older contracts");
   });
 });

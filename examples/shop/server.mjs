@@ -1,3 +1,3 @@
-// Runs the shop server without installing it. mars-sdk installs it as the command mars-shop.
+// The path at which the manual of 0.23.0 starts the shop server. Run sdk/shop/server.mjs instead.
 
 import "../../sdk/shop/server.mjs";

@@ -129,17 +129,11 @@ export {
 } from "./network.js";
 export { latestBlock, nextTime, type Querier, QueryFailed, runQuery, unlessRefused } from "./node.js";
 export {
-  foreclosesPausedCollateral,
-  lateBonusIgnoresPauses,
-  maxMessages,
-  needsEqualQuorums,
   OLDEST_SUPPORTED,
   type OlderContract,
   olderContracts,
-  pausedPoolsTakeDeposits,
   saleIgnoresPauses,
   voteOf,
-  withFeederMemory,
 } from "./older.js";
 export { knownPools } from "./pools.js";
 export { bankBalances, contractQuery, mapQuery, type Query } from "./query.js";

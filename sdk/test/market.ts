@@ -17,8 +17,6 @@ const USUAL = {
   /** The part of a redemption that is paid at once. */
   paidNow: 10_000n,
   canMint: true,
-  /** Of every contract. */
-  version: "0.23.0",
   /** The names of the queries that the node does not answer. */
   broken: [] as string[],
   /** And of those that fail in their contract. */
@@ -29,7 +27,7 @@ export type State = Partial<typeof USUAL>;
 type Fields = { amount: string; amount_out: string; usdm: string; asset: AssetId };
 
 function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
-  const { treasury, pool, coverage, xms, paidNow, canMint, version } = { ...USUAL, ...state };
+  const { treasury, pool, coverage, xms, paidNow, canMint } = { ...USUAL, ...state };
   const times = (amount: string, rate: bigint) => `${(BigInt(amount) * rate) / 10_000n}`;
   const cost = (amount: string, rate: bigint) => `${(BigInt(amount) * 10_000n + rate - 1n) / rate}`;
   const minted = (amount: string, usdm: string) =>
@@ -40,7 +38,6 @@ function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
   const assets = [usdc, usdm].map(({ id }) => ({ asset: id, decimals: 6 }));
   const reserves = assets.map(() => "1000000000000");
   return {
-    raw: () => ({ version }),
     payments: () => ({ contract: network.address("payments") }),
     inspect: () => ({ price: { median: "1", band: { low: "1" } }, path: [], verdicts: [] }),
     assets: () => ({ assets: [{ asset: usdc.id, held: `${coverage}` }] }),

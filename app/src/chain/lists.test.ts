@@ -82,14 +82,10 @@ test.each([
   expect((await live.query(query)).loans).toHaveLength(count);
 });
 
-test.each([
-  ["0.22.0", "swaps in pool 300"],
-  ["0.23.0", "swaps and deposits in pool 300"],
-])("on %s, a pause of any pool is found, without reading the pools", async (version, what) => {
+test("a pause of any pool is found, without reading the pools", async () => {
   const keys = ["\0\x08switchesprovide:77", "\0\x08switchesswap:300", "config"];
   const { live } = connect((request) => {
     const asked = request.get(2)?.[0] ?? new Uint8Array();
-    if (toText(asked) === "contract_info") return encodeFields(JSON.stringify({ version }));
     if (!toText(asked).startsWith("{")) {
       const rest = keys.filter((key) => key >= toText(decodeFields(asked).get(1)?.[0]));
       return encodeFields(...rest.slice(0, 2).map((key) => fromHex(encodeFields(key))));
@@ -99,7 +95,7 @@ test.each([
     return encodeFields(JSON.stringify({ pauses, sources: [] }));
   });
   expect(await readPauses(live, network, 0)).toEqual({
-    found: [{ what }],
+    found: [{ what: "swaps and deposits in pool 300" }],
     incomplete: false,
   });
 });

@@ -6,14 +6,13 @@ import { t } from "../i18n";
 import { titleCase } from "./words";
 
 /** What each switch stops, by contract and switch. `of` is its asset, pool, channel or chain. */
-const STOPS: Record<string, (of: string, poolsTakeDeposits: boolean) => string> = {
+const STOPS: Record<string, (of: string) => string> = {
   "treasury mint": () => t("minting"),
   "treasury redeem": () => t("redemption"),
   "treasury settle": () => t("payouts from the queue"),
   "treasury allocate": () => t("moving treasury assets into pools"),
   "treasury asset": (of) => t("minting with {of}", { of }),
-  "swap swap": (of, poolsTakeDeposits) =>
-    poolsTakeDeposits ? t("swaps in pool {of}", { of }) : t("swaps and deposits in pool {of}", { of }),
+  "swap swap": (of) => t("swaps and deposits in pool {of}", { of }),
   "swap provide": (of) => t("deposits into pool {of}", { of }),
   "staking stake": () => t("new stakes"),
   "fixed-income trade": () => t("trading in notes"),
@@ -30,7 +29,6 @@ export function stopped(
   contract: string,
   named: string | object,
   routes: RouteResponse[],
-  poolsTakeDeposits: boolean,
 ): string {
   const [kind = "", what = ""] = typeof named === "string" ? [named] : (Object.entries(named)[0] ?? []);
   const route = routes.find(({ terms }) => terms.domain === what);
@@ -41,7 +39,7 @@ export function stopped(
         ? titleCase(route.terms.name)
         : String(what);
   return (
-    STOPS[`${contract} ${kind}`]?.(of, poolsTakeDeposits) ??
+    STOPS[`${contract} ${kind}`]?.(of) ??
     t("“{name}” in the {contract} contract", { name: `${kind} ${of}`.trim(), contract })
   );
 }

@@ -1,5 +1,5 @@
 import type { AssetId, ContractName, Network, Querier } from "mars-sdk";
-import { allPauses, allSources, pausedPoolsTakeDeposits } from "mars-sdk";
+import { allPauses, allSources } from "mars-sdk";
 import { t } from "../i18n";
 import { everPaused } from "./paused-pools";
 
@@ -35,13 +35,10 @@ export async function readPauses(chain: Querier, network: Network, now: number):
     const { stopped } = await import("./pause-names");
     const routes =
       contract === "hyperlane" ? (await chain.query(network.query(contract, { routes: {} }))).routes : [];
-    // Without an answer, the list names only what the pause stops in every version.
-    const takeDeposits =
-      contract === "swap" && (await pausedPoolsTakeDeposits(chain, network).catch(() => true));
     return pauses
       .filter(({ paused }) => paused)
       .map((entry) => ({
-        what: stopped(network, contract, entry.switch, routes, takeDeposits),
+        what: stopped(network, contract, entry.switch, routes),
         until: entry.state.pause?.until ?? undefined,
         asset: contract === "treasury" && typeof entry.switch === "object" ? entry.switch.asset : undefined,
       }));

@@ -12,14 +12,14 @@ import { ErrorNote } from "../features/figures/error-note";
 import { ActionButton } from "../features/forms/action-button";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
-import { changesNothing, type Draft, messageOf, textProblem } from "../proposal/draft";
+import { changesNothing, type Draft, MAX_MESSAGES, messageOf, textProblem } from "../proposal/draft";
 import { isObject } from "../proposal/json";
 import type { ChainMessage } from "../proposal/proposal";
 import { isFaulty, type Reading } from "../proposal/read";
 import { kindOf, messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
-import { useIsOlder, useMaxMessages, useNeedsEqualQuorums } from "../state/use-older";
+import { useIsOlder } from "../state/use-older";
 import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
 import { TextField } from "../ui/text-field";
@@ -231,23 +231,16 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const params = useAnswer(network.query("governance", { config: {} })).value?.params;
   const weight = useAnswer(network.query("governance", { weight: { messages } })).value;
   const isOlder = useIsOlder();
-  const needsEqualQuorums = useNeedsEqualQuorums();
-  if (params === undefined || weight === undefined || needsEqualQuorums === undefined || isOlder) return null;
+  if (params === undefined || weight === undefined || isOlder) return null;
   const hasOneQuorum = params.quorum === params.heavy_quorum;
-  const needsMajority = !needsEqualQuorums || weight.heavy || hasOneQuorum;
   const needs = percent(weight.heavy ? params.heavy_quorum : params.quorum);
   const numbers = listOf(weight.heavy_messages.map(String));
   return (
     <p>
       {t("To propose, you need the votes of {share} of all XMS.", { share: percent(params.threshold) })}{" "}
-      {needsMajority ? (
-        rich(
-          "<b>To pass, it needs {needs} of all XMS in favor</b> and a majority of the circulating votes.",
-          { needs },
-        )
-      ) : (
-        <b>{t("To pass, it needs {needs} of all XMS in favor.", { needs })}</b>
-      )}{" "}
+      {rich("<b>To pass, it needs {needs} of all XMS in favor</b> and a majority of the circulating votes.", {
+        needs,
+      })}{" "}
       {numbers !== "" &&
         !hasOneQuorum &&
         t("{count, plural, one {Message {numbers} raises} other {Messages {numbers} raise}} the quorum.", {
@@ -270,18 +263,17 @@ type ProposeProps = {
 function Propose({ title, description, messages, faulty }: ProposeProps) {
   const { network } = useApp();
   const trial = useTrial();
-  const max = useMaxMessages();
   const tried = JSON.stringify(trial.value?.messages) === JSON.stringify(messages) ? trial.value : undefined;
   const text = messages.length === 0 ? "no messages" : tried?.text;
   const missing =
     textProblem(title, description) ?? (text === undefined ? t("Simulate it first") : undefined);
   const propose = { title, description, messages, dry_run: text };
-  const isTooLong = max !== undefined && messages.length > max;
+  const isTooLong = messages.length > MAX_MESSAGES;
   if (isTooLong || faulty >= 0)
     return (
       <button type="button" className="button main" disabled>
         {isTooLong
-          ? t("A proposal holds at most {count} messages", { count: max })
+          ? t("A proposal holds at most {count} messages", { count: MAX_MESSAGES })
           : t("Correct message {number} first", { number: faulty + 1 })}
       </button>
     );

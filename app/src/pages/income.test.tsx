@@ -147,11 +147,7 @@ test.each(["lend", "provide"])("the form to %s warns of insolvent loans", (way) 
 });
 
 /** A lender's page with two late loans against BTC. */
-function lateLoans(
-  simulate_foreclose: object,
-  pauses: object | Error = { pauses: [] },
-  isOlder = false,
-): string {
+function lateLoans(simulate_foreclose: object): string {
   const late = {
     ...income,
     dates: { dates: [date(-40, 580)], can_open: [] },
@@ -159,8 +155,7 @@ function lateLoans(
     simulate_foreclose,
   };
   return textOf(<Notes />, {
-    answers: { "fixed-income": late, treasury: { pauses } },
-    loads: { "forecloses paused collateral": isOlder },
+    answers: { "fixed-income": late },
     now: NOW,
     address: YOU,
   });
@@ -182,38 +177,10 @@ test.each([
   expect(text).toContain(`so its value is uncertain. ${advice}`);
 });
 
-test("a paused coin is not offered for foreclosure, even where the contract allows it", () => {
-  const page = (simulation: object, asset: object, paused: boolean) =>
-    lateLoans(simulation, { pauses: [{ switch: { asset }, paused, state: {} }] }, true);
-  const allowed = { receipt: { taken: "2000000", written_off: "0" } };
-  const paused = page(allowed, income.loan.asset, true);
-  expect(paused.match(/without the loss reserve/g)).toHaveLength(1);
-  expect(paused).not.toContain("Foreclose on");
-  for (const text of [page(allowed, income.loan.asset, false), page(allowed, { native: "uusdc" }, true)]) {
-    expect(text).toContain("Foreclose on 0.02 BTC");
-    expect(text).not.toContain("without the loss reserve");
-  }
-  expect(page({ refusal: { code: "too_early" } }, income.loan.asset, true)).not.toContain(
-    "without the loss reserve",
-  );
-});
-
-test("only loans that would foreclose a paused coin wait for the treasury's pauses", () => {
-  const allowed = { receipt: { taken: "2000000", written_off: "0" } };
-  expect(lateLoans(allowed, new Error("busy"), true)).not.toContain("Foreclose on");
-  expect(lateLoans(allowed, new Error("busy"), false)).toContain("Foreclose on 0.02 BTC");
-});
-
-test("borrowers are told that a trading pause stops the late bonus, where it does", () => {
-  const rules = (loads: Record<string, boolean>) =>
-    textOf(<Notes />, { answers: { "fixed-income": income }, loads, now: NOW, path: "/notes?way=borrow" });
-  expect(rules({ "late bonus ignores pauses": false })).toContain(
-    "a day. It is zero while trading in notes is paused",
-  );
-  for (const text of [rules({ "late bonus ignores pauses": true }), rules({})]) {
-    expect(text).toContain("one percentage point a day.");
-    expect(text).not.toContain("It is zero while");
-  }
+test("borrowers are told that a trading pause stops the late bonus", () => {
+  expect(
+    textOf(<Notes />, { answers: { "fixed-income": income }, now: NOW, path: "/notes?way=borrow" }),
+  ).toContain("a day. It is zero while trading in notes is paused");
 });
 
 test("lenders are told in advance that paused collateral delays foreclosure, but not on older contracts", () => {

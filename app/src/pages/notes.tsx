@@ -18,7 +18,7 @@ import { percent } from "../money/amount";
 import { formatDuration } from "../money/time";
 import { useAccount, useAnswer, useAnswers, useApp, useNow, useTitle } from "../state/hooks";
 import { useChoice, useWay } from "../state/use-choice";
-import { useIsOlder, useLateBonusIgnoresPauses } from "../state/use-older";
+import { useIsOlder } from "../state/use-older";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { borrow: t("Borrow"), lend: t("Lend"), provide: t("Provide") };
@@ -132,7 +132,6 @@ const WORDS: Record<Way, string> = {
 };
 
 function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefined }) {
-  const bonusWaits = useLateBonusIgnoresPauses() === false;
   if (useIsOlder()) return null;
   return (
     <section className="stack">
@@ -148,8 +147,7 @@ function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefi
             {t(
               "If a healthy loan is only late, the bonus starts at zero and grows by one percentage point a day.",
             )}{" "}
-            {bonusWaits &&
-              t("It is zero while trading in notes is paused, and grows from the end of that pause.")}
+            {t("It is zero while trading in notes is paused, and grows from the end of that pause.")}
           </p>
         )
       ) : (

@@ -20,13 +20,3 @@ test("texts are limited in bytes, and must not be blank", () => {
   expect(textProblem("火".repeat(34), "B")).toBe("Shorten the title");
   expect(textProblem("火".repeat(33), "B".repeat(10_000))).toBeUndefined();
 });
-
-test("a source of feeders gets the setting that an older oracle requires", () => {
-  const body = (rules: object) => ({
-    asset: { native: "uusdc" },
-    source: { feeders: { feeders: [], rules } },
-  });
-  expect(
-    messageOf(network, { id: 1, contract: "oracle", message: "set_source", body: body({ max_age: 60 }) }),
-  ).toEqual(execute("oracle", { set_source: body({ memory: 600, max_age: 60 }) }));
-});

@@ -1,4 +1,4 @@
-import { type ContractName, type Network, withFeederMemory } from "mars-sdk";
+import type { ContractName, Network } from "mars-sdk";
 import { encodeMessage } from "mars-sdk/wire";
 import { t } from "../i18n";
 import { isObject, type Json } from "./json";
@@ -12,8 +12,6 @@ export function messageOf(network: Network, { contract, message, body = {}, base
   const call = (to: ContractName, msg: Json): ChainMessage => ({
     wasm: { execute: { contract_addr: network.address(to), msg: encodeMessage(msg), funds: [] } },
   });
-  if (contract === "oracle" && message === "set_source" && isObject(body))
-    return call(contract, { set_source: { ...body, source: withFeederMemory(body.source) } });
   if (base === undefined || !isObject(body) || !isObject(body.params))
     return call(contract, { [message]: body });
   return call("governance", {
@@ -31,7 +29,8 @@ export function changesNothing({ message, body = {}, base }: Partial<Draft> = {}
   );
 }
 
-/** The contract's limits, in bytes. */
+/** The contract's limits. Those of texts are in bytes. */
+export const MAX_MESSAGES = 32;
 const MAX_TITLE = 100;
 const MAX_DESCRIPTION = 10_000;
 

@@ -91,7 +91,7 @@ test("older contracts get one notice, which says how to upgrade them", () => {
   const page = (older: string[]) =>
     markupOf(<Alerts />, { answers: {}, loads: { "older contracts": older }, now });
   expect(page(["oracle", "swap"])).toMatch(
-    /runs older contracts.*href="\/manual\/operate\/upgrade#upgrade-the-contracts".*before 0\.22\.0: 2.*oracle, swap/,
+    /runs older contracts.*href="\/manual\/operate\/upgrade#upgrade-the-contracts".*before 0\.23\.0: 2.*oracle, swap/,
   );
   expect(page([])).toBe("");
 });

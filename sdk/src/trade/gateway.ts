@@ -4,7 +4,6 @@ import type { AssetAmount } from "../amount.js";
 import type { GatewayAction } from "../gateway.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
-import { assertGatewayRunsOrders } from "../older.js";
 import { accept, maxLossOf } from "./accept.js";
 import { type Appraisal, appraise } from "./appraise.js";
 import { chooseWay } from "./choose.js";
@@ -31,14 +30,13 @@ export type GatewayComparison = {
 const MAX_SURE_DISCOUNT = 50n;
 
 /**
- * Which orders the gateway accepts. It can `pay` once the DAO has given it the network's payments contract.
- * Like the quotes, this throws if the gateway must be upgraded first.
+ * Whether the gateway can `pay` invoices, which it can once the DAO has given it the network's payments contract.
+ * `exit` and `buy` are always true, and remain only because the README of 0.23.0 shows them.
  */
 export async function gatewayFeatures(
   chain: Querier,
   network: Network,
 ): Promise<{ exit: boolean; pay: boolean; buy: boolean }> {
-  await assertGatewayRunsOrders(chain, network);
   const { contract } = await chain.query(network.query("gateway", { payments: {} }));
   return { exit: true, pay: network.has("payments") && contract === network.address("payments"), buy: true };
 }
@@ -91,7 +89,6 @@ export async function quoteGateway(
   const { pay, get } = request;
   [pay, get].forEach(assertCoin);
   const maxLoss = maxLossOf(request);
-  await assertGatewayRunsOrders(chain, network);
   const here = await compareWays(chain, network, request);
   const ways = waysFor(network, request);
   const offers = ways

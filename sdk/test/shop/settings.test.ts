@@ -30,9 +30,9 @@ test("the server starts while its node is down", async () => {
 test("a shop does not start while one contract is older, even if it has sold before", async () => {
   const shop = await runningShop();
   await shop.order();
-  shop.merchant.versions = { mars1oracle: "0.21.0" };
+  shop.merchant.versions = { mars1oracle: "0.22.0" };
   await expect(shop.start()).rejects.toThrow(
-    /^exit 3: .* 0\.22\.0 or later, but the network has oracle 0\.21\.0; .*upgrade\.md#upgrade-the-contracts/,
+    /^exit 3: .* 0\.23\.0 or later, but the network has oracle 0\.22\.0; .*upgrade\.md#upgrade-the-contracts/,
   );
 });
 
@@ -54,12 +54,16 @@ test("a link can be relative", async () => {
   expect((await shop.order()).link).toMatch(/^pay\.html#pay=1&/);
 });
 
-test("the example runs with only the files of the release archive", async () => {
-  const shop = await newShop();
-  for (const path of ["examples/shop", "sdk/dist", "sdk/shop", "sdk/package.json"])
-    cpSync(pathOf(`../../../${path}`), join(shop.home, path), { recursive: true });
-  shop.script = "examples/shop/server.mjs";
-  await shop.start();
-  shop.pay(await shop.order("id=7&usdm=1&description=Tea"));
-  await shop.hears("7._d", "order.paid");
-});
+// The manual of 0.23.0 shows the second path.
+test.each(["sdk/shop/server.mjs", "examples/shop/server.mjs"])(
+  "%s runs with only the files of the release archive",
+  async (script) => {
+    const shop = await newShop();
+    for (const path of ["examples/shop", "sdk/dist", "sdk/shop", "sdk/package.json"])
+      cpSync(pathOf(`../../../${path}`), join(shop.home, path), { recursive: true });
+    shop.script = script;
+    await shop.start();
+    shop.pay(await shop.order("id=7&usdm=1&description=Tea"));
+    await shop.hears("7._d", "order.paid");
+  },
+);

@@ -23,7 +23,7 @@ export type Merchant = {
   chainId?: string;
   /** Queries go to a node that is a block behind, and has only this many payments. */
   lagsAt?: number | undefined;
-  /** The cw2 versions that are not 0.22.0, by address. An error is the node's answer. */
+  /** The cw2 versions that are not 0.23.0, by address. An error is the node's answer. */
   versions?: Record<string, string | Error>;
   /** How often the node was asked for its newest block, and how many payments it has listed. */
   served: { blocks: number; payments: number };
@@ -53,7 +53,7 @@ function answer(merchant: Merchant, { method, params }: Request): unknown {
   const reply = (value: object) =>
     abci(fromHex(encodeFields(JSON.stringify(value))), lagsAt === undefined ? 7 : 6);
   if (params.path?.endsWith("RawContractState")) {
-    const version = merchant.versions?.[toText(fields.get(1)?.[0])] ?? "0.22.0";
+    const version = merchant.versions?.[toText(fields.get(1)?.[0])] ?? "0.23.0";
     return version instanceof Error ? version : reply({ contract: "mars:any", version });
   }
   const query = JSON.parse(toText(fields.get(2)?.[0]));

@@ -6,7 +6,6 @@ import { followsMigration, type Reading, type Row, rowsFor } from "../../proposa
 import { DropArt } from "../distribution/drop-art";
 import { ChainProposal, NotSimulated } from "./chain-proposal";
 import { Checksum } from "./checksum";
-import { OlderRule } from "./older-rule";
 import { useCompared } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
@@ -38,7 +37,6 @@ export function Message({ reading, earlier, open }: Props) {
         </p>
       )}
       <Body of={compared} />
-      {open && <OlderRule reading={reading} />}
       {!reading.undecoded && (
         <>
           <button type="button" className="plain" aria-expanded={raw} onClick={() => show(!raw)}>

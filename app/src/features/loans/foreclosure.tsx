@@ -1,6 +1,6 @@
 // How lenders get the collateral of loans that nobody repays or liquidates.
 
-import { type Asset, assetKey } from "mars-sdk";
+import { assetKey } from "mars-sdk";
 import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
 import type { ReactNode } from "preact/compat";
 import { useState } from "preact/compat";
@@ -10,23 +10,9 @@ import { formatAmount, usdm } from "../../actions/preview";
 import { t } from "../../i18n";
 import { foreclosedFor, type Lent, lendingOf } from "../../portfolio/holdings";
 import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
-import { useForeclosesPausedCollateral } from "../../state/use-older";
 import { ActionButton } from "../forms/action-button";
 
 const PAGE = 10;
-
-/** Those of these assets that the treasury has paused, if the contract would foreclose them anyway. Undefined until known. */
-function useWithheld(assetKeys: string[]): Asset[] | undefined {
-  const { network } = useApp();
-  const mustCheck = useForeclosesPausedCollateral() !== false && assetKeys.length > 0;
-  const treasury = useAnswer(mustCheck ? network.query("treasury", { pauses: {} }) : undefined);
-  if (!mustCheck) return [];
-  return treasury.value?.pauses.flatMap((entry) =>
-    entry.paused && typeof entry.switch === "object" && assetKeys.includes(assetKey(entry.switch.asset))
-      ? network.assetOf(entry.switch.asset)
-      : [],
-  );
-}
 
 /** A button for each loan of a maturity that the contract would foreclose now, and a note for each paused asset. */
 export function Foreclosable({
@@ -52,23 +38,13 @@ export function Foreclosable({
       return refusal?.code === "paused" ? [[network.assetOf(asset).symbol, refusal] as const] : [];
     }),
   );
-  const allowed = keys.filter((_, at) => results[at]?.value?.receipt).map(({ asset }) => assetKey(asset));
-  const withheld = useWithheld(allowed);
   const last = keys[PAGE - 1];
   return (
     <>
-      {withheld?.map(({ key, symbol }) => (
-        <p key={key} className="note warn">
-          {t(
-            "Mars has paused {symbol}. If this coin has failed, foreclosure leaves every lender without the loss reserve, so wait for its new price.",
-            { symbol },
-          )}
-        </p>
-      ))}
       {keys.map((key, at) => {
         const receipt = results[at]?.value?.receipt;
         const asset = network.assetOf(key.asset);
-        if (!receipt || !withheld || withheld.some((each) => each.key === asset.key)) return null;
+        if (!receipt) return null;
         const amount = formatAmount({ asset, amount: BigInt(receipt.taken) });
         const facts = [
           { name: t("Borrower"), value: key.borrower },
