@@ -2,8 +2,7 @@
 
 import { createHash } from "node:crypto";
 
-import { decodeTxRaw } from "@cosmjs/proto-signing";
-import { attributesOf, type Event, type Mars, type Network, type TxResult } from "mars-sdk";
+import { attributesOf, type Event, type Mars, memoOf, type Network, type TxResult } from "mars-sdk";
 
 export type Change = {
   /** The transaction's hash, or `block-N` for what the chain did by itself. Credit each id once per account. */
@@ -61,10 +60,9 @@ export async function changesIn({ rpc, network }: Mars, account: string, height:
     // A failed transaction has only the events of its fee, and a repeated one has none.
     const amount = net(result.events ?? []);
     if (amount === 0n) continue;
-    const bytes = Buffer.from(tx, "base64");
-    const id = createHash("sha256").update(bytes).digest("hex").toUpperCase();
+    const id = createHash("sha256").update(tx, "base64").digest("hex").toUpperCase();
     const isRelayed = result.events.some(({ type }) => RELAYED.includes(type));
-    changes.push({ id, amount, memo: isRelayed ? "" : decodeTxRaw(bytes).body.memo });
+    changes.push({ id, amount, memo: isRelayed ? "" : memoOf(tx) });
   }
   const amount = net(finalize_block_events ?? []);
   return amount === 0n ? changes : [...changes, { id: `block-${height}`, amount, memo: "" }];

@@ -1,5 +1,6 @@
 // What Hyperlane's validators sign, and the files in which they publish it.
 
+import { parseJson } from "mars-sdk";
 import { concat, encodePacked, type Hex, keccak256, size } from "viem";
 import { Failure } from "./errors.ts";
 
@@ -30,7 +31,7 @@ export function aggregated(proof: Hex, modules: number): Hex {
 
 /** Reads an untrusted file. Its other fields are ignored, because the signature must fit the leaf that we know. */
 export function parseCheckpoint(text: string): { root: Hex; signature: Hex } {
-  const file = parseJson(text);
+  const file = readFile(text);
   const root = bytesIn("root", file?.value?.checkpoint?.root, 32);
   const signature = bytesIn("signature", file?.serialized_signature, 65);
   // viem accepts other forms, with which one validator could spoil a whole proof.
@@ -40,11 +41,11 @@ export function parseCheckpoint(text: string): { root: Hex; signature: Hex } {
   return { root, signature };
 }
 
-function parseJson(
+function readFile(
   text: string,
 ): { value?: { checkpoint?: { root?: unknown } }; serialized_signature?: unknown } | null {
   try {
-    return JSON.parse(text);
+    return parseJson(text);
   } catch {
     // The parser's message would quote the file.
     throw new Failure("bad_checkpoint", "its checkpoint is not JSON");

@@ -1,5 +1,6 @@
 // The fields of a request for an order. Earlier releases ignored a body and unknown fields, so those only cause warnings.
 
+import { parseJson } from "mars-sdk";
 import { BadRequest } from "./errors.mjs";
 
 /** @import { IncomingMessage } from "node:http" */
@@ -28,15 +29,17 @@ async function readBody(request) {
 }
 
 /** @type {(text: string) => Fields} */
-function parseJson(text) {
+function jsonFields(text) {
   try {
-    JSON.parse(text);
+    parseJson(text);
   } catch (error) {
     throw new BadRequest(`the body is not valid JSON: ${/** @type {Error} */ (error).message}`);
   }
   // Numbers stay as they were written. Otherwise 25.500 would pass for 25.5, and a long id would lose digits.
   const quoted = text.replace(JSON_STRING_OR_NUMBER, (all, number) => (number ? `"${number}"` : all));
-  const entries = Object.entries(JSON.parse(quoted)).filter(([, value]) => value !== null);
+  const entries = Object.entries(/** @type {Fields} */ (parseJson(quoted))).filter(
+    ([, value]) => value !== null,
+  );
   const [wrong] = entries.find(([name, value]) => KNOWN.includes(name) && typeof value !== "string") ?? [];
   if (wrong) throw new BadRequest(`${wrong} is a string or a number`);
   return Object.fromEntries(entries);
@@ -47,7 +50,7 @@ function parseJson(text) {
  * @type {(body: string) => Fields}
  */
 function parseBody(body) {
-  if (body.startsWith("{")) return parseJson(body);
+  if (body.startsWith("{")) return jsonFields(body);
   if (/^($|\w[^\s=]*=)/.test(body)) return fieldsOf(new URLSearchParams(body));
   throw new BadRequest("the body is neither a JSON object nor a URL-encoded form");
 }

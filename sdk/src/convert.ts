@@ -1,6 +1,7 @@
 // USDM and XMS exist as cw20 tokens, which contracts take and pay, and as bank coins, which wallets know and
 // which pay fees. This is the only place that converts between them.
 
+import { parseJson } from "./json.js";
 import { type Call, coinsSpent, type Message } from "./message.js";
 import type { Network } from "./network.js";
 import { attributesOf, type Event } from "./transaction.js";
@@ -41,7 +42,9 @@ export function withMinted(network: Network, [first, next]: Message[], holding: 
     return holding;
   const { send }: { send?: { contract: string; msg: string } } = first.msg;
   if (network.contractAt((send ?? first).contract) !== "treasury") return holding;
-  const { mint } = send ? JSON.parse(atob(send.msg)) : first.msg;
+  const { mint }: { mint?: { min_out?: string; recipient?: string } } = send
+    ? parseJson<object>(atob(send.msg))
+    : first.msg;
   return mint?.min_out && !mint.recipient
     ? { ...holding, tokens: holding.tokens + BigInt(mint.min_out) }
     : holding;

@@ -86,6 +86,7 @@ export {
   type SignedInvoice,
   signedLink,
 } from "./invoice.js";
+export { MAX_JSON_DEPTH, parseJson } from "./json.js";
 export { ethereumKeyType } from "./keys.js";
 export {
   allCampaigns,
@@ -199,6 +200,7 @@ export {
   attributesOf,
   type Event,
   findEvents,
+  memoOf,
   protocolEvents,
   type Transaction,
   type TxResult,

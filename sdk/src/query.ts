@@ -1,3 +1,4 @@
+import { parseJson } from "./json.js";
 import type { Network } from "./network.js";
 import { decodeFields, encodeFields, fromHex, toText } from "./wire.js";
 
@@ -50,7 +51,7 @@ export function contractQuery<T>(contract: string, message: object): Query<T> {
     key: contract + json,
     path: "/cosmwasm.wasm.v1.Query/SmartContractState",
     data: encodeFields(contract, json),
-    read: (bytes) => JSON.parse(toText(decodeFields(bytes).get(1)?.[0])) as T,
+    read: (bytes) => parseJson<T>(toText(decodeFields(bytes).get(1)?.[0])),
     shownAs: { contract, message },
   };
 }

@@ -1,6 +1,7 @@
 // Transactions as CometBFT returns them.
 
 import type { Events } from "./schema/events.js";
+import { decodeFields, fromBase64, toText } from "./wire.js";
 
 export type Event = { type: string; attributes: readonly { key: string; value: string }[] };
 export type TxResult = { code: number; codespace?: string; log: string; events: Event[]; gas_used?: string };
@@ -12,6 +13,15 @@ export type Transaction = { hash: string; height: string; tx_result: TxResult; t
  * same bytes before or after their success, and the index keeps the last result.
  */
 export const usedItsSequence = ({ code, events }: TxResult): boolean => !code || events?.length > 0;
+
+/**
+ * The memo of a transaction in base64; like the chain, the last of several. A sender can nest unknown fields 10,000
+ * deep, which takes CosmJS's decoder most of the stack. This one needs none.
+ */
+export function memoOf(tx: string): string {
+  const body = decodeFields(fromBase64(tx)).get(1)?.at(-1);
+  return toText(body && decodeFields(body).get(2)?.at(-1));
+}
 
 /** The attributes of an event by name. */
 export const attributesOf = (event: Event): Record<string, string> =>

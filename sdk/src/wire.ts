@@ -1,5 +1,7 @@
 // The part of protobuf that queries need. Read-only pages then do not have to load CosmJS.
 
+import { parseJson } from "./json.js";
+
 const utf8 = new TextEncoder();
 const text = new TextDecoder();
 
@@ -25,9 +27,16 @@ export function encodeFields(...fields: (string | Uint8Array | number)[]): strin
 }
 
 const NUMBER = 0;
+const FIXED_64 = 1;
 const BYTES = 2;
+const GROUP_START = 3;
+const GROUP_END = 4;
+const FIXED_32 = 5;
 
-/** The fields of a message by number, in order. */
+/**
+ * The fields of a message by number, in order. No message that we read has groups or numbers of a fixed size, but the
+ * chain lets a sender add them to a transaction, so they are skipped.
+ */
 function* fieldsOf(bytes: Uint8Array): Generator<[field: number, value: number | Uint8Array]> {
   let at = 0;
   const number = () => {
@@ -39,14 +48,21 @@ function* fieldsOf(bytes: Uint8Array): Generator<[field: number, value: number |
       if (byte < 128) return value;
     }
   };
-  while (at < bytes.length) {
+  for (let groups = 0; at < bytes.length; ) {
     const tag = number();
-    if ((tag & 7) === NUMBER) yield [tag >> 3, number()];
-    else if ((tag & 7) === BYTES) {
+    const kind = tag & 7;
+    let value: number | Uint8Array | undefined;
+    if (kind === NUMBER) value = number();
+    else if (kind === BYTES) {
       const size = number();
-      yield [tag >> 3, bytes.subarray(at, at + size)];
+      value = bytes.subarray(at, at + size);
       at += size;
-    } else throw new Error("The node's answer has a field of an unknown kind.");
+    } else if (kind === FIXED_64) at += 8;
+    else if (kind === FIXED_32) at += 4;
+    else if (kind === GROUP_START) groups++;
+    else if (kind === GROUP_END && groups > 0) groups--;
+    else throw new Error("The node's answer has a field of an unknown kind.");
+    if (value !== undefined && groups === 0) yield [tag >>> 3, value];
   }
 }
 
@@ -54,7 +70,10 @@ function* fieldsOf(bytes: Uint8Array): Generator<[field: number, value: number |
 export function decodeFields(bytes: Uint8Array): Map<number, Uint8Array[]> {
   const fields = new Map<number, Uint8Array[]>();
   for (const [field, value] of fieldsOf(bytes)) {
-    if (typeof value !== "number") fields.set(field, [...(fields.get(field) ?? []), value]);
+    if (typeof value === "number") continue;
+    const values = fields.get(field) ?? [];
+    values.push(value);
+    fields.set(field, values);
   }
   return fields;
 }
@@ -77,4 +96,4 @@ export const toText = (bytes?: Uint8Array) => text.decode(bytes);
 
 /** JSON in the form in which contracts carry messages. */
 export const encodeMessage = (message: object) => toBase64(utf8.encode(JSON.stringify(message)));
-export const decodeMessage = (encoded: string): unknown => JSON.parse(toText(fromBase64(encoded)));
+export const decodeMessage = (encoded: string): unknown => parseJson(toText(fromBase64(encoded)));

@@ -13,7 +13,8 @@ test("strings come back, of any length and script", () => {
 
 test("an answer that is cut off is an error", () => {
   expect(() => decodeFields(bytes("0a"))).toThrow("ends too early");
-  expect(() => decodeFields(bytes("0dffffffff"))).toThrow("unknown kind");
+  expect(() => decodeFields(bytes("0f"))).toThrow("unknown kind");
+  expect(() => decodeFields(bytes("0c"))).toThrow("unknown kind");
 });
 
 test("messages of contracts keep text as it is", () => {

@@ -1,5 +1,6 @@
 // Finds an account in a published list, as `marsd airdrop build` writes it, and proves its place.
 
+import { parseJson } from "mars-sdk";
 import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { fromHex, toHex } from "mars-sdk/wire";
 import { t } from "../i18n";
@@ -81,7 +82,7 @@ function prove(
 
 function parse(text: string, path: string): unknown {
   try {
-    return JSON.parse(text);
+    return parseJson(text);
   } catch {
     throw new UserError(t("{path} is not a file of a published list.", { path }));
   }

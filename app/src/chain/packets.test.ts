@@ -1,10 +1,11 @@
 import type { Event, Transaction } from "mars-sdk";
 import { toHex } from "mars-sdk/wire";
 import { expect, test } from "vitest";
+import { nestedJson, TRANSACTION_BYTES } from "../../../sdk/test/nested";
 import { network } from "../test/network";
 import { connectTo } from "../test/node";
 import type { Live } from "./live";
-import { fateOf, orderOf, type Packet, refusalOf, sentPackets } from "./packets";
+import { deadlineOf, fateOf, orderOf, type Packet, packetsIn, refusalOf, sentPackets } from "./packets";
 
 const channel = {
   here: { port: "wasm.mars1bridge", channel: "channel-0" },
@@ -155,3 +156,15 @@ test("a packet's order is found among the others of the same message", () => {
   });
   expect(orderOf(packet, others, "mars1gateway")).toBeUndefined();
 });
+
+test.each(Object.entries(nestedJson(TRANSACTION_BYTES / 4)))(
+  "a memo of nested %s spoils no transfer",
+  (_, deep) => {
+    const memo = `{"mars":{"action":{"pay":{"invoice":{"expiry":${deep}}}}}}`;
+    const send = (packet_data_hex: string) =>
+      event("send_packet", { packet_data_hex, packet_timeout_timestamp: "9000000000" });
+    const foreign = Buffer.from(`{"amount":${deep}}`).toString("hex");
+    const found = packetsIn([send(foreign), send(hex({ amount: "5", memo }))]);
+    expect(found.map((each) => [each.amount, deadlineOf(each)])).toEqual([[5n, 9]]);
+  },
+);

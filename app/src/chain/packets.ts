@@ -7,6 +7,7 @@ import {
   findEvents,
   findRefusal,
   type Network,
+  parseJson,
   type Refusal,
   TRANSFER_PORT,
 } from "mars-sdk";
@@ -49,7 +50,7 @@ export const packetsIn = (events: Event[]): Packet[] =>
     .flatMap((event) => {
       const attributes = attributesOf(event);
       try {
-        const data = JSON.parse(toText(fromHex(attributes.packet_data_hex ?? ""))) as Attributes;
+        const data = parseJson<Attributes>(toText(fromHex(attributes.packet_data_hex ?? "")));
         if (data.amount === undefined) return [];
         return {
           channel: attributes.packet_src_channel ?? "",
@@ -72,7 +73,7 @@ export const packetsIn = (events: Event[]): Packet[] =>
 export function deadlineOf({ timeout, memo }: Packet): number {
   const last = timeout || Infinity;
   try {
-    const { pay, buy_and_pay } = JSON.parse(memo).mars.action;
+    const { pay, buy_and_pay } = Object(parseJson(memo)).mars.action;
     return Math.min(last, (pay ?? buy_and_pay).invoice.expiry) || last;
   } catch {
     // It pays no invoice.

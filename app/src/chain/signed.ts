@@ -1,6 +1,6 @@
 // What the sender of a transaction signed. Unlike events, nobody else can add to it, and a failed one has it too.
 
-import type { AssetAmount, Network } from "mars-sdk";
+import { type AssetAmount, memoOf, type Network, parseJson } from "mars-sdk";
 import { decodeFields, fromBase64, toText } from "mars-sdk/wire";
 
 export type SignedMessage = {
@@ -21,7 +21,7 @@ const text = (message: Uint8Array | undefined, number: number): string =>
   toText(repeated(message, number)[0]);
 
 function variantOf(json: string): Pick<SignedMessage, "name" | "fields"> {
-  const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
+  const [name = "", fields] = Object.entries(parseJson<object>(json))[0] ?? [];
   return { name, fields: Object(fields) };
 }
 
@@ -63,7 +63,7 @@ export function readSigned(network: Network, tx = ""): { messages: SignedMessage
   let memo = "";
   try {
     const [body] = repeated(fromBase64(tx), 1);
-    memo = text(body, 2);
+    memo = memoOf(tx);
     return { messages: repeated(body, 1).map((each) => messageOf(network, each)), memo };
   } catch {
     // Blocks can also hold messages that are malformed, and bytes that are not a transaction.

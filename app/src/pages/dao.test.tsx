@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Route } from "wouter-preact";
+import { nestedJson, PROPOSAL_BYTES, wrapped } from "../../../sdk/test/nested";
 import { execute } from "../test/messages";
 import { textOf } from "../test/render";
 import Compose from "./compose";
@@ -126,26 +127,22 @@ test("fee income includes exits where the treasury counts them", () => {
 });
 
 /** The page for a new proposal, where the heavy quorum is 10%. */
-function preview(quorum: number, heavy: boolean, older = false): string {
+function preview(quorum: number, heavy: boolean): string {
   const governance = {
     config: { params: { threshold: 25, quorum, heavy_quorum: 1_000 } },
     weight: { heavy, heavy_messages: heavy ? [1] : [] },
   };
-  return textOf(<Compose />, { answers: { governance }, loads: { "needs equal quorums": older }, now });
+  return textOf(<Compose />, { answers: { governance }, now });
 }
 
 test.each([
-  { quorum: 250, heavy: false, older: false, majority: true, raised: false },
-  { quorum: 1_000, heavy: true, older: false, majority: true, raised: false },
-  { quorum: 250, heavy: true, older: false, majority: true, raised: true },
-  { quorum: 1_000, heavy: false, older: true, majority: true, raised: false },
-  { quorum: 999, heavy: false, older: true, majority: false, raised: false },
-  { quorum: 250, heavy: true, older: true, majority: true, raised: true },
-])("what a new proposal needs: quorum $quorum, heavy $heavy, older DAO $older", (each) => {
-  const text = preview(each.quorum, each.heavy, each.older);
-  expect(text).toContain("To pass, it needs");
-  expect(text.includes("and a majority of the circulating votes")).toBe(each.majority);
-  expect(text.includes("Message 1 raises the quorum")).toBe(each.raised);
+  { quorum: 250, heavy: false, raised: false },
+  { quorum: 1_000, heavy: true, raised: false },
+  { quorum: 250, heavy: true, raised: true },
+])("what a new proposal needs: quorum $quorum, heavy $heavy", ({ quorum, heavy, raised }) => {
+  const text = preview(quorum, heavy);
+  expect(text).toMatch(/To pass, it needs .* and a majority of the circulating votes/);
+  expect(text.includes("Message 1 raises the quorum")).toBe(raised);
 });
 
 test("a new proposal tells the proposer's threshold from the quorum", () => {
@@ -155,10 +152,9 @@ test("a new proposal tells the proposer's threshold from the quorum", () => {
 });
 
 /** The page of an open proposal with these messages. */
-const pageWith = (messages: unknown[], loads: Record<string, boolean> = {}) =>
+const pageWith = (messages: unknown[]) =>
   textOf(<Proposal />, {
     answers: { governance: { ...answers(null).governance, proposal: { ...proposal, messages } } },
-    loads,
     now,
   });
 
@@ -170,25 +166,22 @@ test("all 32 messages of a proposal are shown", () => {
   expect(text).toMatch(/32\. Set fee.*0\.32\s?%/);
 });
 
+/** Base64 takes a third more, and the call has its own bytes. */
+const ROOM = (PROPOSAL_BYTES * 3) / 4 - 200;
+const { arrays, objects } = nestedJson(ROOM);
+const calling = (inner: string): string =>
+  JSON.stringify({ call_dao: { contract: "mars1treasury", msg: btoa(inner) } });
+const proposing = (inner: string): string =>
+  JSON.stringify({ propose: { title: "", description: "", messages: [execute("governance", inner)] } });
+
 test.each([
-  {
-    question: "paused pools take deposits",
-    words: "this does not stop deposits",
-    message: execute("swap", { pause: { switch: { swap: 1 } } }),
-    other: execute("swap", { pause: { switch: { provide: 1 } } }),
-  },
-  {
-    question: "needs equal quorums",
-    words: "can pass against the stakers",
-    message: execute("governance", {
-      patch_params: { contract: "mars1governance", params: { heavy_quorum: 1_200 } },
-    }),
-    other: execute("governance", {
-      patch_params: { contract: "mars1governance", params: { threshold: 20 } },
-    }),
-  },
-])("voters are warned only while the contract $question", ({ question, words, message, other }) => {
-  expect(pageWith([message], { [question]: true })).toContain(words);
-  expect(pageWith([message], { [question]: false })).not.toContain(words);
-  expect(pageWith([other], { [question]: true })).not.toContain(words);
+  ["arrays", execute("treasury", `{"poke":{"x":${arrays}}}`)],
+  ["objects", execute("governance", `{"patch_params":{"contract":"mars1swap","params":${objects}}}`)],
+  ["calls", execute("treasury", wrapped("{}", calling, ROOM))],
+  ["proposals", execute("governance", wrapped("{}", proposing, ROOM))],
+])("a voter is warned of nested %s, and sees the next message and the tally", (_, message) => {
+  const text = pageWith([message, execute("payments", { set_fee: { fee: 1 } })]);
+  expect(text).toMatch(
+    /This cannot be decoded. It is nested too deeply\..* 2\. Set fee .* Against 48,000,000/,
+  );
 });

@@ -1,6 +1,7 @@
 // JSON as a contract reads it. `JSON.parse` will not do: in a field that it ignores, a contract accepts much that
 // is not JSON, and elsewhere it refuses what the browser would round or drop.
 
+import { MAX_JSON_DEPTH } from "mars-sdk";
 import { t } from "../i18n";
 
 /** A value that fits no type, so it can only stand in an ignored field. */
@@ -37,8 +38,6 @@ const STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/sy;
 /** A contract skips anything else up to the next delimiter, even quotes and opening brackets. */
 const BARE = /[^",}\]][^,}\]]*/y;
 const PLAIN = /^(true|false|null|0|-?[1-9]\d*)[ \t\r\n]*$/;
-/** That of the contracts' parser. */
-const MAX_DEPTH = 128;
 const UTF8 = new TextDecoder("utf-8", { fatal: true });
 
 function stringOf(source: string): string | undefined {
@@ -101,7 +100,7 @@ export function parseBytes(
   }
 
   function value(depth: number): unknown {
-    if (depth > MAX_DEPTH) throw new Undecodable(t("It is nested too deeply."));
+    if (depth > MAX_JSON_DEPTH) throw new Undecodable(t("It is nested too deeply."));
     if (take(/{/y)) return object(depth + 1);
     if (take(/\[/y)) return list(depth + 1);
     const string = take(STRING);

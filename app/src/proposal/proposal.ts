@@ -1,4 +1,4 @@
-import type { Network, Query } from "mars-sdk";
+import { type Network, parseJson, type Query } from "mars-sdk";
 import type { CosmosMsgOfEmpty, ProposalResponse, Status } from "mars-sdk/schema/governance";
 import { decodeFields, toText } from "mars-sdk/wire";
 
@@ -13,5 +13,5 @@ export const isOpen = ({ status }: { status: Status }) =>
 /** A proposal, with every digit of the numbers in its messages. */
 export const proposalQuery = (network: Network, proposal: number): Query<ProposalResponse> => ({
   ...network.query("governance", { proposal: { proposal } }),
-  read: (bytes) => JSON.parse(quoteLargeIntegers(toText(decodeFields(bytes).get(1)?.[0]))),
+  read: (bytes) => parseJson(quoteLargeIntegers(toText(decodeFields(bytes).get(1)?.[0]))),
 });

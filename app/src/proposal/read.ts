@@ -18,6 +18,8 @@ export type Known = {
   network: Network;
   /** The number of each pool by the address of its LP token. */
   pools: Map<string, number>;
+  /** How many messages carry this one in a field. */
+  enclosing?: number;
   /** Within protobuf messages: how many enclose this one, and how many more will be read. */
   nesting?: { depth: number; budget: { left: number } };
 };
@@ -322,9 +324,27 @@ function rowOf(known: Known, field: Field, depth: number, address = "", contract
   };
 }
 
-function innerOf(known: Known, { type, path, value, beside }: Field, address: string): Reading | undefined {
-  if (type === "CosmosMsg") return readMessage(known, value);
-  if (type !== "Binary" || typeof value !== "string") return undefined;
+/** Base64 starts the count of JSON's depth afresh, so messages within messages have a limit of their own. */
+const MAX_ENCLOSING = 8;
+
+/** The message that a field holds, if any. */
+function innerOf(known: Known, field: Field, address: string): Reading | undefined {
+  const { type, value } = field;
+  const isBinary = type === "Binary" && typeof value === "string";
+  if (!isBinary && type !== "CosmosMsg") return undefined;
+  const enclosing = (known.enclosing ?? 0) + 1;
+  if (enclosing > MAX_ENCLOSING)
+    return undecoded(isBinary ? rawText(value) : quote(value), t("It is nested too deeply."));
+  const within = { ...known, enclosing };
+  return isBinary ? readBinary(within, field, value, address) : readMessage(within, value);
+}
+
+function readBinary(
+  known: Known,
+  { path, beside }: Field,
+  value: string,
+  address: string,
+): Reading | undefined {
   if (typeof beside.type_url === "string")
     return readPacked(known, [{ type: beside.type_url, value: fromBase64(value) }])[0];
   switch (path.join(".")) {

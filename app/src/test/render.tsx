@@ -62,7 +62,7 @@ export function markupOf(
     return next ? price(next) : { value, height: 1 };
   };
   const respond = (query: Query<unknown>) => {
-    const response = modules[query.key.replace(/.*\//, "")];
+    const response = modules[query.key.replace(/^.*\//, "")];
     if (response instanceof Error) return { error: response.message };
     if (response) return { value: query.read(response), height: 1 };
     return query.key.endsWith(" decimals") ? price(query) : answer(query.key);

@@ -1,6 +1,6 @@
 // The terms under examination, as the Mars chain has them. A proposal's title and description are never read.
 
-import type { Mars } from "mars-sdk";
+import { type Mars, parseJson } from "mars-sdk";
 import { remoteRoute } from "mars-sdk/hyperlane";
 import type { CosmosMsgOfEmpty, Status } from "mars-sdk/schema/governance";
 import type { RouteResponse, RouteTerms } from "mars-sdk/schema/hyperlane";
@@ -63,7 +63,7 @@ function callIn(message: CosmosMsgOfEmpty) {
   // The chain also accepts an address in capitals.
   const to: string | undefined = contract_addr?.toLowerCase();
   try {
-    return { to, json: "execute" in message.wasm ? Object(JSON.parse(atob(msg))) : {} };
+    return { to, json: "execute" in message.wasm ? Object(parseJson(atob(msg))) : {} };
   } catch {
     return { to, json: {} };
   }

@@ -1,5 +1,6 @@
 // Exchange rates, which a shop types or takes from a source. One USDM counts as one US dollar.
 
+import { parseJson } from "../json.js";
 import { CheckoutError } from "./error.js";
 import { readNumber, rounded } from "./number.js";
 
@@ -103,7 +104,7 @@ export async function fetchRates(url: string): Promise<(currency: string) => Rat
   const text = await boundedText(response).catch(fail("did not finish its response"));
   if (text === undefined) throw unusable(host, `responded with more than ${MAX_RESPONSE} bytes`);
   try {
-    const json: unknown = JSON.parse(text);
+    const json = parseJson(text);
     return (currency) => readRate(json, currency.toUpperCase(), host);
   } catch {
     throw unusable(host, "did not respond with JSON");

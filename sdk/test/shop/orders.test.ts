@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { arrays } from "../nested.js";
 
 import { runningShop } from "./server.js";
 
@@ -63,6 +64,7 @@ test("an order can be JSON or a form, whose numbers count as they were written",
     ['{"amount": 25.500, "currency": "ARS", "rate": 1450}', "Write 25500 if you mean thousands"],
     ['{"usdm": 4,5}', "not valid JSON"],
     ['{"usdm": [4]}', "usdm is a string or a number"],
+    [`{"usdm": 4, "note": ${arrays(8_000)}}`, "nested more than 128 levels deep"],
     ['{"total": 4}', '"total" was ignored'],
     ['[{"usdm": 4}]', "neither a JSON object nor"],
     ["x".repeat(100_000), "100000 bytes; the maximum is 16384"],

@@ -1,3 +1,4 @@
+import { parseJson } from "mars-sdk";
 import type { Boosts, DropResponse, RewardRound } from "mars-sdk/schema/membership";
 import { useState } from "preact/compat";
 import { findListed, type Listed } from "../../actions/drop-list";
@@ -122,7 +123,7 @@ function OnList({ root, drop, account, found }: Props) {
   const read = useTask(async (file: File | undefined) => {
     const text = (await file?.text()) ?? "";
     try {
-      const listed = await findListed(JSON.parse(text), { contract, drop, root }, account);
+      const listed = await findListed(parseJson(text), { contract, drop, root }, account);
       if (!listed) throw new UserError(t("You are not on this list."));
       found(listed);
     } catch (error) {
