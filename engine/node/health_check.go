@@ -17,7 +17,7 @@ import (
 const (
 	// healthCheckEvent cannot come from a contract, because wasmd starts the types of their events with "wasm".
 	healthCheckEvent = "outlook"
-	// healthCheckMemo starts the memo of a client that reads the event. The address of the DAO's bond may follow.
+	// healthCheckMemo starts a memo that may go on with the address of the DAO's bond.
 	healthCheckMemo = "outlook:"
 	// maxProbeGas is for all probes together. They also stay within what the messages have left of the simulation's limit.
 	maxProbeGas = 15_000_000
@@ -82,26 +82,14 @@ func (n *node) withHealthCheck(first sdk.PostHandler) sdk.PostHandler {
 		meter := storetypes.NewGasMeter(min(ctx.GasMeter().GasRemaining(), maxProbeGas))
 		after := ctx.WithGasMeter(meter).WithLogger(log.NewNopLogger())
 		p := &prober{node: n, before: after.WithMultiStore(before), messages: tx.GetMsgs()}
-		bond, readsEvent := strings.CutPrefix(tx.(sdk.TxWithMemo).GetMemo(), healthCheckMemo)
-		if readsEvent && bond != "" {
+		if bond, found := strings.CutPrefix(tx.(sdk.TxWithMemo).GetMemo(), healthCheckMemo); found && bond != "" {
 			if p.bond, err = sdk.AccAddressFromBech32(bond); err != nil {
 				return ctx, sdkerrors.ErrInvalidAddress.Wrapf("the bond in the memo: %s", err)
 			}
 		}
-		findings := p.findings(after)
-		// Older clients warn of the circuit's messages only because nodes refuse them.
-		if !readsEvent && slices.ContainsFunc(p.messages, isOfCircuit) {
-			if i := slices.IndexFunc(findings, func(found sdk.Attribute) bool { return found.Key != existing }); i >= 0 {
-				return ctx, sdkerrors.ErrInvalidRequest.Wrap(findings[i].String())
-			}
-		}
-		ctx.EventManager().EmitEvent(sdk.NewEvent(healthCheckEvent, findings...))
+		ctx.EventManager().EmitEvent(sdk.NewEvent(healthCheckEvent, p.findings(after)...))
 		return ctx, nil
 	}
-}
-
-func isOfCircuit(message sdk.Msg) bool {
-	return strings.HasPrefix(sdk.MsgTypeURL(message), "/cosmos.circuit.")
 }
 
 // findings reports each cause once, with the first probe that it fails.

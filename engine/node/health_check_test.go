@@ -225,10 +225,10 @@ func TestRewardsAreTriedWithCoinsThatNoBlockHasHadYet(t *testing.T) {
 	require.Contains(t, must(c.healthCheck("", scheduling("next"))), "existing: paying rewards would halt the chain")
 }
 
-func TestAClientThatIgnoresTheHealthCheckIsStillWarnedOfTheCircuit(t *testing.T) {
+func TestTheHealthCheckNeedsNoMemo(t *testing.T) {
 	c := governed(t)
-	_, err := c.healthCheck("", c.breaker("Trip", "/cosmos.gov.v1.MsgVote"))
-	require.ErrorContains(t, err, "the circuit breaker stops /cosmos.gov.v1.MsgVote")
+	findings := must(c.healthCheck("", c.breaker("Trip", "/cosmos.gov.v1.MsgVote")))
+	require.Regexp(t, "^obstacle: .*the circuit breaker stops /cosmos.gov.v1.MsgVote", findings)
 }
 
 func TestContractsInAHealthCheckRunWithinItsGas(t *testing.T) {
