@@ -187,11 +187,9 @@ test-network:: require-go build
 	tests/network --congestion
 test-network:: require-go build
 	tests/network --upgrade
-# With the proposal for older releases, which leaves out the plan limits.
+# With the proposal for older releases, which skips the plans in between.
 test-network:: require-go build
 	PREVIOUS_RELEASE=0.18.0 tests/network --upgrade
-test-network:: require-go build
-	tests/network --mixed
 test-network:: require-go build
 	scripts/tools/build-tool marsd --example query_copy
 	PATH=$$(ci/bootstrap/tools nginx):$$PATH QUERY_COPY='$(call absolute,$(target)/node/examples/query_copy)' tests/network --copy

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"math/rand"
 	"testing"
@@ -102,6 +103,10 @@ func launchOn(t *testing.T, db dbm.DB, start program, listed ...string) *chain {
 	c := &chain{t: t, db: db}
 	c.run(start)
 	codec, genesis := c.AppCodec(), c.DefaultGenesis()
+	// A staking coin of its own keeps the stake apart from the fees.
+	for name, state := range genesis {
+		genesis[name] = bytes.ReplaceAll(state, []byte(`"uxms"`), []byte(`"stake"`))
+	}
 
 	accounts := authtypes.GenesisAccounts{authtypes.NewBaseAccountWithAddress(holder)}
 	genesis[authtypes.ModuleName] = codec.MustMarshalJSON(authtypes.NewGenesisState(authtypes.DefaultParams(), accounts))

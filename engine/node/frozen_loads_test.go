@@ -11,6 +11,7 @@ import (
 	codectypes "github.com/cosmos/cosmos-sdk/codec/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	"github.com/cosmos/cosmos-sdk/types/address"
+	distr "github.com/cosmos/cosmos-sdk/x/distribution/types"
 	groups "github.com/cosmos/cosmos-sdk/x/group"
 	transfertypes "github.com/cosmos/ibc-go/v10/modules/apps/transfer/types"
 	clienttypes "github.com/cosmos/ibc-go/v10/modules/core/02-client/types"
@@ -64,5 +65,10 @@ func (b *bench) ruleLoads(contract sdk.AccAddress) []load {
 		{name: "a contract's transfer", messages: byContract(wasmvm.CosmosMsg{IBC: &wasmvm.IBCMsg{Transfer: &wasmvm.TransferMsg{
 			ChannelID: "channel-0", ToAddress: "<a>", Amount: wasmvm.NewCoin(1, "uxms"), Timeout: wasmvm.IBCTimeout{Timestamp: tomorrow}, Memo: escapes,
 		}}})},
+		{name: "an unpaired surrogate, by a multisig", messages: copies(1, execute(b.seven, contract, `{"a":"\ud83d"}`)), multisig: true},
+		{name: "a surrogate pair, by a multisig", messages: copies(1, execute(b.seven, contract, `{"a":"\ud83d\ude00"}`)), multisig: true},
+		{name: "an unpaired surrogate, signed directly", messages: copies(1, execute(b.one, contract, `{"a":"\ud83d"}`))},
+		{name: "a reward, and then none", messages: copies(2, distr.NewMsgWithdrawDelegatorReward(b.one.String(), validator.String()))},
+		{name: "a source with two ports", messages: copies(1, uploadWithTwoPorts(b.seven)), multisig: true},
 	}
 }

@@ -119,16 +119,18 @@ func TestStockWasmdCannotContinueAfterTheTakeover(t *testing.T) {
 
 func TestAChainIsTakenOverOnlyOnce(t *testing.T) {
 	escrowOffset := math.NewIntWithDecimal(1, 36)
-	moved, skipped, recent := polluted(t), polluted(t), polluted(t)
-	recent.upgrade("limits", "uusdm")
-	skipped.upgrade("signing", "uusdm")
-	moved.upgrade("fee-coins", "uusdm")
 	launched := launch(t, ours, "stake", "uusdm")
 	for _, denom := range []string{"stake", "uusdm"} {
 		launched.TransferKeeper.SetTotalEscrowForDenom(launched.state(), sdk.NewCoin(denom, escrowOffset)) // as its genesis does
 	}
+	chains := []*chain{launched}
+	for _, earlier := range []string{"fee-coins", "signing", "limits", "weights"} {
+		moved := polluted(t)
+		moved.upgrade(earlier, "uusdm")
+		chains = append(chains, moved)
+	}
 
-	for _, c := range []*chain{moved, skipped, recent, launched} {
+	for _, c := range chains {
 		plan := upgradetypes.Plan{Name: consensus.LastPlan, Height: c.LastBlockHeight() + 1}
 		require.NoError(t, c.UpgradeKeeper.ScheduleUpgrade(c.state(), plan))
 		c.block()

@@ -7,6 +7,7 @@
 //   - contracts.go: the same limits for the messages that a contract sends
 //   - transfers.go, packets.go: which incoming IBC transfers are refunded
 //   - signing.go: what an Amino signature covers
+//   - denom.go: the coin of a zero reward
 //   - grants.go: how many expired grants a block deletes
 //   - upgrades.go, takeover.go, rewards.go: the upgrade plans, and their changes to the state
 //   - toolchain.go: the version of Go, whose standard library decides some results

@@ -5,6 +5,9 @@ import (
 	"encoding/json"
 	"io"
 	"slices"
+	"strconv"
+	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"cosmossdk.io/x/tx/signing/aminojson"
@@ -28,7 +31,7 @@ func init() {
 }
 
 // NewPlainJSONCheck returns a check that refuses contract messages with parts that their Amino signature does not cover:
-// it has only the last value of a repeated key, and no bytes that are not UTF-8.
+// it has only the last value of a repeated key, and U+FFFD in place of an unpaired surrogate or a byte that is not UTF-8.
 func NewPlainJSONCheck() sdk.AnteHandler {
 	// The encoder finds every contract message, also in grants and proposals.
 	finder := aminojson.NewEncoder(aminojson.EncoderOptions{}).DefineFieldEncoding("inline_json",
@@ -65,9 +68,41 @@ func checkPlainJSON(text []byte) error {
 	if !json.Valid(text) || !utf8.Valid(text) {
 		return sdkerrors.ErrInvalidRequest.Wrap("a contract message is not JSON in UTF-8")
 	}
+	if err := checkSurrogates(text); err != nil {
+		return err
+	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.UseNumber()
 	return checkKeys(decoder)
+}
+
+// checkSurrogates fails at the first escape of a UTF-16 surrogate that is not half of a pair. The text must be valid JSON.
+func checkSurrogates(text []byte) error {
+	const length = len(`\u0000`)
+	for i := 0; i < len(text); i++ {
+		if text[i] != '\\' {
+			continue
+		}
+		switch unit := escapedUnit(text[i:]); {
+		case !utf16.IsSurrogate(unit):
+			i++ // the next character may be a backslash
+		case utf16.DecodeRune(unit, escapedUnit(text[i+length:])) != unicode.ReplacementChar:
+			i += 2*length - 1
+		default:
+			return sdkerrors.ErrInvalidRequest.Wrapf("a contract message has the unpaired surrogate %s", text[i:i+length])
+		}
+	}
+	return nil
+}
+
+// escapedUnit returns the number in the \u escape with which a part of valid JSON starts, or 0 if there is none.
+func escapedUnit(text []byte) rune {
+	digits, found := bytes.CutPrefix(text, []byte(`\u`))
+	if !found {
+		return 0
+	}
+	unit, _ := strconv.ParseUint(string(digits[:4]), 16, 16)
+	return rune(unit)
 }
 
 // checkKeys reads one value, and fails if an object in it repeats a key.

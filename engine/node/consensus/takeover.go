@@ -13,7 +13,7 @@ var escrowOffset = math.NewIntWithDecimal(1, 36)
 // takeOverIfStock lets a chain on stock wasmd skip the earlier plans. A chain that was launched on this node has not
 // applied them either, but its genesis has raised the escrow counter of the staking coin.
 func takeOverIfStock(ctx sdk.Context, app *wasmd.WasmApp) error {
-	for _, plan := range []string{"fee-coins", "signing", "limits"} {
+	for _, plan := range []string{"fee-coins", "signing", "limits", "weights"} {
 		if applied, err := app.UpgradeKeeper.GetDoneHeight(ctx, plan); err != nil || applied != 0 {
 			return err
 		}

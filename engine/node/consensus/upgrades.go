@@ -11,7 +11,7 @@ import (
 )
 
 // LastPlan is the upgrade that brings the rules of this package. ../testdata/plans has a record of them.
-const LastPlan = "weights"
+const LastPlan = "surrogates"
 
 // plans are the upgrades that this node can apply, by name, each with its change to the state. Never remove one: a
 // node refuses to run without the last plan that its chain has applied. `marsd doctor` has these names too.
@@ -22,6 +22,8 @@ var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
 	// Nor do those of limits.go, contracts.go, packets.go and grants.go.
 	"limits": takeOverIfStock,
 	// Nor do the weights of Amino signatures and of unknown types.
+	"weights": takeOverIfStock,
+	// Nor do the refusal of unpaired surrogates, and the coin of denom.go.
 	LastPlan: takeOverIfStock,
 }
 

@@ -16,6 +16,7 @@ import * as protocol from "../../protocol.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { bond, execute } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
+import { PLAN } from "./plan.ts";
 import * as gov from "./proposals.ts";
 
 async function preview(proposal: string): Promise<string> {
@@ -50,7 +51,7 @@ describe("the bond", () => {
     assert.match(early, /the upgrade height \S+ will pass during the chain's vote/);
     assert.doesNotMatch(early, /succeed/);
     assert.match(await upgradeIn(10_000_000), /its simulation succeeds/);
-    assert.match(await upgradeIn(10_000_000, "weights"), /would halt the chain/);
+    assert.match(await upgradeIn(10_000_000, PLAN), /would halt the chain/);
     const partial = MsgUpdateParams.fromPartial({
       authority: gov.authority,
       params: { maxValidators: 3, minCommissionRate: "0" },

@@ -18,9 +18,8 @@ import { bond, CHANNEL, execute, ONE, usdcHere } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import { crossHalt } from "./halt.ts";
 import { newcomer, relayed, supplyAddsUp, type Visitor } from "./orders.ts";
+import { PLAN, unpairedSurrogate, zeroReward } from "./plan.ts";
 import * as gov from "./proposals.ts";
-
-const PLAN = "weights";
 
 function messages(template: string, planned: number): object[] {
   const values: Record<string, string> = {
@@ -54,6 +53,9 @@ const sendDuringHalt = (user: Visitor) =>
 
 /** Passes the proposal in a template, and switches all nodes at its height. Returns the arguments of `assertWorks`. */
 async function upgrade(template: string): Promise<[unknown, Visitor]> {
+  assert.equal(await zeroReward(), "0stake");
+  assert.equal(await unpairedSurrogate(), "in a block");
+
   // A block takes at least a second.
   const planned = (await height()) + gov.VOTING + 15;
   const id = await gov.submit("regular", "Upgrade", ...messages(template, planned));
@@ -92,6 +94,8 @@ async function assertWorks(before: unknown, user: Visitor): Promise<void> {
 
   assert.equal(await doctor("chain upgrades"), "ok: none is planned");
   assert.deepEqual(await atRest(), before);
+  assert.equal(await zeroReward(), "0uxms");
+  assert.match(await unpairedSurrogate(), /a contract message has the unpaired surrogate \\ud83d/);
   await execute("trader", bond, { claim: {} });
   await settled();
   assert.equal(
@@ -137,7 +141,7 @@ if (isPrevious) {
     const previous = readFileSync(join(home, "previous-node"), "utf8").trim();
     const counter = () => get(`${marsRest}/ibc/apps/transfer/v1/total_escrow/uxms`);
     const before = await counter();
-    const upgraded = await upgrade((await versionOf(0)) === "0.18.0" ? "limits.json" : "weights.json");
+    const upgraded = await upgrade((await versionOf(0)) === "0.18.0" ? "limits.json" : "upgrade.json");
     const synced = await fromSnapshot();
     await assertWorks(...upgraded);
     assert.deepEqual(await counter(), before, "the plan does not take the chain for one of stock wasmd");

@@ -14,6 +14,7 @@ import { enableStateSync } from "../full-node.ts";
 import { asOperator, validatorAddress } from "../tools.ts";
 import { backing, execute } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
+import { PLAN } from "./plan.ts";
 import { XMS_GAS_PRICE } from "./proposals.ts";
 
 const SNAPSHOT_INTERVAL = 100;
@@ -70,7 +71,7 @@ describe("a validator", () => {
   test("joins by state sync, with all codes and pins", async () => {
     // The node cannot start from a snapshot that is older than its upgrade.
     const upgrade = Number(
-      (await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/weights`)).height,
+      (await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/${PLAN}`)).height,
     );
     const snapshot = (Math.floor(upgrade / SNAPSHOT_INTERVAL) + 1) * SNAPSHOT_INTERVAL;
     await until("a snapshot", 600, async () => (await height()) > snapshot + 20);

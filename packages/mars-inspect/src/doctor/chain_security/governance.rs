@@ -158,7 +158,10 @@ pub fn known_plans(app: &str, version: &str) -> &'static [&'static str] {
         NODE if version.starts_with("0.17.") => &["fee-coins"],
         NODE if version.starts_with("0.18.") => &["fee-coins", "signing"],
         NODE if version.starts_with("0.19.") => &["fee-coins", "signing", "limits"],
-        NODE => &["fee-coins", "signing", "limits", "weights"],
+        NODE if ["0.20.", "0.21.", "0.22.", "0.23."].iter().any(|minor| version.starts_with(minor)) => {
+            &["fee-coins", "signing", "limits", "weights"]
+        }
+        NODE => &["fee-coins", "signing", "limits", "weights", "surrogates"],
         _ => &["v0.60"],
     }
 }
@@ -202,7 +205,10 @@ mod tests {
 
     #[test]
     fn a_plan_halts_only_nodes_that_have_it() {
-        assert!(known_plans(NODE, "0.20.0").contains(&"weights"));
+        assert!(known_plans(NODE, "0.24.0").contains(&"surrogates"));
+        for version in ["0.20.0", "0.23.0"] {
+            assert_eq!(known_plans(NODE, version), ["fee-coins", "signing", "limits", "weights"]);
+        }
         assert_eq!(known_plans(NODE, "0.19.0"), ["fee-coins", "signing", "limits"]);
         assert_eq!(known_plans(NODE, "0.18.0"), ["fee-coins", "signing"]);
         assert_eq!(known_plans(NODE, "0.17.0"), ["fee-coins"]);
