@@ -8,6 +8,7 @@ use futures_util::future::join_all;
 use mars_client::keyring::Key;
 use mars_client::network::Network;
 use mars_client::{Error, Result};
+use strum::VariantArray;
 
 use crate::account::Account;
 use crate::alerts::Alert;
@@ -188,7 +189,7 @@ impl Keeper {
                 results.extend(planned.into_iter().map(|planned| (Job::Feed, planned)));
             }
         }
-        for job in Job::ALL {
+        for &job in Job::VARIANTS {
             let account = guardian.as_mut().filter(|_| job == Job::Guard).unwrap_or(payer);
             let planned = Run::new(shared, account, job, Mode::Plan).all(view).await;
             results.extend(planned.into_iter().flatten().map(|planned| (job, planned)));
@@ -222,8 +223,9 @@ fn unconfigured(config: &Config, jobs: &[Job]) -> Vec<(Job, Error)> {
         (Job::Feed, "feed.keys", config.feed.as_ref().is_some_and(|feed| !feed.keys.is_empty())),
         (Job::Guard, "[guard]", config.guard.is_some()),
     ];
-    let missing =
-        sections.into_iter().filter(|(job, _, is_set)| !is_set && jobs.contains(job) && jobs != Job::ALL);
+    let missing = sections
+        .into_iter()
+        .filter(|(job, _, is_set)| !is_set && jobs.contains(job) && jobs != Job::VARIANTS);
     missing
         .map(|(job, section, _)| (job, Error::Config(format!("the keeper file has no {section}"))))
         .collect()

@@ -2,6 +2,7 @@ use std::path::{Path, PathBuf};
 use std::pin::pin;
 use std::time::Duration;
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Subcommand};
 use mars_client::io::moment;
 use mars_client::network::names::FIXED_INCOME;
@@ -10,6 +11,7 @@ use mars_deploy::test_accounts;
 use mars_keeper::config::{EXAMPLE, Sources, WatchConfig};
 use mars_keeper::{Config, Finding, Job, Keeper as Running, Keys, Planned, Scope, Watcher, example};
 use serde_json::{Value, json};
+use strum::VariantArray;
 use tokio::signal::unix::SignalKind;
 
 use crate::context::Context;
@@ -36,8 +38,8 @@ pub enum Keeper {
 
 #[derive(Debug, Args)]
 pub struct Jobs {
-    /// Only these jobs: feed, guard, unwind, settle, liquidate, poke, fees, allocate, launch, peg, vote, reclaim, refund, burn [default: all]
-    #[arg(value_name = "JOB")]
+    /// Only these jobs [default: all]
+    #[arg(value_name = "JOB", value_parser = job_parser())]
     pub jobs: Vec<Job>,
     #[command(flatten)]
     pub file: File,
@@ -45,8 +47,12 @@ pub struct Jobs {
 
 impl Jobs {
     pub fn list(&self) -> &[Job] {
-        if self.jobs.is_empty() { &Job::ALL } else { &self.jobs }
+        if self.jobs.is_empty() { Job::VARIANTS } else { &self.jobs }
     }
+}
+
+fn job_parser() -> impl TypedValueParser<Value = Job> {
+    PossibleValuesParser::new(Job::VARIANTS.iter().map(<&str>::from)).try_map(|name| name.parse::<Job>())
 }
 
 #[derive(Debug, Args)]
