@@ -312,6 +312,35 @@ fn the_collection_of_0_22_keeps_its_meaning() {
     assert_eq!(terms(include_str!("../../tests/stored/0.22.0/templates.txt"), 1), terms(WITH_COLLECTION, 40));
 }
 
+/// That release added two templates, and changed only the texts and optional fields of the others.
+#[test]
+fn files_of_0_23_keep_their_meaning() {
+    let saved = stored_templates(include_str!("../../tests/stored/0.23.0/templates.txt"), 9);
+    let (changed, added) = saved.split_at(7);
+    let earlier = stored_templates(WITH_COLLECTION, 40);
+    for (kind, text) in changed {
+        assert_eq!(messages(text).unwrap(), messages(text_of(&earlier, kind)).unwrap(), "{kind}");
+    }
+    let calls = |kind| -> Vec<(String, Value)> {
+        let call = |message| match message {
+            CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) => {
+                (contract_addr, serde_json::from_slice(&msg).unwrap())
+            }
+            other => panic!("{other:?}"),
+        };
+        messages(text_of(added, kind)).unwrap().into_iter().map(call).collect()
+    };
+    let paid = calls("payroll").into_iter().map(|(token, call)| json!([token, call["transfer"]["amount"]]));
+    assert_eq!(Value::from_iter(paid), json!([["mars1usdm", "1200000000"], ["mars1xms", "50000000"]]));
+    let (token, sale) = calls("sell-xms").remove(0);
+    let Cw20ExecuteMsg::Send { amount, msg, .. } = serde_json::from_value(sale).unwrap() else { panic!() };
+    let swap: Value = serde_json::from_slice(&msg).unwrap();
+    assert_eq!(
+        json!([token, amount, swap["swap"]["min_out"]]),
+        json!(["mars1xms", "422090667", "100000000"])
+    );
+}
+
 #[test]
 fn the_files_of_the_collection_of_0_21_keep_their_meaning() {
     let saved = stored_templates(WITH_COLLECTION, 40);

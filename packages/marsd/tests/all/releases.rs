@@ -4,7 +4,6 @@ mod cases;
 mod collection;
 mod mars_chain;
 mod nightly;
-mod under_way;
 mod upgrade;
 
 use std::fs;
@@ -24,7 +23,7 @@ use crate::start::Running;
 use crate::up::up;
 
 /// Most tests of the other releases are in [`nightly`].
-pub const LAST: &str = "0.22.0";
+pub const LAST: &str = "0.23.0";
 
 fn stored(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(path)

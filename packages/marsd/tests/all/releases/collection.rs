@@ -30,10 +30,8 @@ fn the_collection_of_the_last_release_survives_the_upgrade() {
     let (before, old_code) = (collection(), code());
 
     use_deployment_of(&mars, LAST);
-    for _ in 0..2 {
-        mars.run("deploy deploy/local.toml --proposal upgrade.toml");
-        mars.enact("upgrade.toml");
-    }
+    mars.run("deploy deploy/local.toml --proposal upgrade.toml");
+    mars.enact("upgrade.toml");
     assert_nothing_is_left(&mars, "local");
     assert_ne!(code(), old_code);
     assert_eq!(collection(), before);

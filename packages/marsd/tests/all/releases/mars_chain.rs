@@ -50,6 +50,7 @@ fn the_chain_file_gives_the_same_chain() {
     assert_collects("0.20.0", &[]);
     assert_collects("0.21.0", &[]);
     assert_collects("0.22.0", &[]);
+    assert_collects("0.23.0", &[]);
 }
 
 fn assert_collects(release: &str, changed: &[&str]) {

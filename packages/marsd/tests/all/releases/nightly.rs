@@ -1,7 +1,8 @@
 //! The chains of the releases before the last. Like every module of this name, it runs only nightly.
 
 mod long_proposals;
-mod under_way;
+mod under_way_in_0_21;
+mod under_way_in_0_22;
 mod upgrade;
 
 use std::{fs, thread};
@@ -14,7 +15,7 @@ fn for_every_release(check: fn(&str)) {
     let folders =
         fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let releases: Vec<String> = folders.filter(|name| stored(name).join("chain.dump").exists()).collect();
-    assert!(releases.len() >= 8, "{releases:?}");
+    assert!(releases.len() >= 9, "{releases:?}");
     thread::scope(|scope| {
         for release in releases {
             thread::Builder::new()
@@ -48,4 +49,9 @@ fn the_hyperlane_route_of_release_0_20_is_still_described_by_its_files() {
 #[test]
 fn the_hyperlane_route_of_release_0_21_is_still_described_by_its_files() {
     assert_route_is_unchanged("0.21.0");
+}
+
+#[test]
+fn the_hyperlane_route_of_release_0_22_is_still_described_by_its_files() {
+    assert_route_is_unchanged("0.22.0");
 }

@@ -1,6 +1,6 @@
 //! The MarsDAO upgrades the production chain of a release, as `docs/operate/upgrade.md` describes.
 
-use std::fs;
+use std::{fs, iter};
 
 use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
@@ -23,12 +23,17 @@ pub enum Limits {
 
 #[test]
 fn production_of_the_last_release_continues_with_its_loans_and_auction() {
-    upgrade_production(LAST, "XMS=0.25", Limits::SetAtLaunch, 2);
+    upgrade_production(LAST, "XMS=0.25", Limits::SetAtLaunch);
+}
+
+/// How many proposals migrate all contracts. An older MarsDAO takes only ten messages in each.
+fn proposals_for(release: &str) -> usize {
+    if is_before(release, "0.23.0") { 2 } else { 1 }
 }
 
 /// The stored chain has two loans against BTC, which has no price. The late one has been in auction for two hours.
 /// The feeders report the other `prices`.
-pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals: u32) {
+pub fn upgrade_production(release: &str, prices: &str, limits: Limits) {
     let folder = stored(release).join("mainnet");
     let (home, chain) = open_in(release, &folder);
     let mars = Protocol::new(home);
@@ -57,7 +62,7 @@ pub fn upgrade_production(release: &str, prices: &str, limits: Limits, proposals
         )
     };
     assert_limits(limits == Limits::SetAtLaunch);
-    for id in 1..=proposals {
+    for id in 1..=proposals_for(release) {
         mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
         mars.run("tx gov propose upgrade.toml --from deployer");
         if !is_before(release, "0.20.0") {
@@ -116,7 +121,8 @@ pub fn migrate_all(mars: &Protocol, release: &str) {
         fs::copy(stored(release).join("hyperlane/deployment.toml"), mars.path("deploy/hyperlane.toml"))
             .unwrap();
     }
-    for file in ["local", "local", "bridge"].into_iter().chain(has_route.then_some("hyperlane")) {
+    let local = iter::repeat_n("local", proposals_for(release));
+    for file in local.chain(["bridge"]).chain(has_route.then_some("hyperlane")) {
         mars.run(&format!("deploy deploy/{file}.toml --proposal upgrade.toml"));
         enact(Proposal::load(&mars.path("upgrade.toml")).unwrap());
     }

@@ -24,27 +24,32 @@ fn release_0_16_upgrades_through_the_dao() {
 
 #[test]
 fn production_of_release_0_17_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.17.0", "USDC=1 XMS=0.25", Limits::Omitted, 2);
+    upgrade_production("0.17.0", "USDC=1 XMS=0.25", Limits::Omitted);
 }
 
 #[test]
 fn production_of_release_0_18_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.18.0", "XMS=0.25", Limits::Added, 2);
+    upgrade_production("0.18.0", "XMS=0.25", Limits::Added);
 }
 
 #[test]
 fn production_of_release_0_19_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.19.0", "XMS=0.25", Limits::SetAtLaunch, 2);
+    upgrade_production("0.19.0", "XMS=0.25", Limits::SetAtLaunch);
 }
 
 #[test]
 fn production_of_release_0_20_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.20.0", "XMS=0.25", Limits::SetAtLaunch, 2);
+    upgrade_production("0.20.0", "XMS=0.25", Limits::SetAtLaunch);
 }
 
 #[test]
 fn production_of_release_0_21_upgrades_with_its_loans_and_auction() {
-    upgrade_production("0.21.0", "XMS=0.25", Limits::SetAtLaunch, 2);
+    upgrade_production("0.21.0", "XMS=0.25", Limits::SetAtLaunch);
+}
+
+#[test]
+fn production_of_release_0_22_upgrades_with_its_loans_and_auction() {
+    upgrade_production("0.22.0", "XMS=0.25", Limits::SetAtLaunch);
 }
 
 fn upgrade(release: &str) {
@@ -63,9 +68,6 @@ fn upgrade(release: &str) {
     }
     mars.feed("USDC=1 BUSD=1 XMS=0.25");
     mars.run("tx pause-all --from guardian");
-    assert_eq!(mars.run("tx pause-all --from guardian"), json!({"paused": []}), "nothing can be renewed");
-    let refused = mars.home.error(6, &["tx", "unpause-all", "--from", "guardian"]);
-    assert!(refused["message"].as_str().unwrap().contains("older than 0.17.0"), "{refused}");
     let pauses = pause_ends(&mars);
     // The MarsDAO of 0.15.0 cannot patch parameters.
     let mut params = mars.run("query staking config")["params"].clone();

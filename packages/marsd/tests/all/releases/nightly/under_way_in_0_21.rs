@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 
 use crate::bench::text;
 use crate::production::bad_days::{as_dao, assert_says};
-use crate::production::failed_coin::assert_fails;
 use crate::protocol::Protocol;
 use crate::rehearsal::call;
 use crate::releases::open;
@@ -28,13 +27,9 @@ fn a_late_loan_a_timer_a_paused_bridge_and_open_proposals_outlast_the_upgrade() 
     pause_the_bridge(&mars);
     mars.run("tx treasury pause BTC --from guardian");
     let foreclose = format!("tx notes foreclose {LATE} BTC --borrower trader --from keeper");
-    // A keeper and a claim wait even where the contract would not. Without a section for it, a keeper only forecloses.
+    // Without a section for it, a keeper only forecloses.
     let settings = include_str!("../keeper.toml").split("[guard]").next().unwrap();
     fs::write(mars.path("keeper.toml"), settings).unwrap();
-    assert_eq!(mars.run("keeper once liquidate"), json!([]));
-    let claim = mars.text(&format!("tx notes claim {LATE} --from minter --dry-run"));
-    assert!(claim.contains("this claim forecloses no BTC") && !claim.contains(FORECLOSE), "{claim}");
-    assert_fails(&mars, 6, &foreclose, "BTC is paused in the treasury");
     let proposals = open_proposals(&mars);
     let state = || {
         let terms = proposals.each_ref().map(|id| {

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::open;
-use super::upgrade::{LATE, migrate_all};
 use crate::production::bad_days::as_dao;
 use crate::protocol::Protocol;
 use crate::rehearsal::call;
+use crate::releases::open;
+use crate::releases::upgrade::{LATE, migrate_all};
 
 const RELEASE: &str = "0.22.0";
 const PRICES: &str = "USDC=1 BUSD=1 BTC=60000 XMS=0.25";
