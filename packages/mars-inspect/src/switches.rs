@@ -8,8 +8,8 @@ use mars_client::network::names::{
     SWAP, TREASURY,
 };
 use mars_format::figures::utc;
+use mars_types::Asset;
 use mars_types::pause::{PauseEntry, PauseSwitch};
-use mars_types::{Asset, Contract};
 use serde_json::{Value, json};
 
 use crate::{InspectError, NetworkView};
@@ -45,7 +45,7 @@ impl Switch {
         if !self.paused {
             return Ok(self.state.guardian_rests_until <= now);
         }
-        Ok(!self.has_cooldown(view).await? && self.is_adjustable(view).await?)
+        Ok(self.end().is_some() && !self.has_cooldown(view).await?)
     }
 
     /// Whether the guardian must wait between two pauses, and so cannot renew one. The stored state does not
@@ -60,11 +60,6 @@ impl Switch {
     /// Whether it stops transfers that arrive over the bridge, or returns over a Hyperlane route.
     pub fn is_inbound(&self) -> bool {
         matches!(self.contract, BRIDGE | HYPERLANE) && self.id.get("home").is_some()
-    }
-
-    /// Whether it has a pause whose end the guardian can move.
-    pub async fn is_adjustable(&self, view: &NetworkView) -> Result<bool, InspectError> {
-        Ok(self.end().is_some() && older::has_adjustable_pauses(&view.chain()?, self.address(view)?).await?)
     }
 
     fn address<'a>(&self, view: &'a NetworkView) -> Result<&'a str, InspectError> {
@@ -107,12 +102,6 @@ pub async fn readable(
         match of_contract(view, chain, contract).await {
             Ok(found) => switches.extend(found),
             Err(failure) => broken.push((contract, failure)),
-        }
-    }
-    if let Some(cooldown) = older::SharedCooldown::query(chain, network, view.now().await?).await? {
-        for Switch { contract, id, state, .. } in &mut switches {
-            let end = Contract::from_key(contract).and_then(|contract| cooldown.end_for(contract, &name(id)));
-            state.guardian_rests_until = end.unwrap_or(state.guardian_rests_until);
         }
     }
     Ok((switches, broken))

@@ -1,25 +1,22 @@
 //! All that the clients know about earlier versions of the contracts, as questions about one contract.
 //!
-//! From [`OLDEST_SUPPORTED`] on, everything works, and the clients make up for the safeguards that a contract lacks
-//! until it is migrated. Older contracts get only what a DAO needs during the weeks of an upgrade: deployment,
-//! proposals, prices, exits and pauses.
+//! From [`OLDEST_SUPPORTED`] on, everything works. Older contracts get only what a DAO needs during the weeks of an
+//! upgrade: deployment, proposals, prices, exits and pauses.
 
-use cosmwasm_std::{CosmosMsg, Decimal};
+use cosmwasm_std::CosmosMsg;
 use mars_types::governance::{CirculatingVotesResponse, MAX_MESSAGES, Params, Tally, TimelockResponse};
-use mars_types::oracle::{FeedEntry, FeederRules, RedemptionPausesResponse};
-use mars_types::pause::GUARDIAN_EXIT_PAUSE;
+use mars_types::oracle::FeederRules;
 use mars_types::token::CoinsResponse;
 use mars_types::treasury::ReserveLimitsResponse;
-use mars_types::{Contract, gateway, governance, oracle, sale, token, treasury};
+use mars_types::{gateway, governance, sale, token, treasury};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::chain::Chain;
-use crate::network::Network;
 use crate::{Error, Result};
 
-pub const OLDEST_SUPPORTED: &str = "0.22.0";
+pub const OLDEST_SUPPORTED: &str = "0.23.0";
 
 /// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not. An
 /// upgrade from before 0.16.0 needs the other three with them.
@@ -41,12 +38,6 @@ pub async fn unsupported(chain: &Chain, contracts: &[(&str, &str)]) -> Result<Op
             found.join(", ")
         )
     }))
-}
-
-/// Whether this gateway lacks some of the orders that clients quote. It would refund them, but only after the
-/// transfer has travelled.
-pub async fn gateway_lacks_orders(chain: &Chain, gateway: &str) -> Result<bool> {
-    predates(chain, gateway, "0.19.0").await
 }
 
 /// Whether the loans must be migrated in the same proposal as their oracle.
@@ -74,17 +65,6 @@ pub async fn max_messages(chain: &Chain, dao: &str) -> Result<usize> {
 /// so such a pool needs both pauses.
 pub async fn paused_pools_take_deposits(chain: &Chain, swap: &str) -> Result<bool> {
     predates(chain, swap, "0.23.0").await
-}
-
-/// Whether these loans foreclose collateral that the treasury has paused, after an auction. If the coin has failed,
-/// that costs the lenders the loss reserve.
-pub async fn forecloses_paused_collateral(chain: &Chain, loans: &str) -> Result<bool> {
-    predates(chain, loans, "0.23.0").await
-}
-
-/// Whether anyone can pair a paused coin with new USDM in a pool, where that coin then buys it.
-pub async fn allocates_paused_assets(chain: &Chain, treasury: &str) -> Result<bool> {
-    predates(chain, treasury, "0.23.0").await
 }
 
 /// Whether a sale can be finished while the treasury has paused its coin. One that was created before 0.23.0 does not
@@ -142,56 +122,9 @@ pub(crate) async fn payments(chain: &Chain, gateway: &str) -> Result<Option<gate
     if_known(chain, gateway, &gateway::QueryMsg::Payments {}).await
 }
 
-/// Whether the guardian can renew and lift the pauses of this contract.
-pub async fn has_adjustable_pauses(chain: &Chain, contract: &str) -> Result<bool> {
-    Ok(!predates(chain, contract, "0.17.0").await?)
-}
-
 /// Whether the guardian must wait between two pauses of this bridge's inbound transfers.
 pub async fn has_inbound_cooldown(chain: &Chain, bridge: &str) -> Result<bool> {
     predates(chain, bridge, "0.22.0").await
-}
-
-/// In 0.16.0, the switches that stop redemptions share one cooldown, including those that were not paused.
-pub struct SharedCooldown(RedemptionPausesResponse);
-
-impl SharedCooldown {
-    /// None unless it is running at `now`.
-    pub async fn query(chain: &Chain, network: &Network, now: u64) -> Result<Option<Self>> {
-        let oracle = &network.contract(Contract::Oracle.info().key)?.address;
-        // Later oracles report no cooldown. A failure of this query must not keep the guardian from pausing.
-        let response = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await;
-        Ok(response.ok().and_then(|response| Self::running(response, now)))
-    }
-
-    fn running(response: RedemptionPausesResponse, now: u64) -> Option<Self> {
-        let start = response.rests_until.saturating_sub(GUARDIAN_EXIT_PAUSE.rest);
-        (start..response.rests_until).contains(&now).then_some(Self(response))
-    }
-
-    /// Its end, if it applies to this switch, which is named as in events.
-    pub fn end_for(&self, contract: Contract, switch: &str) -> Option<u64> {
-        let RedemptionPausesResponse { assets, pools, rests_until } = &self.0;
-        let applies = match contract {
-            Contract::Treasury => switch == "redeem" || switch == "settle",
-            Contract::Oracle => assets.iter().any(|asset| asset.key() == switch),
-            Contract::Swap => pools.iter().any(|pool| format!("swap:{}", pool.pool) == switch),
-            _ => false,
-        };
-        applies.then_some(*rests_until)
-    }
-}
-
-/// Whether most feeders report this price, and the oracle has yet to count them. Before 0.17.0, it keeps its last
-/// median for ten minutes after an honest jump, which a guard must not take for a false price.
-pub fn is_price_pending(price: Decimal, reports: &[FeedEntry], rules: &FeederRules, now: u64) -> bool {
-    let band = rules.deviation.u128() / 2;
-    let pending = reports.iter().filter(|report| {
-        !report.fresh
-            && now.saturating_sub(report.time) <= rules.max_age
-            && mars_math::deviates(report.price.atomics().u128(), price.atomics().u128(), band) == Ok(false)
-    });
-    pending.count() >= usize::from(rules.min_fresh).max(reports.len() / 2 + 1)
 }
 
 /// The response, or none if the contract does not have the query.
@@ -224,8 +157,6 @@ fn is_before(version: &str, release: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use cosmwasm_std::Addr;
-    use mars_types::Asset;
     use serde_json::json;
 
     use super::*;
@@ -248,47 +179,5 @@ mod tests {
         assert_eq!(completed(none.clone()), default);
         assert_eq!(completed(guarded(none)), guarded(default));
         assert_eq!(completed(own.clone()), own);
-    }
-
-    #[test]
-    fn a_shared_cooldown_covers_the_switches_that_stop_redemption_once_their_pause_has_ended() {
-        let rests_until = 1_000_000;
-        let response = RedemptionPausesResponse {
-            assets: vec![Asset::Native("uusdc".into())],
-            pools: vec![oracle::SwapPool { swap: Addr::unchecked("mars1swap"), pool: 1 }],
-            rests_until,
-        };
-        let resting = |now| {
-            let cooldown = SharedCooldown::running(response.clone(), now);
-            [
-                (Contract::Treasury, "settle"),
-                (Contract::Oracle, "native:uusdc"),
-                (Contract::Swap, "swap:1"),
-                (Contract::Treasury, "native:uusdc"),
-                (Contract::Swap, "swap:2"),
-            ]
-            .map(|(contract, switch)| cooldown.as_ref().and_then(|it| it.end_for(contract, switch)).is_some())
-        };
-        let start = rests_until - GUARDIAN_EXIT_PAUSE.rest;
-        assert_eq!(resting(start - 1), [false; 5]);
-        assert_eq!(resting(start), [true, true, true, false, false]);
-        assert_eq!(resting(rests_until), [false; 5]);
-    }
-
-    #[test]
-    fn only_current_reports_of_the_true_price_excuse_an_old_median() {
-        let pending = |prices: &[u128], now| {
-            let report = |price: &u128| FeedEntry {
-                feeder: Addr::unchecked("f"),
-                price: Decimal::raw(*price),
-                time: 0,
-                fresh: false,
-            };
-            let reports: Vec<_> = prices.iter().map(report).collect();
-            is_price_pending(Decimal::raw(1_030), &reports, &FeederRules::default(), now)
-        };
-        assert!(pending(&[1_029, 1_030, 1_031, 5, 5], 120));
-        assert!(!pending(&[1_030; 5], 121), "an outage");
-        assert!(!pending(&[1_030, 1_030, 1_030, 5, 5, 5, 5], 0), "a false majority");
     }
 }

@@ -1,6 +1,5 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::contracts::{older, pauses};
 use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
 use mars_types::treasury::{
     AllocateReceipt, AssetsResponse, ExecuteMsg, MAX_KEEPER_REWARD, Position, PositionKind,
@@ -23,11 +22,6 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     for position in positions.positions.iter().map(|entry| &entry.position) {
         let placed = matches!(position.kind, PositionKind::Usdm | PositionKind::Xms) && !position.exit_only;
         let Some((asset, decimals)) = beside(view, position)?.filter(|_| placed) else { continue };
-        if older::allocates_paused_assets(view.chain, view.address("treasury")?).await?
-            && pauses::is_asset_paused(view.chain, view.network, asset.clone().into()).await?
-        {
-            continue;
-        }
         let price: PriceResponse =
             view.ask("oracle", &OracleQuery::Price { asset: asset.clone().into() }).await?;
         let Some(price) = price.price else { continue };

@@ -3,7 +3,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::contracts::{list, older, pauses};
+use mars_client::contracts::list;
 use mars_types::fixed_income::{
     AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
     SALE_AFTER,
@@ -42,11 +42,6 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
     let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
-        if older::forecloses_paused_collateral(view.chain, view.address(CONTRACT)?).await?
-            && pauses::is_asset_paused(view.chain, view.network, asset()).await?
-        {
-            return Ok(None);
-        }
         let why =
             format!("the loan of {} is long overdue, and its collateral goes to the lenders", loan.borrower);
         return Call::new(

@@ -240,16 +240,6 @@ fn an_alert_that_ends_while_the_watcher_is_down_is_resolved() {
     assert_eq!(key_of(&watch_from(&own, &home), "resolved"), key);
 }
 
-/// That oracle keeps its last median for ten minutes.
-#[test]
-fn the_guard_accepts_an_honest_jump_on_the_contracts_of_0_16() {
-    let (home, _chain) = releases::open("0.16.0");
-    feed(&home, "USDC=1 BTC=60000");
-    feed(&home, "USDC=1 BTC=48000");
-    configure(&home, "[guard]\nkey = 'guardian'", "48000");
-    assert_eq!(run(&home, "keeper once guard"), json!([]));
-}
-
 #[test]
 fn a_keeper_keeps_its_limits_and_settings_with_released_contracts() {
     let (home, _chain) = releases::open(releases::LAST);

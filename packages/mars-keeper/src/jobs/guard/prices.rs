@@ -2,10 +2,9 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_client::contracts::older;
 use mars_client::{Error, Result};
 use mars_types::Bps;
-use mars_types::oracle::{FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry};
+use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery, SourceEntry};
 use mars_types::treasury::{EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse};
 
 use super::assets::Guarded;
@@ -51,21 +50,16 @@ async fn fed_asset(
     view: View<'_>,
     Guarded { entry, secures_debt, .. }: &Guarded,
     source: &SourceEntry,
-    mut own: Option<u128>,
+    own: Option<u128>,
 ) -> Result<Option<FedAsset>> {
     // The averages of a pool alone lag behind the market by design.
     let Some((_, rules)) = source.source.feeders() else { return Ok(None) };
-    let asset = || entry.asset.clone().into();
-    let InspectResponse { price, verdicts, .. } =
-        view.ask("oracle", &OracleQuery::Inspect { asset: asset() }).await?;
+    let InspectResponse { price, .. } =
+        view.ask("oracle", &OracleQuery::Inspect { asset: entry.asset.clone().into() }).await?;
     // Nobody can mint with mere collateral, or borrow at an expired price. A pause would only stop liquidators.
     if entry.cap.is_zero() && entry.held.is_zero() && price.as_ref().is_some_and(|it| it.age > rules.max_age)
     {
         return Ok(None);
-    }
-    if verdicts.iter().any(|verdict| verdict.refusal.is_some()) && !source.switch.paused(view.now) {
-        let reports: FeedsResponse = view.ask("oracle", &OracleQuery::Feeds { asset: asset() }).await?;
-        own = own.filter(|own| !older::is_price_pending(Decimal::raw(*own), &reports.feeds, rules, view.now));
     }
     Ok(price.map(|price| FedAsset {
         name: view.symbol(&entry.asset),

@@ -47,7 +47,6 @@ pub struct PayMemo {
 
 impl PayMemo {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        quote::require_all_orders(context, chain).await?;
         let signed = self.invoice(context, chain).await?;
         let SignedInvoice { invoice, signature, .. } = signed.clone();
         let (signature, usdm) = (HexBinary::from(signature), quote::usdm(context)?);

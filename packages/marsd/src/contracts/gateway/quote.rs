@@ -3,10 +3,8 @@
 use clap::{Args, ValueEnum};
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::contracts::older;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
-use mars_client::network::names::GATEWAY;
 use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, trusted};
 use mars_format::percent::Percent;
 
@@ -58,17 +56,6 @@ pub fn usdm(context: &Context) -> Result<Asset, Failure> {
     context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))
 }
 
-/// An order is never simulated, so nothing else would tell that the gateway is too old for it.
-pub async fn require_all_orders(context: &Context, chain: &Chain) -> Result<(), Failure> {
-    if older::gateway_lacks_orders(chain, &context.network()?.contract(GATEWAY)?.address).await? {
-        return Err(Failure::Guarded {
-            message: "the gateway of this network is too old for the orders that marsd writes".into(),
-            hint: "until the MarsDAO has upgraded it, transfer the coin to your account on this chain, and use marsd tx trade".into(),
-        });
-    }
-    Ok(())
-}
-
 impl QuoteArgs {
     pub async fn quote(
         &self,
@@ -78,7 +65,6 @@ impl QuoteArgs {
         asset: Asset,
         slippage: Percent,
     ) -> Result<Quoted, Failure> {
-        require_all_orders(context, chain).await?;
         context.subject.trades(&pays.asset, &asset);
         let mut limits = self.price.limits(Purpose::Trade);
         limits.way = self.way.map(Way::from);

@@ -130,9 +130,8 @@ pub enum Notes {
     /// Foreclose a loan that is 30 days late or whose auction has run for 168 hours, setting aside
     /// collateral for the lenders
     ///
-    /// Foreclosure is blocked while the treasury has paused the collateral; before contract version 0.23.0,
-    /// only until the loan's auction has ended. Without an auction, a pause of the collateral's price also
-    /// blocks it.
+    /// Foreclosure is blocked while the treasury has paused the collateral. Without an auction, a pause of
+    /// the collateral's price also blocks it.
     Foreclose {
         #[command(flatten)]
         loan: Loan,

@@ -15,7 +15,6 @@ use mars_types::fixed_income::{
 };
 use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
 
-use super::foreclose::{IS_PAUSED, would_take_paused};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -64,8 +63,7 @@ fn payouts(context: &Context, tx: &Included) -> Option<Output> {
     })
 }
 
-/// The foreclosures that are possible now, and the assets of which the account then has a share to claim. It leaves out
-/// paused collateral even where the contract allows it, because one lender's claim would decide for all.
+/// The foreclosures that are possible now, and the assets of which the account then has a share to claim.
 async fn in_kind(
     context: &Context,
     chain: &Chain,
@@ -101,11 +99,6 @@ async fn in_kind(
         );
         let taken = simulated.receipt.map_or(Uint128::zero(), |receipt| receipt.taken);
         if share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
-            continue;
-        }
-        if would_take_paused(context, asset()).await? {
-            let symbol = context.symbol(&loan.asset);
-            notes.insert(format!("this claim forecloses no {symbol}, which {IS_PAUSED}"));
             continue;
         }
         foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });

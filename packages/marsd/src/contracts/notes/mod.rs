@@ -4,7 +4,6 @@ pub mod args;
 mod bad_debt;
 mod claim;
 pub mod date;
-mod foreclose;
 pub mod health;
 pub mod limits;
 mod liquidate;

@@ -19,7 +19,7 @@ use super::date::NoteDate;
 use super::health::{self, WithHealth};
 use super::limits::{Side, Trade};
 use super::show::{borrow_receipt, lend_receipt, roll_receipt, sell_receipt};
-use super::{bad_debt, claim, foreclose, liquidate, provide, repay};
+use super::{bad_debt, claim, liquidate, provide, repay};
 use crate::context::assets::of_token;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
@@ -97,7 +97,12 @@ impl Notes {
                 return execute(context, &tx, FIXED_INCOME, &msg, Box::new(show_income::<events::Auction>))
                     .await;
             }
-            Self::Foreclose { loan, tx } => return foreclose::run(context, &loan, &tx).await,
+            Self::Foreclose { loan, tx } => {
+                let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &tx)?);
+                let msg = ExecuteMsg::Foreclose { date: loan.date.0, asset, borrower };
+                let receipt = Box::new(show_income::<events::Liquidated>);
+                return execute(context, &tx, FIXED_INCOME, &msg, receipt).await;
+            }
             Self::Cover { date: NoteDate(date), tx } => {
                 let receipt = Box::new(show_income::<events::TermReserve>);
                 return execute(context, &tx, FIXED_INCOME, &ExecuteMsg::Cover { date }, receipt).await;

@@ -255,7 +255,7 @@ pub struct Withdraw {
 
 #[derive(Debug, Args)]
 pub struct SwitchArgs {
-    /// swap:POOL for swaps and, from contract version 0.23.0, deposits; or provide:POOL for deposits alone
+    /// swap:POOL for swaps and deposits, or provide:POOL for deposits alone
     #[arg(value_parser = switch)]
     pub switch: Switch,
     #[command(flatten)]

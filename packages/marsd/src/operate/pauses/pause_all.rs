@@ -149,7 +149,7 @@ pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
     let (mut liftable, mut has_fixed) = (vec![], false);
     for switch in switches::all(context, &context.chain()?).await?.into_iter().filter(|switch| switch.paused)
     {
-        let why = if !switch.is_adjustable(context).await? {
+        let why = if switch.end().is_none() {
             has_fixed = true;
             "the guardian cannot lift it"
         } else if !switch.is_inbound() {
@@ -170,9 +170,7 @@ pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
     }
     if has_fixed && liftable.is_empty() {
         return Err(Failure::Guarded {
-            message: "nothing was unpaused: the guardian cannot lift a pause that has no end, \
-                      or any pause of a contract older than 0.17.0"
-                .into(),
+            message: "nothing was unpaused: the guardian cannot lift a pause that has no end".into(),
             hint: "the MarsDAO can lift these pauses by proposal".into(),
         });
     }

@@ -1,4 +1,4 @@
-//! The clients make up for the safeguards that the contracts of 0.22.0 lack.
+//! Until the contracts of 0.22.0 are upgraded, proposals and pauses follow their rules.
 
 use std::fs;
 
@@ -103,28 +103,4 @@ fn a_failed_coin_buys_no_xms(mars: &Protocol) {
     let launch = mars.text("keeper once launch");
     assert!(!launch.contains("sale"), "{launch}");
     assert_says(mars, "tx sale finish --from trader --dry-run", "warning: the treasury has paused USDC");
-}
-
-mod nightly {
-    use super::*;
-
-    #[test]
-    fn nobody_forecloses_paused_collateral_by_default() {
-        let (mars, chain) = production();
-        mars.run("tx treasury pause BTC --from guardian");
-        // The late loan's auction has run for two of its 168 hours.
-        for _ in 0..167 {
-            mars.run("dev time increase 1h");
-            mars.run("tx notes auction 2030-02-15 BTC --borrower trader --from keeper");
-        }
-        assert_eq!(mars.run("keeper once liquidate"), json!([]));
-        assert_says(
-            &mars,
-            "tx notes claim 2030-02-15 --from minter --dry-run",
-            "this claim forecloses no BTC",
-        );
-        let foreclose = "tx notes foreclose 2030-02-15 BTC --borrower trader --from keeper --dry-run";
-        assert_fails(&mars, 6, foreclose, "BTC is paused in the treasury");
-        chain.stop();
-    }
 }
