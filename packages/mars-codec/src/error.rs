@@ -316,10 +316,14 @@ impl Error {
         }
     }
 
+    /// Whether it has the codespace and code of `kind`.
+    pub fn is(&self, kind: Kind) -> bool {
+        matches!(self, Self::Failed(failure) if failure.code == kind.code && failure.codespace == kind.codespace)
+    }
+
     /// Whether this stands for a Go panic.
     pub fn is_panic(&self) -> bool {
-        matches!(self, Self::Failed(failure)
-            if failure.code == sdk::PANIC.code && failure.codespace == sdk::PANIC.codespace)
+        self.is(sdk::PANIC)
     }
 
     /// Lets the `reply` of contracts receive the whole text.

@@ -1,13 +1,11 @@
 //! JSON exactly as Go's `encoding/json` writes it, including its HTML escapes. Contracts pay gas for every
 //! byte that they read, so the length matters.
 
-use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use serde::Serialize;
+use serde_json::Value;
 use serde_json::ser::{Formatter, Serializer};
-use serde_json::value::RawValue;
-use serde_json::{Number, Value};
 
 struct GoFormatter;
 
@@ -44,29 +42,6 @@ pub fn to_vec<T: Serialize + ?Sized>(value: &T) -> Result<Vec<u8>, serde_json::E
     Ok(bytes)
 }
 
-/// Parses JSON as Go does without a target type: every number becomes a float.
-///
-/// # Errors
-/// The JSON is invalid, or a number is out of range.
-pub fn through_floats(text: &RawValue) -> Result<Value, serde_json::Error> {
-    let text = text.get();
-    match text.as_bytes().first() {
-        Some(b'{') => {
-            let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text)?;
-            fields.into_iter().map(|(key, value)| Ok((key, through_floats(value)?))).collect()
-        }
-        Some(b'[') => {
-            let values: Vec<&RawValue> = serde_json::from_str(text)?;
-            values.into_iter().map(through_floats).collect()
-        }
-        Some(b'-' | b'0'..=b'9') => {
-            let number = text.parse().ok().and_then(Number::from_f64);
-            number.map(Value::Number).ok_or_else(|| serde::de::Error::custom("a number out of range"))
-        }
-        _ => serde_json::from_str(text),
-    }
-}
-
 /// Sorts the keys of all objects, as Go does for maps.
 pub fn sorted(value: Value) -> Value {
     match value {
@@ -83,15 +58,6 @@ pub fn sorted(value: Value) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn numbers_become_floats() {
-        let text = r#"{"b":[1.0,1e3,-0,12345678901234567890,1E21,0.000001,1.5e-7,-2.50],"a":"1.0"}"#;
-        let value = through_floats(serde_json::from_str(text).unwrap()).unwrap();
-        let expected = r#"{"a":"1.0","b":[1,1000,-0,12345678901234567000,1e+21,0.000001,1.5e-7,-2.5]}"#;
-        assert_eq!(String::from_utf8(to_vec(&value).unwrap()).unwrap(), expected);
-        assert!(through_floats(serde_json::from_str("[1e400]").unwrap()).is_err());
-    }
 
     #[test]
     fn html_is_escaped_and_keys_are_sorted() {

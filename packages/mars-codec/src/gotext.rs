@@ -3,6 +3,7 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::str::FromStr;
 
 use base64::Engine;
@@ -123,8 +124,8 @@ pub fn elements(json: &str) -> impl Iterator<Item = Result<&str, String>> {
     })
 }
 
-/// Replaces escapes of unpaired surrogates by U+FFFD, as Go does. `serde_json` would refuse them.
-fn replace_unpaired_surrogates(text: &str) -> Cow<'_, str> {
+/// Where JSON has the escape of an unpaired surrogate, such as `\ud83d`.
+pub(crate) fn unpaired_surrogates(text: &str) -> Vec<Range<usize>> {
     let unit = |at: usize| {
         let digits = text.get(at..at + 6)?.strip_prefix("\\u")?;
         u16::from_str_radix(digits, 16).ok()
@@ -136,19 +137,25 @@ fn replace_unpaired_surrogates(text: &str) -> Cow<'_, str> {
         at += match unit(at) {
             Some(0xd800..=0xdbff) if matches!(unit(at + 6), Some(0xdc00..=0xdfff)) => 12,
             Some(0xd800..=0xdfff) => {
-                unpaired.push(at);
+                unpaired.push(at..at + 6);
                 6
             }
             Some(_) => 6,
             None => 2,
         };
     }
+    unpaired
+}
+
+/// Replaces escapes of unpaired surrogates by U+FFFD, as Go does. `serde_json` would refuse them.
+fn replace_unpaired_surrogates(text: &str) -> Cow<'_, str> {
+    let unpaired = unpaired_surrogates(text);
     if unpaired.is_empty() {
         return Cow::Borrowed(text);
     }
     let mut replaced = text.to_owned();
-    for at in unpaired {
-        replaced.replace_range(at..at + 6, "\\ufffd");
+    for escape in unpaired {
+        replaced.replace_range(escape, "\\ufffd");
     }
     Cow::Owned(replaced)
 }

@@ -9,7 +9,7 @@ use prost_reflect::{
 };
 use serde_json::{Map, Value, json};
 
-use super::{SignerData, Tx, schema};
+use super::{SignerData, Tx, inline_json, schema};
 use crate::coin::decimal;
 use crate::error::{Error, Result};
 use crate::interface::{Interface, set_option};
@@ -23,7 +23,8 @@ const MAX_SECONDS: i64 = i64::MAX / 1_000_000_000 - 1;
 /// The document that `signer` signs.
 ///
 /// # Errors
-/// The body has extensions or unknown fields, or a message has no amino format.
+/// The body has extensions or unknown fields, or a message has no amino format. The error is an invalid request only
+/// if a signature would not cover all of a contract message.
 pub fn sign_bytes(tx: &Tx, signer: &SignerData) -> Result<Vec<u8>> {
     schema::check("cosmos.tx.v1beta1.TxBody", &tx.raw.body_bytes, false)?;
     if !tx.body.extension_options.is_empty() || !tx.body.non_critical_extension_options.is_empty() {
@@ -220,7 +221,7 @@ impl Encoder {
         match text(set_option(&options, self.encoding.as_ref())).as_deref() {
             Some("legacy_coins") => return self.value(&value, depth),
             Some("inline_json") => {
-                return inline_json(value.as_bytes().map(AsRef::as_ref).unwrap_or_default());
+                return inline_json::parse(value.as_bytes().map(AsRef::as_ref).unwrap_or_default());
             }
             _ => {}
         }
@@ -287,11 +288,6 @@ fn number_text(value: &Proto) -> String {
         Proto::Bytes(bytes) => String::from_utf8_lossy(bytes).into_owned(),
         _ => String::new(),
     }
-}
-
-fn inline_json(json: &[u8]) -> Result<Value> {
-    let inlined = serde_json::from_slice(json).and_then(gojson::through_floats);
-    inlined.map_err(|_| Error::unregistered("could not normalize JSON: invalid JSON bytes"))
 }
 
 fn duration(message: &DynamicMessage) -> Result<Value> {

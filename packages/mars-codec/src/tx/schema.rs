@@ -10,10 +10,11 @@ use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 use crate::coin;
 use crate::error::{Error, Result, sdk};
 use crate::interface::{Interface, set_option};
-use crate::proto::{AnyRef, Timestamp};
+use crate::proto::{Any, AnyRef, Timestamp, TxBody};
 use crate::time;
 
-const MAX_DEPTH: u32 = 10_000;
+/// Maximum nesting of messages and groups, as in `prost`. Go's limit of 10,000 would overflow the stack.
+const MAX_DEPTH: u32 = 100;
 /// Maximum nesting of packed messages.
 const MAX_PACKED_DEPTH: u32 = 10;
 /// Unknown fields whose number has this bit set are non-critical, and may be ignored where the SDK allows it.
@@ -379,6 +380,16 @@ pub fn check(name: &str, bytes: &[u8], lenient: bool) -> Result<bool> {
     checker.contents(schema, bytes, MAX_DEPTH).map_err(parse)?;
     checker.packed(schema, bytes, MAX_PACKED_DEPTH).map_err(parse)?;
     Ok(ignored)
+}
+
+/// Whether the SDK can unpack a message that a contract sends, with all messages inside it.
+pub fn can_unpack(message: &Any) -> bool {
+    let body = TxBody { messages: vec![message.clone()], ..TxBody::default() }.encode_to_vec();
+    Interface::recorded().is_ok_and(|interface| {
+        Schema::named(interface, "cosmos.tx.v1beta1.TxBody").is_some_and(|schema| {
+            Checker { interface, lenient: true }.packed(schema, &body, MAX_PACKED_DEPTH).is_ok()
+        })
+    })
 }
 
 /// Checks the encoded messages of a transaction.

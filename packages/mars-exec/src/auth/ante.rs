@@ -470,6 +470,10 @@ fn verify_signatures(
             return Err(Error::panic("unexpected SignatureData <nil>"));
         };
         if let Err(error) = verify(ctx, tx, signer, &key, (number, *sequence), signature) {
+            // The fault is in a contract message, so advice about the account would mislead.
+            if error.is(sdk::INVALID_REQUEST) {
+                return Err(error);
+            }
             let chain_id = &ctx.app.chain_id;
             let text = if signature.is_amino_only() {
                 format!(

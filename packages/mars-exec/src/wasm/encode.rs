@@ -8,7 +8,7 @@ use mars_codec::proto::wasm::{
     MsgClearAdmin, MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2, MsgMigrateContract,
     MsgUpdateAdmin,
 };
-use mars_codec::tx::Msg;
+use mars_codec::tx::{Msg, can_unpack};
 
 use super::dispatch::Outcome;
 use super::types::{AnyMsg, BankMsg, Coin as WasmCoin, CosmosMsg, WasmMsg};
@@ -127,7 +127,7 @@ fn any_msg(ctx: &Ctx, msg: &AnyMsg) -> Result<Msg> {
     ctx.gas.consume(ANY_BASE_GAS.saturating_add(kilobytes), "unpacking AnyMsg")?;
     let any = Any { type_url: msg.type_url.clone(), value: msg.value.to_vec() };
     match Msg::decode(&any) {
-        Ok(Some(decoded)) => Ok(decoded),
+        Ok(Some(decoded)) if can_unpack(&any) => Ok(decoded),
         _ => {
             Err(kind::INVALID_MSG
                 .wrap(format!("Cannot unpack proto message with type URL: {}", msg.type_url)))

@@ -8,6 +8,7 @@ use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use mars_node::proto::any;
+use mars_node::proto::cosmos::authz::v1beta1::MsgExec;
 use mars_node::proto::cosmos::bank::v1beta1::MsgSend;
 use mars_node::proto::wasm::{MsgExecuteContract, MsgInstantiateContract};
 use mars_node::{Mining, Settings, TxResult, grpc, rest, rpc, wasm};
@@ -234,6 +235,47 @@ async fn decompression_bombs_are_rejected() {
         "{}",
         result.log
     );
+    require_alive(&servers).await;
+    servers.close().await;
+}
+
+/// A protobuf field with bytes or a message.
+fn field(number: u32, value: &[u8]) -> Vec<u8> {
+    let mut encoded = vec![];
+    prost::encoding::bytes::encode(number, &value.to_vec(), &mut encoded);
+    encoded
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn deeply_nested_transactions_are_rejected() {
+    let servers = Servers::open(Settings::default()).await;
+    let nested = |wrap: &dyn Fn(&[u8]) -> Vec<u8>| (0..9_000).fold(vec![], |inner, _| wrap(&inner));
+    let packed = |type_url: &str, value: &[u8]| [field(1, type_url.as_bytes()), field(2, value)].concat();
+    let execs = nested(&|message| packed("/cosmos.authz.v1beta1.MsgExec", &field(2, message)));
+    let keys = nested(&|key| packed("/cosmos.crypto.multisig.LegacyAminoPubKey", &field(2, key)));
+    let modes = nested(&|mode| field(2, &field(2, mode)));
+    // The start and the end of a group in field 1030, which a node may ignore.
+    let groups = [[0xb3, 0x40].repeat(9_000), [0xb4, 0x40].repeat(9_000)].concat();
+    for (tx, reason) in [
+        (field(1, &field(1, &execs)), "recursion limit reached"),
+        (field(2, &field(1, &field(1, &keys))), "recursion limit reached"),
+        (field(2, &field(1, &field(2, &modes))), "recursion limit reached"),
+        (field(1, &groups), "unexpected EOF"),
+    ] {
+        let (code, log) = servers.outcome(tx).await;
+        assert!(code == 2 && log.contains(reason), "{code} {log}");
+    }
+
+    // A contract needs no grant to act for itself.
+    let mut attacker = Sender::new(CHAIN);
+    let contract = servers.deploy_probe(&mut attacker).await;
+    let exec = |msgs| any(&MsgExec { grantee: contract.clone(), msgs });
+    let deep = (0..2_000).fold(exec(vec![]), |inner, _| exec(vec![inner]));
+    let msg = json!({"any": {"type_url": deep.type_url, "value": STANDARD.encode(deep.value)}});
+    let sent = json!({"id": 0, "payload": "", "msg": msg, "gas_limit": null, "reply_on": "never"});
+    let answer = json!({"answer": {"messages": [sent], "attributes": [], "data": null}});
+    let (_, log) = servers.outcome(attacker.execute(&contract, answer.to_string().into())).await;
+    assert!(log.contains("Cannot unpack proto message"), "{log}");
     require_alive(&servers).await;
     servers.close().await;
 }

@@ -51,7 +51,7 @@ impl Servers {
     }
 
     /// The result of a transaction, or of its check if it was rejected.
-    async fn outcome(&self, tx: Vec<u8>) -> (u32, String) {
+    pub async fn outcome(&self, tx: Vec<u8>) -> (u32, String) {
         let sent = self.node.broadcast(tx).await.unwrap();
         let result = sent.included.as_ref().and_then(mars_node::Included::result).unwrap_or(&sent.check);
         (result.code, result.log.clone())

@@ -13,7 +13,7 @@ use mars_node::proto::cosmos::tx::v1beta1::mode_info::{Single, Sum};
 use mars_node::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, ModeInfo, SignDoc, SignerInfo, TxRaw};
 use mars_node::proto::wasm::{MsgExecuteContract, MsgInstantiateContract, MsgStoreCode};
 use mars_node::proto::{Any, TxBody, any};
-use mars_node::tx::PubKey;
+use mars_node::tx::{DIRECT, PubKey, SignerData, Tx};
 use mars_node::{Block, address};
 use prost::Message;
 use serde_json::json;
@@ -60,25 +60,43 @@ impl Sender {
 
     /// Like [`Sender::sign`], with a gas limit.
     pub fn sign_with(&mut self, msgs: Vec<Any>, gas_limit: u64) -> Vec<u8> {
+        self.sign_in(DIRECT, msgs, gas_limit)
+    }
+
+    /// Like [`Sender::sign_with`], in a sign mode.
+    pub fn sign_in(&mut self, mode: i32, msgs: Vec<Any>, gas_limit: u64) -> Vec<u8> {
         let body_bytes = TxBody { messages: msgs, ..TxBody::default() }.encode_to_vec();
         let signer = SignerInfo {
             public_key: Some(any(&secp256k1::PubKey { key: self.public() })),
-            mode_info: Some(ModeInfo { sum: Some(Sum::Single(Single { mode: 1 })) }),
+            mode_info: Some(ModeInfo { sum: Some(Sum::Single(Single { mode })) }),
             sequence: self.sequence,
         };
         let fee = Fee { gas_limit, ..Fee::default() };
         #[allow(deprecated)]
         let auth_info = AuthInfo { signer_infos: vec![signer], fee: Some(fee), tip: None };
-        let auth_info_bytes = auth_info.encode_to_vec();
-        let doc = SignDoc {
-            body_bytes: body_bytes.clone(),
-            auth_info_bytes: auth_info_bytes.clone(),
-            chain_id: self.chain.to_owned(),
-            account_number: self.number,
+        let mut tx = TxRaw { body_bytes, auth_info_bytes: auth_info.encode_to_vec(), signatures: vec![] };
+        let document = match mode {
+            DIRECT => SignDoc {
+                body_bytes: tx.body_bytes.clone(),
+                auth_info_bytes: tx.auth_info_bytes.clone(),
+                chain_id: self.chain.to_owned(),
+                account_number: self.number,
+            }
+            .encode_to_vec(),
+            _ => {
+                let signer = SignerData {
+                    chain_id: self.chain.to_owned(),
+                    account_number: self.number,
+                    sequence: self.sequence,
+                    ..SignerData::default()
+                };
+                Tx::read(&tx.encode_to_vec()).unwrap().sign_bytes(mode, &signer).unwrap()
+            }
         };
-        let signature: Signature = self.key.sign(&doc.encode_to_vec());
+        let signature: Signature = self.key.sign(&document);
         self.sequence += 1;
-        TxRaw { body_bytes, auth_info_bytes, signatures: vec![signature.to_bytes().to_vec()] }.encode_to_vec()
+        tx.signatures.push(signature.to_bytes().to_vec());
+        tx.encode_to_vec()
     }
 
     pub fn send(&mut self, amount: u64) -> Vec<u8> {
