@@ -17,18 +17,23 @@ pub struct Mentions {
 impl Mentions {
     /// Searches all of `value`, including the JSON in its base64 fields. `prefix` is that of the chain's addresses.
     pub fn add(&mut self, prefix: &str, value: &Value) {
-        self.add_field(prefix, "", value);
+        // The parser limits the depth of each layer of base64, but not their sum, so layers wait in a list.
+        let mut layers = vec![];
+        self.add_field(prefix, "", value, &mut layers);
+        while let Some(layer) = layers.pop() {
+            self.add_field(prefix, "", &layer, &mut layers);
+        }
     }
 
-    fn add_field(&mut self, prefix: &str, name: &str, value: &Value) {
+    fn add_field(&mut self, prefix: &str, name: &str, value: &Value, layers: &mut Vec<Value>) {
         match (name, value) {
             (_, Value::Object(fields)) => {
-                fields.iter().for_each(|(name, it)| self.add_field(prefix, name, it))
+                fields.iter().for_each(|(name, it)| self.add_field(prefix, name, it, layers))
             }
             (_, Value::Array(list)) => {
                 // Outside a list, `pools` is their number.
                 let name = if name == "pools" { "pool" } else { name };
-                list.iter().for_each(|entry| self.add_field(prefix, name, entry));
+                list.iter().for_each(|entry| self.add_field(prefix, name, entry, layers));
             }
             ("pool" | "swap" | "provide", Value::Number(id)) => {
                 self.pools.extend(id.as_u64().and_then(|id| u32::try_from(id).ok()));
@@ -44,7 +49,7 @@ impl Mentions {
                     self.addresses.insert(address::encode(prefix, &bytes));
                 } else if let Ok(Ok(inner)) = Binary::from_base64(text).map(|it| serde_json::from_slice(&it))
                 {
-                    self.add(prefix, &inner);
+                    layers.push(inner);
                 }
             }
             _ => {}

@@ -13,6 +13,9 @@ use crate::io::text;
 
 pub use serde_json::value::RawValue;
 
+/// `serde_json` replaces an object with this field by the JSON in the field's text.
+const RAW_VALUE: &str = "$serde_json::private::RawValue";
+
 /// Why a text is not valid, unambiguous JSON.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
@@ -91,6 +94,9 @@ impl<'de> Visitor<'de> for &Check {
         while let Some(name) = map.next_key::<String>()? {
             if names.contains(&name) {
                 return Err(A::Error::custom(format_args!("the field {name:?} appears twice")));
+            }
+            if name == RAW_VALUE {
+                return Err(A::Error::custom(format_args!("the field name {name:?} is reserved")));
             }
             names.insert(name);
             map.next_value_seed(self)?;
@@ -173,6 +179,12 @@ mod tests {
         }
         assert!(refused(r#"[{"a": 1, "\u0061": 2}]"#).contains("\"a\" appears twice"));
         assert_eq!(parse::<Value>(r#"[{"a": 1}, {"a": {"a": 2}}]"#), Ok(json!([{"a": 1}, {"a": {"a": 2}}])));
+    }
+
+    #[test]
+    fn an_object_is_never_read_as_the_json_in_its_text() {
+        let disguised = json!({"set_guardian": {RAW_VALUE: r#"{"guardian": "mars1a"}"#}}).to_string();
+        assert!(refused(&disguised).contains("is reserved"), "{}", refused(&disguised));
     }
 
     #[test]

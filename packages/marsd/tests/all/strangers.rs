@@ -2,6 +2,7 @@
 
 mod faulty_node;
 mod holders;
+mod nesting;
 
 use std::fs;
 use std::sync::atomic::Ordering;

@@ -9,7 +9,8 @@ use cosmrs::proto::cosmwasm::wasm::v1::MsgExecuteContract;
 use cosmwasm_std::Binary;
 use mars_types::AssetUnchecked;
 use prost::Message;
-use serde_json::Value;
+use serde::Deserialize;
+use serde::de::{DeserializeOwned, IgnoredAny};
 
 use super::super::Payment;
 use super::assets::Assets;
@@ -17,7 +18,6 @@ use super::history::Change;
 use crate::chain::Event;
 use crate::chain::modules::{self, DISTRIBUTION, UNBONDING};
 use crate::network::Network;
-use crate::tx::message::name_of;
 
 pub const GENESIS: &str = "genesis";
 const FEE: &str = "fee";
@@ -82,24 +82,33 @@ impl<'a> Labels<'a> {
 
     /// Like `treasury.mint`. A token's `send` is named after the call that it makes.
     fn call(&self, contract: &str, message: &[u8]) -> Option<String> {
-        let message: Value = serde_json::from_slice(message).ok()?;
-        let name = name_of(&message)?;
-        let fields = message.get(name)?;
+        let (name, _) = call_of::<IgnoredAny>(message)?;
         let is_token = !self.assets.is_unlisted_token(&AssetUnchecked::cw20(contract));
-        match name {
+        match name.as_str() {
             "transfer" | "transfer_from" | "to_coins" if is_token => Some(TRANSFER.into()),
             "send" | "send_from" if is_token => {
-                let hook = Binary::from_base64(fields.get("msg")?.as_str()?).ok()?;
-                let hook: Value = serde_json::from_slice(&hook).ok()?;
-                self.named_call(fields.get("contract")?.as_str()?, name_of(&hook)?)
+                let (_, Hook { contract, msg }) = call_of(message)?;
+                self.named_call(&contract, &call_of::<IgnoredAny>(&msg)?.0)
             }
-            _ => self.named_call(contract, name),
+            _ => self.named_call(contract, &name),
         }
     }
 
     fn named_call(&self, contract: &str, message: &str) -> Option<String> {
         Some(format!("{}.{message}", self.names.get(contract)?))
     }
+}
+
+/// The call in a token's `send`.
+#[derive(Deserialize)]
+struct Hook {
+    contract: String,
+    msg: Binary,
+}
+
+/// A message's name and fields. Like a contract, this skips the fields that `T` lacks, whatever they hold.
+fn call_of<T: DeserializeOwned>(message: &[u8]) -> Option<(String, T)> {
+    serde_json::from_slice::<BTreeMap<String, T>>(message).ok()?.pop_first()
 }
 
 fn snake_case(name: &str) -> String {
