@@ -9,6 +9,7 @@ use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
 use mars_client::chain::rpc::{METHOD_NOT_FOUND, Responder, RpcError};
 use mars_client::io::json::json_of;
+use mars_client::proto::cosmwasm::wasm::v1::{AccessConfig, Params};
 use mars_client::{Error, Refused};
 use mars_inspect::query::ask;
 use mars_inspect::{InspectError, NetworkView};
@@ -221,6 +222,9 @@ pub fn execute(
 }
 
 fn import(ctx: &Ctx, download: &Download) -> Result<(), mars_node::Error> {
+    // Otherwise a message could upload and run code that the user was never asked about.
+    let nobody = AccessConfig { permission: keeper::NOBODY, addresses: vec![] };
+    keeper::set_params(ctx, &Params { code_upload_access: Some(nobody), ..keeper::default_params() })?;
     for (id, code) in &download.codes {
         keeper::import_code(ctx, *id, &code.info)?;
         if code.is_pinned {

@@ -1,5 +1,5 @@
-//! Runs the checks that wasmd 0.61 runs before it stores a contract, without compiling it: the compiler's license
-//! does not cover production use.
+//! Runs the checks that wasmd 0.61 runs before it stores a contract, without compiling it: the compiler lacks
+//! security fixes (ARCHITECTURE.md#decision-5).
 //!
 //! The checks themselves are those of cosmwasm-vm, which chains use to run contracts. This module adds the
 //! reason of a failure and how to fix it.

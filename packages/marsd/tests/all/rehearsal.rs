@@ -1,5 +1,6 @@
 //! `marsd query gov rehearse`, and what else a voter is shown of a proposal.
 
+mod consent;
 mod nightly;
 
 use std::fs;
@@ -37,7 +38,7 @@ impl Protocol {
     /// The report on these messages, whose warnings must match the exit code.
     pub fn rehearse(&self, messages: &str) -> Value {
         self.draft(messages);
-        let mut command = self.home.run(&["query", "gov", "rehearse", "p.toml", "--output", "json"]);
+        let mut command = self.home.run(&["query", "gov", "rehearse", "p.toml", "--yes", "--output", "json"]);
         let output = command.current_dir(self.path(".")).output().unwrap();
         let report: Value =
             serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", text(&output.stderr)));

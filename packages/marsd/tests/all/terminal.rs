@@ -7,12 +7,12 @@ use crate::bench::{HANG, Home, MINTER, WORDS, text};
 use crate::start::Running;
 
 /// Starts `marsd` in a terminal.
-fn at_terminal(home: &Home, arguments: &[&str]) -> PtySession {
+pub fn at_terminal(home: &Home, arguments: &[&str]) -> PtySession {
     spawn_command(home.command(arguments), Some(HANG.as_secs() * 1_000)).unwrap()
 }
 
 /// Waits for the end. Returns the remaining output and the exit code.
-fn end(mut session: PtySession) -> (String, i32) {
+pub fn end(mut session: PtySession) -> (String, i32) {
     let shown = session.exp_eof().unwrap();
     match session.process().wait().unwrap() {
         WaitStatus::Exited(_, code) => (shown, code),
@@ -20,7 +20,7 @@ fn end(mut session: PtySession) -> (String, i32) {
     }
 }
 
-fn answer(session: &mut PtySession, question: &str, answer: &str) {
+pub fn answer(session: &mut PtySession, question: &str, answer: &str) {
     session.exp_string(question).unwrap();
     session.send_line(answer).unwrap();
 }

@@ -1,6 +1,5 @@
 //! `marsd query gov rehearse`.
 
-use std::io::{self, IsTerminal};
 use std::path::Path;
 
 use clap::Args;
@@ -24,7 +23,7 @@ pub struct Rehearse {
     /// Print the report as Markdown, for a forum
     #[arg(long)]
     markdown: bool,
-    /// In a terminal, do not ask before running code that is not part of a release
+    /// Run code that is not part of a release without asking
     #[arg(long, short)]
     yes: bool,
 }
@@ -65,7 +64,7 @@ impl Rehearse {
                  use a machine without keys"
             ));
         }
-        context.confirm("Run it here?", self.yes || unreleased.is_empty() || !io::stdin().is_terminal())
+        context.confirm("Run it here?", self.yes || unreleased.is_empty())
     }
 
     fn outcome(&self, context: &Context, report: &Report) -> Outcome {

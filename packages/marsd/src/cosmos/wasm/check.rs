@@ -52,7 +52,7 @@ pub struct Report {
 pub enum Wasm {
     /// Check whether wasmd 0.61 would accept contract code
     ///
-    /// This compiles the code with Wasmer Singlepass, whose license (LICENSE.singlepass) excludes production use.
+    /// This compiles the code with a compiler that lacks some security fixes, so check only code that you trust.
     Check(Check),
 }
 
