@@ -18,6 +18,7 @@ use serde_json::{Value, json};
 use self::cases::{BEFORE_UPGRADE, Case, EVERY_COMMAND, cases, is_before};
 use self::upgrade::migrate_all;
 use crate::bench::{Home, text};
+use crate::production::failed_coin::{assert_fails, paused};
 use crate::protocol::Protocol;
 use crate::start::Running;
 use crate::up::up;
@@ -134,6 +135,18 @@ fn every_command_works_once_the_last_release_is_upgraded() {
 #[test]
 fn prices_exits_pauses_and_votes_work_on_the_oldest_chain() {
     assert_usable_before_the_upgrade("0.15.0");
+}
+
+/// That treasury refuses to renew a pause.
+#[test]
+fn a_refused_pause_stops_no_other_pause_of_its_contract() {
+    let (home, chain) = open("0.16.0");
+    let mars = Protocol::new(home);
+    mars.run("tx treasury pause BTC --from guardian");
+    let left_out = "minting USDM with BTC: left out, because treasury refuses";
+    assert_fails(&mars, 10, "tx pause-all --keep-prices --from guardian", left_out);
+    assert!(paused(&mars, "treasury").as_array().unwrap().contains(&json!("mint")));
+    chain.stop();
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Leaves out the contracts that would fail a transaction for all switches.
+//! Leaves out the messages that would fail a transaction for all switches.
 
 use std::collections::BTreeSet;
 
@@ -35,32 +35,34 @@ pub async fn guarded_by<'a>(
     Ok(switches.iter().filter(|switch| !foreign.contains(&switch.contract)).collect())
 }
 
-/// Removes the messages of contracts that refuse them, and returns the number of those contracts. If all refuse,
+/// Removes the messages that their contracts refuse, and returns the number of those contracts. If all are refused,
 /// the sender is at fault, so the chain decides.
 pub async fn drop_refused(context: &Context, calls: &mut Vec<(&Switch, Any)>) -> Result<usize, Failure> {
     let chain = context.chain()?;
-    let refusal = async |contract: Option<&str>| {
-        let chosen = calls.iter().filter(|(switch, _)| contract.is_none_or(|name| name == switch.contract));
-        let messages: Vec<Any> = chosen.map(|(_, message)| message.clone()).collect();
-        match simulate_for_contract(&chain, &messages).await {
-            Err(Error::Rejected(refused)) if refused.is_of_a_message() => Some(refused),
-            _ => None,
-        }
+    let refusal = async |messages: Vec<Any>| match simulate_for_contract(&chain, &messages).await {
+        Err(Error::Rejected(refused)) if refused.is_of_a_message() => Some(refused),
+        _ => None,
     };
-    if refusal(None).await.is_none() {
+    if refusal(calls.iter().map(|(_, message)| message.clone()).collect()).await.is_none() {
         return Ok(0);
     }
-    let contracts: BTreeSet<&str> = calls.iter().map(|(switch, _)| switch.contract).collect();
-    let mut refusing = vec![];
-    for name in &contracts {
-        refusing.extend(refusal(Some(name)).await.map(|refused| (*name, refused)));
+    let mut refused = vec![];
+    // Most contracts refuse nothing, so one simulation for each saves many.
+    for name in calls.iter().map(|(switch, _)| switch.contract).collect::<BTreeSet<_>>() {
+        let own = || calls.iter().filter(|(switch, _)| switch.contract == name);
+        if refusal(own().map(|(_, message)| message.clone()).collect()).await.is_some() {
+            for (switch, message) in own() {
+                refused.extend(refusal(vec![message.clone()]).await.map(|reason| (*switch, reason)));
+            }
+        }
     }
-    if refusing.len() == contracts.len() {
+    if refused.len() == calls.len() {
         return Ok(0);
     }
-    for (name, refused) in &refusing {
-        context.warn(format!("{name} is left out, because it refuses: {refused}"));
-        calls.retain(|(switch, _)| switch.contract != *name);
+    for (switch, reason) in &refused {
+        let (stops, name) = (switch.stops(context), switch.contract);
+        context.warn(format!("{stops}: left out, because {name} refuses: {reason}"));
+        calls.retain(|(kept, _)| (kept.contract, &kept.id) != (name, &switch.id));
     }
-    Ok(refusing.len())
+    Ok(refused.iter().map(|(switch, _)| switch.contract).collect::<BTreeSet<_>>().len())
 }

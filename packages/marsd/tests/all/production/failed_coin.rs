@@ -82,7 +82,7 @@ pub fn a_broken_contract_stops_no_other_pause(mars: &Protocol) {
         mars,
         10,
         "tx pause-all --from guardian --dry-run",
-        "collector is left out, because it refuses",
+        "converting fees to XMS: left out, because collector refuses",
     );
     mars.run("dev set-code oracle 1");
     assert_fails(mars, 10, "tx pause-all --from guardian", "warning: fixed-income is left out");
