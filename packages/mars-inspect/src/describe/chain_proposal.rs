@@ -91,9 +91,7 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
     let (messages, mut facts) = (proposal.unwrapped_messages(), Facts::default());
     let (mut decoded, mut params) = (Vec::new(), BTreeMap::new());
     for (number, message) in (1u64..).zip(messages.iter().take(MAX_MESSAGES)) {
-        let Some(json) =
-            message_json(message).ok().and_then(|json| serde_json::from_str::<Value>(&json).ok())
-        else {
+        let Ok(written) = message_json(message) else {
             found.warnings.push(format!(
                 "message {number} of the chain proposal cannot be read, so it could do anything"
             ));
@@ -104,6 +102,9 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
             ));
             continue;
         };
+        // Only a contract's message can fail here, with a field that the contract may ignore, like `1e999`. Parameters
+        // and plans hold no such message.
+        let json: Value = serde_json::from_str(&written).unwrap_or_default();
         let comparison = chain_params::compare(view, chain, &json, &mut params).await;
         if decided.is_some() {
             found.warnings.extend(comparison.warnings);
@@ -113,7 +114,7 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
             None => in_words(view, &mut facts, message).await,
         };
         // Not from `json`, which would hide a field that a contract's message has twice.
-        let text = text.unwrap_or_else(|| raw(message_json(message).unwrap_or_default().as_bytes()));
+        let text = text.unwrap_or_else(|| raw(written.as_bytes()));
         found.details.push(format!("{number}. {text}"));
         decoded.push(json);
     }

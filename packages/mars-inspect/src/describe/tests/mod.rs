@@ -1,3 +1,4 @@
+mod chain_proposal;
 mod schemas;
 mod settings;
 mod spending;
