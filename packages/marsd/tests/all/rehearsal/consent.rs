@@ -6,8 +6,9 @@ use mars_client::proto::cosmwasm::wasm::v1::MsgStoreCode;
 use mars_inspect::NetworkView;
 use mars_rehearsal::{Download, Replica};
 use prost::{Message, Name};
+use serde_json::Value;
 
-use super::practice;
+use super::{call, practice};
 use crate::bench::{Home, MINTER, text};
 use crate::terminal::{answer, at_terminal, end};
 
@@ -17,7 +18,8 @@ const COMPILING: &str = "compiling the contracts";
 #[test]
 fn unreleased_code_needs_an_answer_or_a_flag() {
     let (mars, chain) = practice();
-    mars.draft(&mars.upgrade("staking", ("", "")));
+    // The first message fails, which keeps each rehearsal short.
+    mars.draft(&(call("usdm", "burn.amount = '1USDM'") + &mars.upgrade("staking", ("", ""))));
     let file = mars.path("p.toml");
     let rehearse = ["query", "gov", "rehearse", file.to_str().unwrap()];
 
@@ -36,9 +38,10 @@ fn unreleased_code_needs_an_answer_or_a_flag() {
     let mut session = at_terminal(&mars.home, &rehearse);
     answer(&mut session, QUESTION, "y");
     session.exp_string(COMPILING).unwrap();
-    assert_eq!(end(session).1, 0);
+    assert_eq!(end(session).1, 10);
 
-    let report = mars.run("query gov rehearse p.toml --yes");
+    let script = mars.home.run(&rehearse).args(["--yes", "--output", "json"]).assert().code(10);
+    let report: Value = serde_json::from_slice(&script.get_output().stdout).unwrap();
     assert_eq!(report["unreleased_codes"].as_array().unwrap().len(), 1);
     chain.stop();
 }

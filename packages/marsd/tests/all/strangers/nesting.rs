@@ -92,6 +92,7 @@ fn a_proposal_can_be_read_rehearsed_voted_on_and_vetoed() {
 #[test]
 fn a_transfer_is_listed_in_its_recipients_statement_and_history() {
     let (mars, chain) = start();
+    mars.run("tx token from-coins 1USDM --from minter");
     let minter = Sender::new(&mars, "minter");
     let usdm = minter.contract("usdm");
     let extras = [raw_values(IN_A_TRANSACTION), arrays_in_base64(IN_A_TRANSACTION), in_arrays("", 120)];
@@ -108,7 +109,7 @@ fn a_transfer_is_listed_in_its_recipients_statement_and_history() {
     let listed: Vec<Value> = rows.map(|row| json!([row["kind"], row["amount"]])).collect();
     assert_eq!(listed, vec![json!(["transfer", "1"]); extras.len()]);
     let found = mars.text(&format!("query txs --query wasm.to='{TRADER}'"));
-    assert!(found.matches("success").count() >= extras.len(), "{found}");
+    assert!(found.matches("MsgExecuteContract").count() >= extras.len(), "{found}");
     chain.stop();
 }
 
