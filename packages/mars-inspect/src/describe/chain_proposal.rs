@@ -9,7 +9,7 @@ use mars_client::chain::health_check::{Gap, HealthCheck};
 use mars_client::proto::cosmos::gov::v1::ProposalStatus;
 use mars_format::figures::{grouped, utc};
 use mars_format::tx_file::message_json;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::text::{quoted, raw};
 use super::tx_message::in_words;
@@ -104,7 +104,7 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
         };
         // Only a contract's message can fail here, with a field that the contract may ignore, like `1e999`. Parameters
         // and plans hold no such message.
-        let json: Value = serde_json::from_str(&written).unwrap_or_default();
+        let json = serde_json::from_str(&written).unwrap_or_else(|_| json!({"@type": message.type_url}));
         let comparison = chain_params::compare(view, chain, &json, &mut params).await;
         if decided.is_some() {
             found.warnings.extend(comparison.warnings);
