@@ -22,7 +22,7 @@ import BackupNotice from "./shell/backup-notice";
 import { Footer, Provenance } from "./shell/footer";
 import { RestoredNotice } from "./shell/restored-notice";
 import { type App, AppContext } from "./state/hooks";
-import { deviceStore } from "./state/storage";
+import { deviceStore, tabStore } from "./state/storage";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
 import { ADDRESS } from "./test/passkey";
@@ -47,8 +47,8 @@ const NOW = 1_800_000_000;
 const YOU = "mars1you";
 const scene = { answers: {}, now: NOW, address: YOU, listsTokens: true };
 
-function storageOf(stored: Record<string, string>) {
-  const items = new Map(Object.entries(stored));
+function emptyStorage() {
+  const items = new Map<string, string>();
   return {
     getItem: (name: string) => items.get(name) ?? null,
     setItem: (name: string, value: string) => items.set(name, value),
@@ -64,8 +64,15 @@ function shopThatPays(payout: string) {
 
 /** A later file has only the entries that are new or have a new format, and lies over the first. */
 function restore(later?: Stored): void {
-  for (const name of ["localStorage", "sessionStorage"] as const)
-    vi.stubGlobal(name, storageOf({ ...first[name], ...later?.[name] }));
+  for (const [name, store] of [
+    ["localStorage", deviceStore],
+    ["sessionStorage", tabStore],
+  ] as const) {
+    vi.stubGlobal(name, emptyStorage());
+    // Through the store, which would otherwise prefer what an earlier test file wrote without any storage.
+    for (const [key, value] of Object.entries({ ...first[name], ...later?.[name] }))
+      store.setItem(key, value);
+  }
 }
 
 afterEach(() => {
