@@ -58,11 +58,13 @@ describe("a large proposal", () => {
     await pass(id);
     const shown = await output("query", "gov", "proposal", id);
     assert.equal(shown.match(/\d+\. xms: increase_allowance/g)?.length, MAX_MESSAGES, shown);
+    // An earlier test may have migrated a contract to code of its own.
     const report = await result<{ would_do: string[]; not_rehearsed: { found: string }[] }>(
       "query",
       "gov",
       "rehearse",
       id,
+      "--yes",
     );
     // An earlier test may have listed an asset that has no price.
     const skipped = report.not_rehearsed.filter(({ found }) => !found.endsWith("[no_price]"));
