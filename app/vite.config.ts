@@ -45,6 +45,8 @@ const INVOICE_PAGE = /app\/src\/pages\/pay\.tsx$/;
 const PORTFOLIO = /app\/src\/pages\/portfolio\.tsx$/;
 /** The first pages warn of an escrow, and must not load the trade page's form for it. */
 const ESCROWS = /app\/src\/features\/treasury\/use-escrows\.ts$/;
+/** The check of recipients and its table pack better as one file. */
+const RECIPIENTS = /sdk\/dist\/(recipient\/(check|walk)|schema\/recipients)\./;
 
 /** Whether one of these pages imports the module, by way of others too. */
 function isUsedBy(
@@ -100,6 +102,7 @@ export default defineConfig({
                 isUsedBy(TRADE_PAGE, id, graph) && isUsedBy(INVOICE_PAGE, id, graph) ? "forms" : null,
               test: SOURCES,
             },
+            { name: "recipients", test: RECIPIENTS },
             { name: "use-escrows", test: ESCROWS },
             {
               name: (id, graph) => (isUsedBy(TRADE_PAGE, id, graph) ? "exchange" : null),

@@ -1,5 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Mars } from "mars-sdk";
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { press, sees, type } from "./act";
 import { staged } from "./stage";
@@ -41,6 +43,44 @@ test("author and voter see old values, a weak reserve limit and an unreadable ch
   await chain.advance(60);
   await sees(voter, /Rejected: [\d,]+ votes short of the quorum/);
   expect(await voter.locator("main").innerText()).not.toMatch(/→|After this proposal/);
+});
+
+test("the composer refuses a recipient that loses the funds, and voters are warned of a contract", async () => {
+  const { chain } = stage();
+  await chain.marsd("tx", "staking", "stake", "100000000XMS", "--from", "voter", "--yes");
+  await chain.advance(2);
+  const mars = new Mars(await chain.network());
+  const { lp_token } = await mars.query(mars.network.query("swap", { pool: { pool: 2 } }));
+  const { vesting, ...contracts } = mars.network.file.mars.contracts;
+  const prepare = async (page: Page) =>
+    void (await page.route("**/network.json", async (route) => {
+      const served = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...served, mars: { ...served.mars, contracts } } });
+    }));
+
+  const author = await stage().open("/dao/new", { wallet: { account: "voter" }, prepare });
+  await type(author, "Title", "A grant");
+  await type(author, "Description", "For the work.");
+  await press(author, "Pause");
+  await author.getByLabel("Message 1", { exact: true }).selectOption("withdraw_reserve");
+  await type(author, "amount", "1");
+  await type(author, "recipient", mars.network.address("staking"));
+  await sees(author, "This is the address of the staking contract.");
+  await sees(author, "Correct message 1 first");
+
+  await type(author, "recipient", lp_token);
+  await sees(author, "This is the address of a token.");
+  await press(author, "Simulate");
+  await sees(author, "Choose another recipient.");
+  expect(await author.getByRole("button", { name: "Propose", exact: true }).isDisabled()).toBe(true);
+
+  await type(author, "recipient", `${vesting?.address}`);
+  // The vote must not end while the voter's page loads.
+  await chain.dev("setAutomine", { on: true });
+  await press(author, "Simulate");
+  await press(author, "Propose");
+  await sees(author, "You created proposal 1.");
+  await sees(await stage().open("/dao/1", { wallet: null, prepare }), "This looks like a contract.");
 });
 
 test("a voter reads and simulates all 32 messages of a proposal", async () => {

@@ -35,7 +35,7 @@ async function prepare({ mars, sender }: Wallet, { to, usdm }: Withdrawal): Prom
   const { network } = mars;
   const asset = network.asset("USDM");
   const amount = parseUnits(usdm, asset.decimals);
-  // This also rejects an address of another chain, or one at which the money would be lost.
+  // This rejects an address of another chain. It and `send` also reject one at which the money would be lost.
   const inTokens = mars.transfer(to, { asset, amount });
   const isContract = to.length > sender.address.length;
   if (isContract || asset.coin === undefined) return inTokens;

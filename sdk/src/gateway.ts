@@ -5,7 +5,9 @@ import { assertNotHex } from "./ibc.js";
 import { ethereumKeyType } from "./keys.js";
 import type { Call } from "./message.js";
 import { type Asset, assetKey, type Network, type NetworkFile } from "./network.js";
-import { assertNoBurn, bech32Bytes, type GiftOptions, isBurnAddress, lossAt } from "./recipient.js";
+import { bech32Bytes } from "./recipient/address.js";
+import { checked } from "./recipient/check.js";
+import type { GiftOptions } from "./recipient/loss.js";
 import type { Action, Forward, Memo, Order } from "./schema/memo.js";
 import type { Route } from "./trade/router.js";
 
@@ -82,10 +84,8 @@ function isReencoded({ file }: Network, owner: string, receiver: string): boolea
 }
 
 /** Leaves out any other fields, which the gateway would reject. */
-function checked(network: Network, { action, deadline, owner, forward }: Order, options: GiftOptions): Order {
-  assertNoBurn(owner, options);
-  const isContract = lossAt(network, owner) !== undefined && !isBurnAddress(owner);
-  if (!network.isAddress(owner) || isContract) {
+function validated(network: Network, { action, deadline, owner, forward }: Order): Order {
+  if (!network.isAddress(owner)) {
     throw new RangeError(`${owner} is not an account on ${network.file.chain_id}`);
   }
   checkAction(network, action);
@@ -94,7 +94,6 @@ function checked(network: Network, { action, deadline, owner, forward }: Order, 
   if ("pay" in action || "buy_and_pay" in action)
     throw new RangeError("an order that pays an invoice cannot have a forward");
   checkForward(forward);
-  assertNoBurn(forward.receiver, options);
   if (isReencoded(network, owner, forward.receiver)) {
     throw new RangeError(
       `No key can sign for both ${owner} and ${forward.receiver}. Ask the wallet for each.`,
@@ -104,6 +103,10 @@ function checked(network: Network, { action, deadline, owner, forward }: Order, 
   return { action, deadline, owner, forward };
 }
 
+function orderCall(network: Network, order: Order, options: GiftOptions): Call {
+  return checked(network, network.call("gateway", { order }), options);
+}
+
 function inFull({ route, minOut, ...order }: GatewayOrder): Order {
   const min_out = `${minOut}`;
   return { ...order, action: route === undefined ? { mint: { min_out } } : { sell: { route, min_out } } };
@@ -111,7 +114,8 @@ function inFull({ route, minOut, ...order }: GatewayOrder): Order {
 
 /**
  * The receiver and the memo of the transfer. Never send to this receiver without the memo.
- * Throws `RangeError` if the order is malformed, forwards to a `0x…` address, or names a burn address without `gift`.
+ * Throws `RangeError` if the order is malformed or forwards to a `0x…` address, and without `gift`, `UnsafeRecipient`
+ * if its owner or receiver would lose the funds. With `gift`, pass the whole result into the transfer.
  *
  * Ask the wallet for the `owner`. Nobody can sign for an Injective or Ethereum address with a changed prefix.
  */
@@ -119,10 +123,11 @@ export function gatewayOrder(
   network: Network,
   order: GatewayOrder | Order,
   options: GiftOptions = {},
-): { receiver: string; memo: string } {
-  const mars = checked(network, "minOut" in order ? inFull(order) : order, options);
-  const receiver = network.address("gateway");
-  return { receiver, memo: JSON.stringify({ dest_callback: { address: receiver }, mars } satisfies Memo) };
+): { receiver: string; memo: string } & GiftOptions {
+  const mars = validated(network, "minOut" in order ? inFull(order) : order);
+  const { contract: receiver, gift } = orderCall(network, mars, options);
+  const memo = JSON.stringify({ dest_callback: { address: receiver }, mars } satisfies Memo);
+  return { receiver, memo, ...(gift && { gift }) };
 }
 
 /**
@@ -156,6 +161,6 @@ export function gatewayCall(
   if (order.forward && !order.forward.channel) {
     throw new RangeError("forward.channel is required for an order on this chain");
   }
-  const call = network.call("gateway", { order: checked(network, order, options) });
+  const call = orderCall(network, validated(network, order), options);
   return { ...call, funds: [{ denom, amount: `${amount}` }] };
 }

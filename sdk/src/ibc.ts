@@ -3,7 +3,8 @@
 import type { CoinTransfer, Message } from "./message.js";
 import { type Querier, unlessRefused } from "./node.js";
 import type { Query } from "./query.js";
-import { assertNoBurn, type GiftOptions } from "./recipient.js";
+import { checked } from "./recipient/check.js";
+import type { GiftOptions } from "./recipient/loss.js";
 import { decodeFields, decodeNumber, encodeFields, fromHex, toText } from "./wire.js";
 
 /** Port of a chain's own transfer module. */
@@ -32,13 +33,13 @@ export function assertNotHex(receiver: string): void {
 }
 
 /**
- * Sends a coin to another chain. Throws `RangeError` if the receiver is written as `0x…`, or if it is a burn address
- * and `gift` is not set.
+ * Sends a coin to another chain. Throws `RangeError` if the receiver is written as `0x…`, or if it or one in the memo is
+ * a burn address and `gift` is not set.
  */
 export function ibcTransfer(transfer: CoinTransfer, options?: GiftOptions): Message[] {
-  assertNoBurn(transfer.receiver, options);
+  const message = checked(undefined, transfer, options);
   assertNotHex(transfer.receiver);
-  return [transfer];
+  return [message];
 }
 
 const first = (fields: Map<number, Uint8Array[]>, field: number) =>

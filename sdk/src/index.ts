@@ -116,7 +116,6 @@ export {
   coinsSpent,
   type Message,
   pay,
-  send,
 } from "./message.js";
 export {
   type Asset,
@@ -138,7 +137,17 @@ export {
 } from "./older.js";
 export { knownPools } from "./pools.js";
 export { bankBalances, contractQuery, mapQuery, type Query } from "./query.js";
-export { type GiftOptions, isBurnAddress, lossAt } from "./recipient.js";
+export { isBurnAddress } from "./recipient/address.js";
+export { lookUpLoss, mayBeUnlisted } from "./recipient/look-up.js";
+export {
+  contractKind,
+  type GiftOptions,
+  type Loss,
+  lossAt,
+  type RecipientRole,
+  UnsafeRecipient,
+} from "./recipient/loss.js";
+export { isLocalRecipient, proposedRecipients, type Recipient, type Recipients } from "./recipient/walk.js";
 export {
   findRefusal,
   type Refusal,
@@ -206,6 +215,7 @@ export {
   type TxResult,
   usedItsSequence,
 } from "./transaction.js";
+export { send } from "./transfer.js";
 export {
   type Backing,
   backingOf,

@@ -5,11 +5,12 @@ import { type InvoiceDetails, invoiceDetails } from "./checkout/details.js";
 import { quotePayment } from "./checkout/payment.js";
 import { feeReserve, gasPrices } from "./fees.js";
 import { parseLink } from "./invoice.js";
-import { type Calls, type Message, send } from "./message.js";
+import type { Calls, Message } from "./message.js";
 import { Network, type NetworkFile } from "./network.js";
 import { nextTime, runQuery } from "./node.js";
 import { bankBalances, type Query } from "./query.js";
-import { type GiftOptions, lossAt } from "./recipient.js";
+import { checked } from "./recipient/check.js";
+import type { GiftOptions } from "./recipient/loss.js";
 import { Refused } from "./refusal.js";
 import { Rpc } from "./rpc.js";
 import type { Choice } from "./schema/governance.js";
@@ -23,6 +24,7 @@ import {
   type TradeQuote,
 } from "./trade/index.js";
 import { exit, mint, NoRoute, redemption, redemptionDeal, toleranceOf, type Way } from "./trade/ways.js";
+import { transferTo } from "./transfer.js";
 import { type Backing, queryBacking } from "./value/backing.js";
 import { queryReserveLimits, type ReserveLimits } from "./value/reserve.js";
 
@@ -300,8 +302,9 @@ export class Mars {
   }
 
   /**
-   * Sends to an address on this chain. Rejects a malformed address. Without `gift`, it also rejects a burn address, and
-   * the network file's contracts in which funds would be lost.
+   * Sends to an address on this chain. Rejects a malformed address. Without `gift`, it throws `UnsafeRecipient` for a
+   * burn address, a module, and the network file's tokens and contracts that would lose the funds. Only the chain knows
+   * other tokens, such as a pool's, so `Sender` refuses those.
    *
    * @example
    * ```ts
@@ -310,13 +313,12 @@ export class Mars {
    * await me.send(mars.transfer(recipient, "5 USDM"), { memo: "1001" });
    * ```
    */
-  transfer(recipient: string, amount: Amount, { gift }: GiftOptions = {}): Message[] {
-    const loss = lossAt(this.network, recipient);
-    if (loss !== undefined && !gift) throw new RangeError(`${loss} The option gift accepts that.`);
+  transfer(recipient: string, amount: Amount, options?: GiftOptions): Message[] {
+    const message = checked(this.network, transferTo(recipient, this.read(amount)), options);
     if (!this.network.isAddress(recipient.toLowerCase())) {
       throw new RangeError(`${recipient} is not an address on ${this.network.file.chain_id}`);
     }
-    return [send(recipient, this.read(amount))];
+    return [message];
   }
 
   stake(xms: Amount): Message[] {

@@ -5,14 +5,17 @@ import { encodeMessage } from "./wire.js";
 
 export type Coin = { denom: string; amount: string };
 
+/** `gift` exempts a message from the check of its recipients. The functions that take that option set it. */
+type Giftable = { gift?: boolean | undefined };
+
 /** A message to a contract, with its attached funds. */
-export type Call = { contract: string; msg: object; funds?: Coin[] };
+export type Call = Giftable & { contract: string; msg: object; funds?: Coin[] };
 
 /** Sends coins on this chain. */
-export type BankSend = { to: string; coins: Coin[] };
+export type BankSend = Giftable & { to: string; coins: Coin[] };
 
 /** Sends a coin to another chain. `ibcTransfer` checks its receiver. */
-export type CoinTransfer = {
+export type CoinTransfer = Giftable & {
   port: string;
   channel: string;
   coin: Coin;
@@ -39,13 +42,6 @@ export function pay(
     return { contract, msg: native, funds: [{ denom: asset.id.native, amount: units }] };
   }
   return { contract: asset.id.cw20, msg: { send: { contract, amount: units, msg: encodeMessage(hook) } } };
-}
-
-/** Sends an asset to an address on this chain. */
-export function send(recipient: string, { asset: { id }, amount }: AssetAmount): Message {
-  const units = amount.toString();
-  if ("native" in id) return { to: recipient, coins: [{ denom: id.native, amount: units }] };
-  return { contract: id.cw20, msg: { transfer: { recipient, amount: units } } };
 }
 
 /** How much of a coin the messages take from their sender. */

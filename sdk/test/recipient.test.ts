@@ -1,4 +1,4 @@
-import { gatewayCall, gatewayOrder, ibcTransfer, isBurnAddress, Mars } from "mars-sdk";
+import { gatewayCall, gatewayOrder, ibcTransfer, isBurnAddress, Mars, send } from "mars-sdk";
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/recipients.json" with { type: "json" };
@@ -21,18 +21,33 @@ test.each([
   ["no bytes", "", false],
 ])("an address with %s", (_, address, burns) => expect(isBurnAddress(address)).toBe(burns));
 
-test("a transfer on this chain to a burn address must be a gift", () => {
-  const mars = new Mars(file);
-  expect(() => mars.transfer(burn, "1 USDM")).toThrow(REFUSAL);
-  expect(mars.transfer(burn, "1 USDM", GIFT)).toHaveLength(1);
+test.each([
+  [burn, REFUSAL],
+  ["mars17xpfvakm2amg962yls6f84z3kell8c5ldy6e7x", "is the chain's module fee_collector"],
+])("a transfer on this chain to %s must be a gift", (recipient, reason) => {
+  const [mars, amount] = [new Mars(file), network.amount("1 USDM")];
+  expect(() => mars.transfer(recipient, amount)).toThrow(reason);
+  expect(() => send(recipient, amount)).toThrow(reason);
+  expect(mars.transfer(recipient, amount, GIFT)).toMatchObject([GIFT]);
+  expect(send(recipient, amount, GIFT)).toMatchObject(GIFT);
+});
+
+test("the collector can be paid, but cannot own an order", () => {
+  const contracts = { ...file.mars.contracts, collector: { address: account } };
+  const mars = new Mars({ ...file, mars: { contracts } });
+  const order = { action: { mint: { min_out: "1" } }, deadline: 1, owner: account };
+  expect(mars.transfer(account, "1 USDM")).toHaveLength(1);
+  expect(() => gatewayOrder(mars.network, order)).toThrow("is the collector contract, which credits nobody");
 });
 
 test("a transfer over IBC to a burn address must be a gift", () => {
   const coin = { denom: "uusdm", amount: "1" };
   const transfer = { port: "transfer", channel: "channel-0", coin, receiver: remoteBurn, timeout: 1 };
   expect(() => ibcTransfer(transfer)).toThrow(REFUSAL);
-  expect(ibcTransfer(transfer, GIFT)).toEqual([transfer]);
+  expect(ibcTransfer(transfer, GIFT)).toEqual([{ ...transfer, ...GIFT }]);
   expect(ibcTransfer({ ...transfer, receiver: account })).toHaveLength(1);
+  const memo = JSON.stringify({ forward: { receiver: remoteBurn } });
+  expect(() => ibcTransfer({ ...transfer, receiver: "pfm", memo })).toThrow(REFUSAL);
 });
 
 test.each([
@@ -59,5 +74,6 @@ test.each([
   expect(() => gatewayOrder(network, order)).toThrow(REFUSAL);
   expect(() => gatewayCall(network, paid, order)).toThrow(REFUSAL);
   expect(JSON.parse(gatewayOrder(network, order, GIFT).memo).mars).toEqual(order);
-  expect(gatewayCall(network, paid, order, GIFT).msg).toEqual({ order });
+  expect(gatewayOrder(network, order, GIFT)).toMatchObject(GIFT);
+  expect(gatewayCall(network, paid, order, GIFT)).toMatchObject({ msg: { order }, ...GIFT });
 });

@@ -121,6 +121,29 @@ test("a low balance is not reported as a fault of the node", async () => {
   await expect(sender.send(payment)).rejects.toThrow(WouldFail);
 });
 
+test("a memo that is too long is not reported as a fault of the node", async () => {
+  const { sender } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.endsWith("Simulate") ? abci("received 300 characters: memo too large") : undefined,
+  );
+  await expect(sender.send(payment)).rejects.toThrow(WouldFail);
+});
+
+test.each([
+  ["mars1treasury", "is the treasury contract, which credits nobody"],
+  [`mars1${"p".repeat(58)}`, "is a token's contract"],
+])("a payment to %s is signed only as a gift", async (to, reason) => {
+  const { sender, sent } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.includes("cosmwasm") ? abci(message([1, '{"symbol":"LP"}'])) : undefined,
+  );
+  const lost = { to, coins: [{ denom: "umars", amount: "1" }] };
+  await expect(sender.send([...payment, lost])).rejects.toThrow(reason);
+  await expect(sender.send([{ ...lost, gift: true }, lost])).rejects.toThrow(reason);
+  expect(sent).toEqual([]);
+  await sender.send([lost], { gift: true });
+  await sender.send([{ ...lost, gift: true }]);
+  expect(sent).toHaveLength(2);
+});
+
 test("a transaction whose sequence another one took is certainly not sent", async () => {
   const { sender } = await chain(
     (tx, blocks) => blocks.push(btoa(atob(tx).replace("mars1you", "mars1her"))) && { code: 0 },

@@ -1,7 +1,9 @@
 // Writes src/schema/ from ../schema: the types of every message, response and event, and the error codes.
+// It adds the tables of packages/mars-types/meanings that the package reads.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 
+import { recipientFields } from "./recipients.mjs";
 import { contracts, errors, events, role, standalone, types } from "./types.mjs";
 
 const from = new URL("../../schema/", import.meta.url);
@@ -26,5 +28,11 @@ const currencies = JSON.stringify(read("../packages/mars-types/meanings/currenci
 write("currencies", `// Written by tools/generate.mjs.\n\nexport const CURRENCIES = ${currencies};\n`);
 const meanings = JSON.stringify(read("../packages/mars-types/meanings/errors.json"), null, 2);
 write("meanings", `// Written by tools/generate.mjs.\n\nexport const MEANINGS = ${meanings};\n`);
+const fields = JSON.stringify(
+  recipientFields(read("../packages/mars-types/meanings/messages.json")),
+  null,
+  2,
+);
+write("recipients", `// Written by tools/generate.mjs.\n\nexport const RECIPIENT_FIELDS = ${fields};\n`);
 write("events", events(protocol.events));
 write("memo", standalone("Memo", protocol.memo["mars-gateway"]));

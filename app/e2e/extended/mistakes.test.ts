@@ -168,7 +168,8 @@ test("a contract that the network file does not list is paid only with consent",
   await sees(page, "This looks like a contract.");
   expect(await page.locator("main [type=submit]").isDisabled()).toBe(true);
   await page.getByLabel("It is a wallet").check();
-  await page.getByRole("button", { name: "Send 5 USDC" }).click({ trial: true });
+  await sign(page, "Send 5 USDC");
+  await sees(page, "You sent 5 USDC");
 });
 
 test("Activity keeps its filter, and says when nothing matches", async () => {

@@ -191,6 +191,8 @@ export function explain(
 
 export function explainFailure(why: Failure, now: number, retry = t("You can try again.")): Explanation {
   if (why.kind === "refused") return explain(why.refusal, now, why.contract);
+  if (why.kind === "recipient")
+    return { problem: why.text, advice: t("Choose another recipient."), details: why.address };
   if (why.kind === "worded") return { problem: why.text ?? "", advice: "" };
   const [problem, advice = retry] = FAILURES[why.kind];
   return { problem, advice, details: why.text };

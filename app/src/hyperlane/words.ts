@@ -4,7 +4,7 @@ import type { Asset, Network } from "mars-sdk";
 import { HyperlaneError, type HyperlaneErrorCode, type RemoteRoute, returnOutlook } from "mars-sdk/hyperlane";
 import type { Terms } from "../actions/exchange";
 import type { Limit } from "../actions/limit";
-import { burnWarning } from "../actions/loss";
+import { lossWarning } from "../actions/loss";
 import { titleCase } from "../chain/words";
 import { t } from "../i18n";
 import { UserError } from "../i18n/user-error";
@@ -96,7 +96,7 @@ const PROBLEMS: Partial<Record<HyperlaneErrorCode, (to: string) => string>> = {
   bad_address: (to) => t("This is not an address on {to}.", { to }),
   wrong_kind: (to) => t("This is not an address on {to}.", { to }),
   bad_checksum: () => t("This address has a wrong checksum, so it may contain a typo."),
-  burn_address: burnWarning,
+  burn_address: () => lossWarning({ kind: "burn" }),
   not_an_account: () => t("This is not a personal account. USDM that is deposited to it would be lost."),
   not_enrolled: notLinked,
   wrong_tree: notLinked,

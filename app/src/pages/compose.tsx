@@ -1,4 +1,4 @@
-import type { ContractName } from "mars-sdk";
+import { type ContractName, contractKind } from "mars-sdk";
 import { useEffect } from "preact/compat";
 import { humanize } from "../chain/words";
 import { Conflicts } from "../features/dao/conflicts";
@@ -15,8 +15,8 @@ import { percent } from "../money/amount";
 import { changesNothing, type Draft, MAX_MESSAGES, messageOf, textProblem } from "../proposal/draft";
 import { isObject } from "../proposal/json";
 import type { ChainMessage } from "../proposal/proposal";
-import { isFaulty, type Reading } from "../proposal/read";
-import { kindOf, messagesOf, SHAPES } from "../proposal/shapes";
+import { isFaulty, losesFunds, type Reading } from "../proposal/read";
+import { messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
 import { deviceStore, tabStore } from "../state/storage";
 import { useIsOlder } from "../state/use-older";
@@ -136,7 +136,9 @@ export default function Compose() {
         <Conflicts readings={readings} />
         <UnsafeBacking readings={readings.filter(({ undecoded }) => !undecoded)} />
         <Propose
-          faulty={readings.findIndex((each, at) => isFaulty(each) || changesNothing(drafts[at]))}
+          faulty={readings.findIndex(
+            (each, at) => isFaulty(each) || losesFunds(network, each) || changesNothing(drafts[at]),
+          )}
           title={title}
           description={description}
           messages={messages}
@@ -178,7 +180,7 @@ function Edit({ draft, earlier, change }: EditProps) {
           }}
         >
           {Object.keys(network.file.mars.contracts)
-            .filter((name) => kindOf(name) in SHAPES)
+            .filter((name) => contractKind(name) in SHAPES)
             .sort()
             .map((each) => (
               <option key={each}>{each}</option>
@@ -206,7 +208,7 @@ function Edit({ draft, earlier, change }: EditProps) {
           <SchemaForm
             key={contract + message}
             shape={shape}
-            place={{ network, contract: kindOf(contract), path: [message], beside: {} }}
+            place={{ network, contract: contractKind(contract), path: [message], beside: {} }}
             value={body}
             put={(next) => change({ ...draft, body: next })}
           />
@@ -255,7 +257,7 @@ type ProposeProps = {
   title: string;
   description: string;
   messages: ChainMessage[];
-  /** Index of the first message that changes nothing, or that its contract would not read as written, or -1. */
+  /** Index of the first message that changes nothing, loses funds, or would not be read as written, or -1. */
   faulty: number;
 };
 

@@ -1,10 +1,9 @@
 import "../ui/look/payments.css";
 
-import { allPauses, parseLink } from "mars-sdk";
+import { allPauses, lossAt, parseLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useEffect } from "preact/compat";
 import { readTillCode } from "../actions/codes";
-import { lossWarning } from "../actions/loss";
 import { hasChanged, type Till, tillOf, tillTag } from "../actions/till";
 import { InstallNotice } from "../features/account/install-notice";
 import { OldWalletWarning } from "../features/account/old-wallet-warning";
@@ -124,7 +123,7 @@ function Open({ till }: { till: Till }) {
                 }}
               />
             ) : asked === undefined ? (
-              !lossWarning(network, shop.details.payout) && (
+              !lossAt(network, shop.details.payout) && (
                 <Charge name={shop.details.name} till={till} ask={replace} disabled={closed !== undefined} />
               )
             ) : (

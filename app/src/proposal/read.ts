@@ -1,8 +1,7 @@
 // A message of a proposal as it will execute, with the messages that it carries.
 
-import type { Network } from "mars-sdk";
+import { contractKind, lossAt, type Network, proposedRecipients, type Recipients } from "mars-sdk";
 import { fromBase64, toBase64 } from "mars-sdk/wire";
-import { lossWarning } from "../actions/loss";
 import { capitalize, humanize } from "../chain/words";
 import { t } from "../i18n";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
@@ -10,7 +9,7 @@ import { at, isObject, parseBytes, Undecodable } from "./json";
 import { decodePacked, type Packed } from "./packed";
 import { parameterAt } from "./parameters";
 import { type Change, paramFields, paramsIn } from "./params";
-import { CHAIN_MESSAGE, kindOf, SHAPES, type Shape } from "./shapes";
+import { CHAIN_MESSAGE, SHAPES, type Shape } from "./shapes";
 import { quote, rawText } from "./text";
 import { formatText, type Path } from "./values";
 
@@ -18,6 +17,8 @@ export type Known = {
   network: Network;
   /** The number of each pool by the address of its LP token. */
   pools: Map<string, number>;
+  /** Who sends the message, if not the DAO. */
+  sender?: string;
   /** How many messages carry this one in a field. */
   enclosing?: number;
   /** Within protobuf messages: how many enclose this one, and how many more will be read. */
@@ -70,6 +71,8 @@ export type Reading = {
   submits?: boolean;
   /** Whether it was read from protobuf. */
   packed?: boolean;
+  /** Who receives something by it. */
+  pays?: Recipients;
 };
 
 type Entry = "execute" | "receive";
@@ -109,6 +112,11 @@ const EFFECTS: Record<string, string> = {
 };
 
 export function readMessage(known: Known, message: unknown): Reading {
+  const { network, sender = network.address("governance") } = known;
+  return { ...readFields(known, message), pays: proposedRecipients(network, sender, message) };
+}
+
+function readFields(known: Known, message: unknown): Reading {
   return orRaw(quote(message), () => {
     const fields = fieldsOf(message, CHAIN_MESSAGE, {
       network: known.network,
@@ -179,7 +187,7 @@ function readOnePacked(known: Known, packed: Packed): Reading {
         )
       : undefined;
     const reading = equivalent
-      ? readMessage(known, equivalent)
+      ? readMessage({ ...known, sender }, equivalent)
       : { title: "", rows: messages ? rowsFor(readPacked(known, messages)) : rows };
     return {
       ...reading,
@@ -206,7 +214,7 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
     pool === undefined
       ? t("the {contract} contract", { contract })
       : t("the LP token of pool {pool}", { pool });
-  const kind = kindOf(contract);
+  const kind = contractKind(contract);
   const shape = SHAPES[kind]?.[entry];
   if (shape === undefined)
     return { ...undecoded(raw, t("The app does not recognize this message for this contract.")), target };
@@ -297,8 +305,6 @@ export function headingOf(contract: string, path: Path, depth: number): Omit<Row
     : { path, label: labelOf(shown) };
 }
 
-export const RECIPIENTS = ["recipient", "to_address", "payout", "refund_to"];
-
 /** `address` is the contract that reads the field, and `contract` names the one that it configures. */
 function rowOf(known: Known, field: Field, depth: number, address = "", contract = ""): Row {
   const { path, text, value, doc, ignored } = field;
@@ -307,19 +313,11 @@ function rowOf(known: Known, field: Field, depth: number, address = "", contract
   if (contract === "membership" && path.join(".") === "create_drop.drop.art")
     return { ...heading, text, art: String(value) };
   if (heading.name !== undefined) return { ...heading, text };
-  // The DAO funds a delegator by transfer, and providing liquidity for the incentives contract stakes it.
-  const payee = known.network.contractAt(normal(String(value)));
-  const stakes = kindOf(payee ?? "") === "delegator" || (path[0] === "provide" && payee === "incentives");
-  const warning =
-    RECIPIENTS.includes(String(path.at(-1))) && !stakes
-      ? lossWarning(known.network, String(value))
-      : undefined;
   // The descriptions of the chain's own messages are written for programmers.
   return {
     ...heading,
     text,
     doc: address === "" ? undefined : doc,
-    warning,
     inner: innerOf(known, field, address),
   };
 }
@@ -365,6 +363,24 @@ function readBinary(
 /** Whether a message, or one within it, does not fit its type or has a field that would be ignored. */
 export const isFaulty = ({ undecoded, rows }: Reading): boolean =>
   undecoded?.invalid === true || rows.some(({ ignored, inner }) => ignored || (inner && isFaulty(inner)));
+
+/** The recipients of messages and of those within them, each once. */
+export function recipientsIn(readings: Reading[]): Recipients {
+  const within = ({ pays, rows }: Reading): Recipients[] => [
+    ...(pays ? [pays] : []),
+    ...rows.flatMap(({ inner }) => (inner ? within(inner) : [])),
+  ];
+  const all = readings.flatMap(within);
+  const recipients = all.flatMap((each) => each.recipients);
+  return {
+    ...all.find(({ unread }) => unread),
+    recipients: [...new Map(recipients.map((each) => [`${each.role} ${each.address}`, each])).values()],
+  };
+}
+
+/** Whether a message pays an address that is known to lose it, without asking the chain. */
+export const losesFunds = (network: Network, reading: Reading): boolean =>
+  recipientsIn([reading]).recipients.some(({ address, role }) => lossAt(network, address, role));
 
 /** Whether a message, or one within it, goes to a contract that an earlier one migrates. */
 export const followsMigration = ({ readers = [], rows }: Reading, earlier: Reading[]): boolean =>

@@ -1,5 +1,6 @@
 // The types that contracts read their messages into, from their schemas.
 
+import { contractKind } from "mars-sdk";
 import bounds from "../chain/schema/bounds.json";
 import shapes from "../chain/schema/shapes.json";
 
@@ -24,10 +25,7 @@ export type Shape = {
 /** By contract. `receive` is the message that comes with cw20 tokens. */
 export const SHAPES = shapes as unknown as Record<string, { execute: Shape; receive?: Shape }>;
 
-/** The key in `SHAPES` of a contract in the network file, which can have several delegators. */
-export const kindOf = (name: string) => (/^(bond$|delegator-)/.test(name) ? "delegator" : name);
-
-export const messagesOf = (contract: string) => SHAPES[kindOf(contract)]?.execute.fields ?? {};
+export const messagesOf = (contract: string) => SHAPES[contractKind(contract)]?.execute.fields ?? {};
 export const paramsOf = (contract: string) => messagesOf(contract).update_params?.fields?.params;
 
 /** A message of a proposal. */

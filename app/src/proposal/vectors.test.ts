@@ -1,13 +1,12 @@
 // The cases that marsd passes too.
 
-import { lossAt, Network } from "mars-sdk";
+import { Network } from "mars-sdk";
 import { encodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 import proposals from "../../../tests/vectors/proposals.json";
-import recipients from "../../../tests/vectors/recipients.json";
 import { execute } from "../test/messages";
 import { withCoins } from "../test/network";
-import { labelOf, type Reading, readMessage } from "./read";
+import { labelOf, losesFunds, type Reading, readMessage } from "./read";
 
 const { file } = withCoins();
 const delegators = { bond: { address: "mars1bond" }, "delegator-name": { address: "mars1delegator-name" } };
@@ -33,13 +32,8 @@ test.each(proposals)(
         text,
       );
     for (const coin of coins) expect(rows.map(({ text }) => text)).toContain(coin);
-    expect(rows.some(({ warning }) => warning)).toBe(flag === "lost");
+    expect(readings.some((each) => losesFunds(network, each))).toBe(flag === "lost");
     expect(rows.some(({ ignored }) => ignored)).toBe(flag === "ignored");
     expect(readings.some(({ undecoded }) => undecoded)).toBe(flag === "undecoded");
   },
 );
-
-test("addresses that lose a plain transfer", () => {
-  const { lost, safe } = recipients;
-  expect([...lost, ...safe].filter((address) => lossAt(network, address))).toEqual(lost);
-});

@@ -27,9 +27,10 @@ export type FailureCode =
   | "not loaded"
   | "other";
 
-/** Why something did not happen. `text` is raw, except that of a `UserError`. actions/explain.ts has the words. */
+/** Why something did not happen. `text` is raw, except about a recipient or from a `UserError`. actions/explain.ts has the words. */
 export type Failure =
   | { kind: "refused"; refusal: Refusal; contract?: string | undefined }
+  | { kind: "recipient"; address: string; text: string }
   | { kind: FailureCode | "worded"; text?: string };
 
 /** Classifies an error, or the log of a transaction. Signing errors are known by name, since their code loads late. */

@@ -4,6 +4,7 @@ import type { BiddingOptions, Included, Pending, Raise, Sender } from "mars-sdk/
 import type { Live } from "../chain/live";
 import type { Store } from "../state/storage";
 import { deviceStore, tabStore, watchStorage } from "../state/storage";
+import { contractWallets } from "./contract-wallets";
 import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
 import { type Library, loadSendingCode } from "./sending-code";
@@ -190,6 +191,7 @@ export class Transactions {
       onUnclear: (pending) => this.set(slot, { ...waiting(pending), unclear: true }),
       maxGasPrices,
       extraGas,
+      wallets: contractWallets,
       memo,
       ...this.bidding(slot),
     });

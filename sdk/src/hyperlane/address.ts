@@ -5,7 +5,7 @@ import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { base58, bech32 } from "@scure/base";
 
 import type { Network } from "../network.js";
-import { burnRefusal, type GiftOptions } from "../recipient.js";
+import { type GiftOptions, lossAt, UnsafeRecipient } from "../recipient/loss.js";
 import { fromHex, toHex } from "../wire.js";
 import { HyperlaneError } from "./error.js";
 import { keccak, toWord, unpadded, WORD_DIGITS } from "./hex.js";
@@ -45,8 +45,8 @@ export function parseRemoteAddress(typed: string, addressBytes: number): string 
 }
 
 export function checkNoBurn(address: string, options?: GiftOptions): void {
-  const refusal = burnRefusal(address, options);
-  if (refusal !== undefined) throw new HyperlaneError("burn_address", refusal);
+  const loss = options?.gift ? undefined : lossAt(undefined, address, "remote");
+  if (loss) throw new HyperlaneError("burn_address", new UnsafeRecipient(address, loss).message);
 }
 
 /** Writes an address as its own chain does, with a checksum if it has 20 bytes. */

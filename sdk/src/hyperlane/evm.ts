@@ -3,7 +3,7 @@
 import { showAmount } from "../amount.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
-import type { GiftOptions } from "../recipient.js";
+import type { GiftOptions } from "../recipient/loss.js";
 import { localWord, parseRemoteAddress, showRemoteAddress } from "./address.js";
 import { HyperlaneError } from "./error.js";
 import { bare, keccak, toWord, unpadded, WORD_DIGITS } from "./hex.js";

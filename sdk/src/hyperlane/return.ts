@@ -5,7 +5,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import type { Query } from "../query.js";
-import type { GiftOptions } from "../recipient.js";
+import type { GiftOptions } from "../recipient/loss.js";
 import { NodeError } from "../rpc.js";
 import { decodeFields, encodeFields, toHex, toText } from "../wire.js";
 import { checkNoBurn, localWord } from "./address.js";

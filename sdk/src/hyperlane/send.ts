@@ -6,7 +6,8 @@ import type { Call } from "../message.js";
 import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { mapQuery, type Query } from "../query.js";
-import type { GiftOptions } from "../recipient.js";
+import { checked } from "../recipient/check.js";
+import type { GiftOptions } from "../recipient/loss.js";
 import { receiptOf, type Simulation } from "../refusal.js";
 import { checkNoBurn, isMintOf, parseRemoteAddress, showRemoteAddress } from "./address.js";
 import { HyperlaneError } from "./error.js";
@@ -43,7 +44,7 @@ export function simulateSend(
   if (route.terms.address_bytes === 32 && isMintOf(route.terms.router, word))
     throw new HyperlaneError("bad_address", `${showRemoteAddress(word)} is the token's mint, not a wallet.`);
   const transfer = { dest_domain: route.domain, recipient: word, amount: `${amount}` };
-  const call = network.call("hyperlane", { transfer_remote: transfer });
+  const call = checked(network, network.call("hyperlane", { transfer_remote: transfer }), options);
   const usdm = (units: string): AssetAmount => ({ asset: network.asset("USDM"), amount: BigInt(units) });
   return mapQuery(network.query("hyperlane", { simulate_transfer: transfer }), ({ receipt, ...refused }) => {
     if (!receipt) return refused;

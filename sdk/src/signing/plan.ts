@@ -6,6 +6,9 @@ import { coinsNeeded, funded, inCoins, payees, prefersCoins, withMinted } from "
 import type { GasPrice } from "../fees.js";
 import type { Calls, Message } from "../message.js";
 import type { Network } from "../network.js";
+import { type Querier, runQuery } from "../node.js";
+import { checkRecipients } from "../recipient/check.js";
+import { lookUpRecipients, type RecipientOptions } from "../recipient/look-up.js";
 import type { Rpc } from "../rpc.js";
 import type { Event } from "../transaction.js";
 import { NotSent } from "./errors.js";
@@ -18,7 +21,7 @@ import { topUpsFor, withTopUps } from "./top-ups.js";
 /** A network and an RPC connection to it, such as a `Mars`. */
 export type Chain = { network: Network; rpc: Rpc };
 
-type PlanOptions = {
+type PlanOptions = RecipientOptions & {
   memo?: string | undefined;
   since?: number;
   maxGasPrices?: GasPrice[] | undefined;
@@ -47,7 +50,7 @@ const FEE_GAS = 20_000;
 
 /**
  * Simulates the calls and chooses the fee, on a state no older than the block `since`. Needs no key, so it also serves
- * to show the fee in advance.
+ * to show the fee in advance. It checks the recipients as `Sender.send` does.
  *
  * If you show that fee, pass the plan's `extraGas` to `send`, and its `gasPrices` as `maxGasPrices`. The first
  * signature then has the same random gas, and offers no higher price than your user has seen.
@@ -66,7 +69,7 @@ export async function plan(
   chain: Chain,
   sender: string,
   calls: Calls,
-  { memo = "", since = 0, maxGasPrices = [], extraGas = randomExtraGas() }: PlanOptions = {},
+  { memo = "", since = 0, maxGasPrices = [], extraGas = randomExtraGas(), ...options }: PlanOptions = {},
 ): Promise<Plan> {
   const { network, rpc } = chain;
   checkExtraGas(extraGas);
@@ -77,8 +80,12 @@ export async function plan(
 
   const deadline = before.now + VALID_FOR;
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
+  const recipients = options.gift ? [] : checkRecipients(network, sender, wanted);
   const holdings = before.holdings.map((each) => withMinted(network, wanted, each));
   const rehearsed = await withConversions(chain, { ...before, holdings }, wanted, memo);
+  // After the simulation, which reports a malformed address as the sender's mistake rather than the node's.
+  const node: Querier = { query: async (query) => (await runQuery(rpc, query)).value };
+  await lookUpRecipients(node, network, recipients, options);
 
   const gas = (await gasFor(network, before, rehearsed)) + extraGas;
   const spare = (denom: string) => (coins.get(denom) ?? 0n) - coinsNeeded(wanted, holdings, denom);

@@ -23,7 +23,7 @@ export async function rehearse(
   const result = await simulate(rpc, pack(address, messages), sequence, memo).catch((error: Error) => {
     const refusal = findRefusal(error.message);
     if (refusal !== undefined) throw new Refused(refusal);
-    throw /failed to execute message|decoding bech32 failed/.test(error.message)
+    throw /failed to execute message|decoding bech32 failed|memo too large/.test(error.message)
       ? new WouldFail(error.message)
       : error;
   });

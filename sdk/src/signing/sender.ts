@@ -3,6 +3,7 @@ import type { OfflineSigner } from "@cosmjs/proto-signing";
 import type { GasPrice } from "../fees.js";
 import type { Calls } from "../message.js";
 import { latestBlock, nextTime } from "../node.js";
+import type { RecipientOptions } from "../recipient/look-up.js";
 import { Refused } from "../refusal.js";
 import { NodeError } from "../rpc.js";
 import { sleep } from "../sleep.js";
@@ -14,7 +15,7 @@ import { type Chain, type Plan, plan, VALID_FOR } from "./plan.js";
 import { rehearse } from "./rehearse.js";
 import { sign } from "./sign.js";
 
-export type SendOptions = {
+export type SendOptions = RecipientOptions & {
   /** A public note in the transaction. */
   memo?: string;
   /** The first signature offers at most these prices, even if the fee market asks for more. */
@@ -87,6 +88,10 @@ export class Sender {
    * Simulates, signs, broadcasts, and waits for the block. After `OutcomeUnknown` the transaction may have gone
    * through. After any other error it certainly has not.
    *
+   * Without `gift`, it throws `UnsafeRecipient` if a message, or a hook, memo or proposal within it, gives something to
+   * a burn address, a token, a module, or a contract of the protocol that would not credit it. Other contracts may be
+   * wallets, so they pass. The sender's own address is never checked.
+   *
    * It converts between tokens and coins as needed. A quote's deadline is ten minutes after `send` begins.
    *
    * The fee is paid in the first accepted fee denom with a sufficient balance. USDM comes first if the network
@@ -145,12 +150,19 @@ export class Sender {
   }
 
   private async planInTurn(calls: Calls, options: SendOptions): Promise<Plan> {
-    const { memo, maxGasPrices, extraGas, onQueued } = options;
+    const { memo, maxGasPrices, extraGas, gift, wallets, onQueued } = options;
     for (let tries = 0; tries < PATIENCE; tries++) {
       // Only for a while, because a test chain can be reset to an earlier block.
       const since = Date.now() - this.last.seen < 30_000 ? this.last.height : 0;
       try {
-        return await plan(this.chain, this.address, calls, { memo, since, maxGasPrices, extraGas });
+        return await plan(this.chain, this.address, calls, {
+          memo,
+          since,
+          maxGasPrices,
+          extraGas,
+          gift,
+          wallets,
+        });
       } catch (error) {
         if (!(error instanceof NodeError && /sequence mismatch|height in the future/.test(error.message)))
           throw error;

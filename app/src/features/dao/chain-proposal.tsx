@@ -8,6 +8,7 @@ import { type Ballot, type Reading, readPacked } from "../../proposal/read";
 import { quote } from "../../proposal/text";
 import { useAnswer } from "../../state/hooks";
 import { Details } from "../../ui/problem";
+import { RecipientWarnings } from "./recipient-warnings";
 import { useCompared, useKnown } from "./use-reading";
 
 const STATUSES: Record<number, string> = {
@@ -73,6 +74,7 @@ export function ChainProposal({ proposal, delegator, show }: Props) {
         {value.ends > 0 && ` · ${t("End of the vote: {time}", { time: formatExactTime(value.ends) })}`}
       </p>
       {messages.length === 0 && <p>{t("A vote on the text alone")}</p>}
+      <RecipientWarnings of={messages} />
       <IsNested value={true}>{show(messages)}</IsNested>
       {open && messages.length > 0 && <NotSimulated />}
     </div>

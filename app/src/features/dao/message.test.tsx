@@ -21,6 +21,37 @@ test("amounts have their units, and attached coins are shown", () => {
   expect(shown(execute("lp", { burn: { amount: "1" } }))).toMatch(/LP token of pool 2 .* 0\.000001 LP/);
 });
 
+test.each([
+  [
+    "vesting",
+    { assign: { name: "team", grants: [{ account: `mars1${"q".repeat(38)}`, amount: "1" }] } },
+    "a burn",
+  ],
+  ["vesting", { recover: { name: "team", amount: "1", to: "mars1swap" } }, "the swap contract. Anything"],
+  [
+    "swap",
+    { update_config: { fee_collector: "mars17xpfvakm2amg962yls6f84z3kell8c5ldy6e7x" } },
+    "chain itself",
+  ],
+  ["unlisted", { transfer: { recipient: "mars1xms", amount: "1" } }, "the xms contract. Anything"],
+  ["xms", { send: { contract: "mars1swap", amount: "1", msg: btoa("{,") } }, "cannot check every recipient"],
+])("voters are warned of a recipient in %s %j", (contract, message, warning) => {
+  expect(shown(execute(contract, message))).toContain(warning);
+});
+
+test.each([
+  [{ loss: { kind: "token" } }, "This is the address of a token."],
+  [{ loss: { kind: "unknown" } }, "This looks like a contract."],
+  [new Error("offline"), "The app cannot check this recipient."],
+])("voters are told what the chain says of a long address: %j", (recipient, warning) => {
+  const address = `mars1${"p".repeat(58)}`;
+  const reading = read({ bank: { send: { to_address: address, amount: [] } } });
+  const text = (loads: Record<string, unknown>) =>
+    textOf(<Message reading={reading} earlier={[]} open />, { answers: {}, loads, now: 0 });
+  expect(text({ recipient })).toContain(`"${address}" ${warning}`);
+  expect(text({ recipient: {} })).not.toContain(warning);
+});
+
 test("a drop offers its picture along with the source", () => {
   const drop = { class: "item", name: "Towel", text: "", art: "<svg id='towel'/>", supply: 9, end: 1 };
   const text = shown(execute("membership", { create_drop: { drop } }));

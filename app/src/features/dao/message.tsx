@@ -6,6 +6,7 @@ import { followsMigration, type Reading, type Row, rowsFor } from "../../proposa
 import { DropArt } from "../distribution/drop-art";
 import { ChainProposal, NotSimulated } from "./chain-proposal";
 import { Checksum } from "./checksum";
+import { RecipientWarnings } from "./recipient-warnings";
 import { useCompared } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
@@ -36,6 +37,7 @@ export function Message({ reading, earlier, open }: Props) {
           )}
         </p>
       )}
+      <RecipientWarnings of={[reading]} />
       <Body of={compared} />
       {!reading.undecoded && (
         <>

@@ -1,6 +1,6 @@
 // A form for any message of any contract, made from its schema.
 
-import { type AssetId, allPauses, type ContractName, knownPools } from "mars-sdk";
+import { type AssetId, allPauses, type ContractName, isLocalRecipient, knownPools } from "mars-sdk";
 import type { ReactNode } from "preact/compat";
 import { useId, useState } from "preact/compat";
 import { everPaused } from "../../chain/paused-pools";
@@ -10,7 +10,6 @@ import { localizeDollars } from "../../money/amount";
 import { entryText, entryValue } from "../../proposal/entry";
 import { isObject, type Json, parseExact } from "../../proposal/json";
 import { parameterAt, parametersWithin } from "../../proposal/parameters";
-import { RECIPIENTS } from "../../proposal/read";
 import { boundsOf, type Shape } from "../../proposal/shapes";
 import { entryUnits, formatValue, type Place, wholeUnit } from "../../proposal/values";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -111,9 +110,10 @@ function Input(props: Props) {
   const doc = parameter?.effect ?? (shape.doc && localizeDollars(shape.doc));
   // In the message, parameters are below `params`; their bounds are not.
   const bounds = parameter?.range ?? boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
-  // The message's reading warns of the protocol's own contracts.
-  const isPayee = RECIPIENTS.includes(path.at(-1) ?? "") && typeof value === "string";
-  const { problem } = useAddress(isPayee && !place.network.contractAt(value) ? value : "", "payee");
+  // The message's reading warns of a recipient that would lose the funds.
+  const [message = "", ...field] = path;
+  const isRecipient = isLocalRecipient(place.contract, message, field.join(".")) && typeof value === "string";
+  const { problem } = useAddress(isRecipient && !place.network.contractAt(value) ? value : "", "lookup");
   const means = formatValue(value, shape, place);
   const [unit, ...smaller] = entryUnits(shape, place);
   const [from, to] = [bounds?.min, bounds?.max].map(

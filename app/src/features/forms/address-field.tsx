@@ -1,13 +1,13 @@
-import { fromBech32 } from "@cosmjs/encoding";
 import type { Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "preact/compat";
 import { addressProblem, cleanAddress, isHexOn } from "../../actions/addresses";
 import { lossWarning } from "../../actions/loss";
-import { kindAt } from "../../chain/account-kind";
 import type { Live } from "../../chain/live";
 import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
-import { useApp, useLoad } from "../../state/hooks";
+import { useAccount, useApp, useLoad } from "../../state/hooks";
+import { useLoss } from "../../state/use-loss";
+import { contractWallets } from "../../wallet/contract-wallets";
 
 /** `address` is set once it may be used. Until then, `problem` says why not, unless the field is empty or being checked. */
 export type CheckedAddress = {
@@ -26,7 +26,7 @@ export type CheckedAddress = {
  */
 type Role = "payee" | "holder" | "lookup";
 
-/** The chain that an address is on. Without `network` only burn addresses are refused, and `live` finds contracts. */
+/** The chain that an address is on. `network` lists its contracts and tokens, and `live` finds others. */
 export type AddressChain = {
   name: string;
   prefix: string | undefined;
@@ -34,23 +34,16 @@ export type AddressChain = {
   live?: Live | undefined;
 };
 
-/** The addresses of keys are shorter. */
-const CONTRACT_BYTES = 32;
-
-/** Checks a typed address by the rules of marsd, by default on the current chain. Consent stands for its --gift. */
+/** Says at once what the check before signing would, by default on the current chain. Consent stands for --gift. */
 export function useAddress(typed: string, role: Role, on?: AddressChain): CheckedAddress {
   const app = useApp();
   const here = { ...app, name: chainName(app.network), prefix: app.network.file.bech32_prefix };
-  const { name, prefix, network, live } = on ?? here;
+  const { name, prefix, ...chain } = on ?? here;
   const address = cleanAddress(typed);
-  const listed = network?.contractAt(address);
-  const isGift = role === "payee" && /^(governance$|collector$|bond$|delegator-)/.test(listed ?? "");
-  const loss = role === "lookup" || isGift ? undefined : lossWarning(network, address, role);
-  const problem = addressProblem(address, name, prefix) ?? loss;
-  const isUnlisted = role !== "lookup" && !problem && !listed;
-  const isLong = isUnlisted && fromBech32(address, address.length).data.length === CONTRACT_BYTES;
-  const read = isUnlisted && live ? () => kindAt(live, address, isLong) : undefined;
-  const { value: kind, error } = useLoad(["account kind", address], read);
+  const problem = addressProblem(address, name, prefix);
+  const isOwn = useAccount()?.address === address;
+  const isChecked = role !== "lookup" && !problem && !isOwn;
+  const { loss, state } = useLoss(chain, isChecked ? address : "", role === "holder" ? role : "payee");
   const readHex = isHexOn(address, prefix)
     ? async () => (await import("../../actions/hex-address")).readHexAddress(address, name, prefix)
     : undefined;
@@ -58,16 +51,21 @@ export function useAddress(typed: string, role: Role, on?: AddressChain): Checke
   const [accepted, accept] = useState<string>();
   if (hex) return hex;
   if (problem) return address === "" ? {} : { problem };
-  if (isGift) return { address, note: t("Anything sent to it will belong to the MarsDAO.") };
-  if (!(read || isLong) || kind === "account") return { address };
-  if (kind === "module")
-    return { problem: t("This account belongs to the chain itself. Anything sent to it is lost.") };
-  if (kind === "token") return { problem: t("This is the address of a token. Anything sent to it is lost.") };
-  if (live && !kind) return error ? { problem: t("The node cannot be reached.") } : { note: t("Checking…") };
+  if (state === "failed") return { problem: t("The node cannot be reached.") };
+  if (state === "loading") return { note: t("Checking…") };
+  if (loss === undefined) {
+    const isDaos = isChecked && role === "payee" && chain.network?.contractAt(address) !== undefined;
+    return { address, note: isDaos ? t("Anything sent to it will belong to the MarsDAO.") : undefined };
+  }
+  if (loss.kind !== "unknown") return { problem: lossWarning(loss) };
+  const give = (given: boolean): void => {
+    contractWallets[given ? "add" : "delete"](address);
+    accept(given ? address : undefined);
+  };
   return {
     address: accepted === address ? address : undefined,
-    problem: t("This looks like a contract. Most credit nobody for a transfer, so all of it may be lost."),
-    consent: [accepted === address, (given) => accept(given ? address : undefined)],
+    problem: lossWarning(loss),
+    consent: [accepted === address, give],
   };
 }
 

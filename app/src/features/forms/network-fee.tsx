@@ -9,6 +9,7 @@ import { ownKey } from "../../money/located";
 import { type App, useAccount, useAnswer, useApp, useClosePace, useLoad } from "../../state/hooks";
 import { usePrices } from "../../state/use-prices";
 import { Row } from "../../ui/row";
+import { contractWallets } from "../../wallet/contract-wallets";
 import type { Failure } from "../../wallet/failure";
 import { useUnfunded } from "../account/account-gate";
 import { useFeeReserve } from "../account/fee-help";
@@ -32,7 +33,11 @@ export async function rehearse(
 ): Promise<Rehearsal> {
   const { plan, extraGas, calledContract, failure, willRecur } = await import("../../wallet/sign");
   try {
-    const planned = await plan({ network, rpc: live.rpc }, sender, calls, { memo, extraGas });
+    const planned = await plan({ network, rpc: live.rpc }, sender, calls, {
+      memo,
+      extraGas,
+      wallets: contractWallets,
+    });
     return { pending: false, fee: planned.fee, prices: planned.gasPrices ?? [] };
   } catch (error) {
     const why = failure(error, calledContract(network, calls));

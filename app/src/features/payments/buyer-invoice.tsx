@@ -1,8 +1,7 @@
-import { gatewayFeatures, type LocalPrice, type SignedInvoice } from "mars-sdk";
+import { gatewayFeatures, type LocalPrice, lossAt, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { useCallback, useState } from "preact/compat";
 import { Link } from "wouter-preact";
-import { lossWarning } from "../../actions/loss";
 import { buyerOf, invoiceAmount, invoiceName, invoicePlace } from "../../actions/pay-invoice";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
@@ -119,7 +118,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
             {receipt && <Payer payment={receipt} />}
             {shown && <DetailList of={shown} />}
             {isOpen && shown?.price && <RateNote price={shown.price} usdm={signed.invoice.usdm} />}
-            {isOpen && details && !lossWarning(network, shop.details.payout) && (
+            {isOpen && details && !lossAt(network, shop.details.payout) && (
               <Checkout signed={signed} shop={shop} details={details} foreign={foreign} inFlight={inFlight} />
             )}
             {payment && step?.stage === "done" ? (

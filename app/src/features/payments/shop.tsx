@@ -1,3 +1,4 @@
+import { lossAt } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { lossWarning } from "../../actions/loss";
 import { nameWarning } from "../../actions/shop-name";
@@ -17,7 +18,7 @@ export const ShopName = ({ shop }: Props) =>
 /** What is suspect about the name or the payout address. */
 export function ShopWarnings({ shop: { details } }: Props) {
   const name = nameWarning(details.name);
-  const loss = lossWarning(useApp().network, details.payout);
+  const loss = lossAt(useApp().network, details.payout);
   return (
     <>
       {name && (
@@ -27,7 +28,7 @@ export function ShopWarnings({ shop: { details } }: Props) {
       )}
       {loss && (
         <p className="note bad">
-          <b>{t("The shop must change its payout address.")}</b> {loss}
+          <b>{t("The shop must change its payout address.")}</b> {lossWarning(loss)}
         </p>
       )}
     </>
